@@ -138,7 +138,8 @@ describe('directories', () => {
 
   it('times can be set and volumes measured', () => {
     const path = join(directory, 'f');
-    disk.open(path, 'create').close();
+    // Not an empty file: a volume in memory may hold nothing else.
+    disk.writeFileAtomic(path, Buffer.alloc(64 * 1024, 1));
     disk.setModifiedMs(path, 1_700_000_000_000);
     expect(disk.modifiedMs(path)).toBe(1_700_000_000_000);
     const { totalBytes, usableBytes } = disk.volume(directory);
