@@ -6,6 +6,7 @@ import { constants, freemem, setPriority, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { installIfNeeded } from './install.mjs';
+import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 installIfNeeded(root);
@@ -29,8 +30,9 @@ function isMemoryRoomy() {
   return bavail * bsize > enough && isExecutable;
 }
 
+/** With their causes they fit into the end of the output that CI keeps. */
+const namedFailuresMax = 12;
 let passed = 0;
-let failed = 0;
 const failures = [];
 
 /**
@@ -57,10 +59,7 @@ function run(command, args, { env = {}, print, isPatient = false } = {}) {
 
 function note(ok, name) {
   if (ok) passed += 1;
-  else {
-    failed += 1;
-    failures.push(name);
-  }
+  else failures.push({ name, cause: [] });
 }
 
 /** A stage that either holds or not: counts as one test. Several may run at once: each is told of when it is over. */
@@ -72,19 +71,18 @@ async function check(name, command, args) {
 }
 
 /** A stage with a report of its own tests; a crash without a report is one failure. A patient one is told of at its end. */
-async function suite(name, command, args, reportFile, count, { env, isPatient = false } = {}) {
+async function suite(name, command, args, reportFile, outcomeOf, { env, isPatient = false } = {}) {
   const output = [];
   if (!isPatient) console.log(`\n── ${name}`);
   const code = await run(command, args, isPatient ? { env, isPatient, print: (part) => output.push(part) } : { env });
   if (isPatient) console.log(`\n── ${name}\n${Buffer.concat(output).toString().trimEnd()}`);
   if (!existsSync(reportFile)) return note(false, `${name}: no report`);
-  const report = JSON.parse(readFileSync(reportFile, 'utf8'));
-  const counted = count(report);
-  passed += counted.passed;
-  failed += counted.failed;
-  if (counted.failed > 0) failures.push(`${name}: ${counted.failed} failed`);
-  if (counted.failed === 0 && code !== 0) note(false, `${name}: exit code ${code}`);
-  if (counted.passed + counted.failed === 0) note(false, `${name}: no test ran`);
+  const outcome = outcomeOf(JSON.parse(readFileSync(reportFile, 'utf8')), root);
+  passed += outcome.passed;
+  failures.push(...outcome.failures);
+  if (outcome.failures.length > 0) return;
+  if (code !== 0) note(false, `${name}: exit code ${code}`);
+  if (outcome.passed === 0) note(false, `${name}: no test ran`);
 }
 
 const vitest = async (name, reportName, options, how) => {
@@ -94,7 +92,7 @@ const vitest = async (name, reportName, options, how) => {
     bin('vitest'),
     ['run', ...options, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`],
     report,
-    (json) => ({ passed: json.numPassedTests, failed: json.numTotalTests - json.numPassedTests }),
+    vitestOutcome,
     how,
   );
 };
@@ -106,10 +104,7 @@ const playwright = async (name, reportName, options) => {
     bin('playwright'),
     ['test', ...options, `--output=${join(results, reportName)}`, '--reporter=line,json'],
     report,
-    (json) => ({
-      passed: json.stats.expected,
-      failed: json.stats.unexpected + json.stats.flaky + json.stats.skipped,
-    }),
+    playwrightOutcome,
     { env: { PLAYWRIGHT_JSON_OUTPUT_NAME: report } },
   );
 };
@@ -187,6 +182,9 @@ const inOrder = async (names) => {
 };
 for (const rows of steps) await Promise.all(rows.map(inOrder));
 console.log(`\ntook: ${took.join(', ')}`);
-if (failures.length > 0) console.log(`\nfailed:\n${failures.map((line) => `  ${line}`).join('\n')}`);
-console.log(`\n${passed} passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+if (failures.length > 0) console.log('\nfailed:');
+for (const { name, cause } of failures.slice(0, namedFailuresMax))
+  console.log([`  ${name}`, ...cause].join('\n      '));
+if (failures.length > namedFailuresMax) console.log(`  and ${failures.length - namedFailuresMax} more`);
+console.log(`\n${passed} passed, ${failures.length} failed`);
+process.exit(failures.length === 0 ? 0 : 1);

@@ -1,0 +1,53 @@
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
+
+const root = resolve('project');
+const passing = { fullName: 'holds', status: 'passed', failureMessages: [] };
+const file = (status: string, message: string, ...assertionResults: object[]) => ({
+  numPassedTests: 1,
+  testResults: [{ name: resolve(root, 'main/a.test.ts'), status, message, assertionResults }],
+});
+
+test('a failed test is named with its file and its cause, without the frames of libraries', () => {
+  const message = [
+    '\u001b[31mAssertionError\u001b[39m: expected 1 to be 2',
+    '    at a.test.ts:5:3',
+    '    at file:///project/node_modules/vitest/run.js:1:1',
+    '    at new Promise (<anonymous>)',
+  ].join('\n');
+  const report = file('failed', '', passing, { fullName: 'adds', status: 'failed', failureMessages: [message] });
+  expect(vitestOutcome(report, root)).toEqual({
+    passed: 1,
+    failures: [{ name: 'main/a.test.ts: adds', cause: ['AssertionError: expected 1 to be 2', 'at a.test.ts:5:3'] }],
+  });
+});
+
+test('tests that were skipped because a hook failed have its cause', () => {
+  const report = file('failed', 'no cluster', { fullName: 'adds', status: 'skipped', failureMessages: [] });
+  expect(vitestOutcome(report, root).failures).toEqual([{ name: 'main/a.test.ts: adds', cause: ['no cluster'] }]);
+});
+
+test('a file that fails outside of its tests is a failure, and one that passes is not', () => {
+  expect(vitestOutcome(file('failed', 'no such module', passing), root).failures).toEqual([
+    { name: 'main/a.test.ts', cause: ['no such module'] },
+  ]);
+  expect(vitestOutcome(file('passed', '', passing), root).failures).toEqual([]);
+});
+
+test('browser tests that failed, were flaky or were skipped are named, in nested suites too', () => {
+  const spec = (title: string, status: string, ...results: object[]) => ({
+    ...{ file: 'a.spec.ts', line: 7, title },
+    tests: [{ status, results }],
+  });
+  const inner = { specs: [spec('wavers', 'flaky', { error: { message: 'late' } }, {}), spec('rests', 'skipped')] };
+  const specs = [spec('opens', 'expected', {}), spec('closes', 'unexpected', { error: { message: 'still open' } })];
+  expect(playwrightOutcome({ stats: { expected: 1 }, suites: [{ specs, suites: [inner] }] })).toEqual({
+    passed: 1,
+    failures: [
+      { name: 'a.spec.ts:7: closes', cause: ['still open'] },
+      { name: 'a.spec.ts:7: wavers', cause: ['late'] },
+      { name: 'a.spec.ts:7: rests', cause: ['skipped'] },
+    ],
+  });
+});
