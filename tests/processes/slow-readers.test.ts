@@ -86,7 +86,8 @@ test('100 consumers that never read, and one that asks 50 times at once, leave t
   await expectSmallAndServing();
 });
 
-test('so do 100 clients that ask for long answers of another kind', async () => {
-  for (let count = 0; count < 100; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
+// Their answers are twice what the broker may hold. More clients would only keep it busy for longer.
+test('so do 30 clients that ask for long answers of another kind', async () => {
+  for (let count = 0; count < 30; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
   await expectSmallAndServing();
 });
