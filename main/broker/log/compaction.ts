@@ -1,9 +1,9 @@
 // What compaction leaves of a batch: the records that a filter keeps, in a batch that still covers the same offsets
 // and sequences. Pure. Which records those are is the cleaner's decision.
 
+import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
 import { BatchBuilder } from '../../wire/records/batch-builder.ts';
-import { writeInt64 } from '../../wire/records/int64.ts';
 import { attributeBits, RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 
@@ -87,7 +87,7 @@ function emptied(batch: RecordBatch): Buffer {
   bytes.writeInt32BE(recordBatchOverheadBytes - lengthPrefixBytes, lengthAt);
   const keptBits = attributeBits.logAppendTime | attributeBits.transactional | attributeBits.control;
   bytes.writeInt16BE(batch.attributes & keptBits, attributesAt);
-  writeInt64(bytes, baseTimestampAt, -1);
+  putInt64(bytes, baseTimestampAt, -1);
   bytes.writeInt32BE(0, recordCountAt);
   new RecordBatch(bytes).updateChecksum();
   return bytes;

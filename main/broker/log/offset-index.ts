@@ -1,6 +1,7 @@
 // `.index`: which batch begins where. An entry names a batch by its last offset (relative to the segment) and
 // holds the position where it starts; not every batch has one.
 
+import { putInt32 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
 import type { PooledFile } from './file-pool.ts';
 import { IndexFile, partitionPoint } from './index-file.ts';
@@ -30,8 +31,8 @@ export class OffsetIndex {
     assert(this.entries.count === 0 || lastOffset > this.lastOffset, `${this.entries.file.path}: offsets must rise`);
     const buffer = this.entries.push();
     const at = this.entries.entryPosition(this.entries.count - 1);
-    buffer.writeInt32BE(lastOffset - this.#baseOffset, at);
-    buffer.writeInt32BE(position, at + 4);
+    putInt32(buffer, at, lastOffset - this.#baseOffset);
+    putInt32(buffer, at + 4, position);
   }
 
   /** Where a batch starts that ends at or before `offset`: the place to begin looking for it. 0 when none does. */

@@ -1,7 +1,7 @@
 // Bytes of a `.snapshot` file: every producer that the partition remembers, as of one offset. Pure.
 
+import { int64At, putInt64 } from '../../core/big-endian.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
-import { readInt64, writeInt64 } from '../../wire/records/int64.ts';
 import { lastSequenceOf, type ProducerEntry } from './producer-entry.ts';
 
 const currentVersion = 1;
@@ -21,14 +21,14 @@ export function encodeProducerSnapshot(entries: readonly ProducerEntry[]): Buffe
   let at = entriesAt;
   for (const entry of inHashOrder(entries)) {
     const last = entry.batches.at(-1);
-    writeInt64(buffer, at, entry.producerId);
+    putInt64(buffer, at, entry.producerId);
     buffer.writeInt16BE(entry.producerEpoch, at + 8);
     buffer.writeInt32BE(lastSequenceOf(entry), at + 10);
-    writeInt64(buffer, at + 14, last?.lastOffset ?? -1);
+    putInt64(buffer, at + 14, last?.lastOffset ?? -1);
     buffer.writeInt32BE(last === undefined ? 0 : last.lastOffset - last.firstOffset, at + 22);
-    writeInt64(buffer, at + 26, entry.lastTimestamp);
+    putInt64(buffer, at + 26, entry.lastTimestamp);
     buffer.writeInt32BE(entry.coordinatorEpoch, at + 34);
-    writeInt64(buffer, at + 38, entry.currentTxnFirstOffset);
+    putInt64(buffer, at + 38, entry.currentTxnFirstOffset);
     at += entryBytes;
   }
   buffer.writeUInt32BE(crc32c(buffer, countAt), crcAt);
@@ -51,9 +51,9 @@ export function decodeProducerSnapshot(buffer: Buffer): ProducerEntry[] {
 
 function decodeEntry(buffer: Buffer, at: number): ProducerEntry {
   const lastSequence = buffer.readInt32BE(at + 10);
-  const lastOffset = readInt64(buffer, at + 14);
+  const lastOffset = int64At(buffer, at + 14);
   const offsetDelta = buffer.readInt32BE(at + 22);
-  const timestamp = readInt64(buffer, at + 26);
+  const timestamp = int64At(buffer, at + 26);
   const batch = {
     firstSequence: decrementSequence(lastSequence, offsetDelta),
     lastSequence,
@@ -62,11 +62,11 @@ function decodeEntry(buffer: Buffer, at: number): ProducerEntry {
     timestamp,
   };
   return {
-    producerId: readInt64(buffer, at),
+    producerId: int64At(buffer, at),
     producerEpoch: buffer.readInt16BE(at + 8),
     coordinatorEpoch: buffer.readInt32BE(at + 34),
     lastTimestamp: timestamp,
-    currentTxnFirstOffset: readInt64(buffer, at + 38),
+    currentTxnFirstOffset: int64At(buffer, at + 38),
     batches: lastOffset >= 0 ? [batch] : [],
   };
 }

@@ -1,9 +1,9 @@
 // `.timeindex`: the largest timestamp so far and the last offset of the batch that holds it. Timestamps rise from
 // entry to entry, so the records behind an entry's offset are the only ones that may be younger.
 
+import { int64At, putInt32, putInt64 } from '../../core/big-endian.ts';
 import type { PooledFile } from './file-pool.ts';
 import { IndexFile, partitionPoint } from './index-file.ts';
-import { readInt64, writeInt64 } from '../../wire/records/int64.ts';
 
 const entryBytes = 12;
 
@@ -35,8 +35,8 @@ export class TimeIndex {
     if (timestamp <= (count === 0 ? -1 : this.#timestampAt(count - 1))) return;
     const buffer = this.entries.push();
     const at = this.entries.entryPosition(this.entries.count - 1);
-    writeInt64(buffer, at, timestamp);
-    buffer.writeInt32BE(offset - this.#baseOffset, at + 8);
+    putInt64(buffer, at, timestamp);
+    putInt32(buffer, at + 8, offset - this.#baseOffset);
   }
 
   /** Offset of the youngest entry not younger than `timestamp`; the base offset when none is. */
@@ -50,7 +50,7 @@ export class TimeIndex {
   }
 
   #timestampAt(index: number): number {
-    return readInt64(this.entries.entryBuffer(index), this.entries.entryPosition(index));
+    return int64At(this.entries.entryBuffer(index), this.entries.entryPosition(index));
   }
 
   #offsetAt(index: number): number {

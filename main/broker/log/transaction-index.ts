@@ -1,7 +1,7 @@
 // `.txnindex`: the aborted transactions that end in a segment, for consumers that read committed records only.
 // Made when the first is written; most segments have none.
 
-import { readInt64, writeInt64 } from '../../wire/records/int64.ts';
+import { int64At, putInt64 } from '../../core/big-endian.ts';
 import type { PooledFile } from './file-pool.ts';
 import type { AbortedTransaction } from './log-types.ts';
 
@@ -25,10 +25,10 @@ export class TransactionIndex {
     const entries = this.entries();
     const buffer = Buffer.alloc(entryBytes);
     buffer.writeInt16BE(currentVersion, 0);
-    writeInt64(buffer, 2, aborted.producerId);
-    writeInt64(buffer, 10, aborted.firstOffset);
-    writeInt64(buffer, 18, aborted.lastOffset);
-    writeInt64(buffer, 26, aborted.lastStableOffset);
+    putInt64(buffer, 2, aborted.producerId);
+    putInt64(buffer, 10, aborted.firstOffset);
+    putInt64(buffer, 18, aborted.lastOffset);
+    putInt64(buffer, 26, aborted.lastStableOffset);
     this.file.getToChange().write(buffer, entries.length * entryBytes);
     this.#isMissing = false;
     entries.push(aborted);
@@ -94,10 +94,10 @@ export class TransactionIndex {
     const entries: AbortedTransaction[] = [];
     for (let at = 0; at + entryBytes <= buffer.length; at += entryBytes) {
       entries.push({
-        producerId: readInt64(buffer, at + 2),
-        firstOffset: readInt64(buffer, at + 10),
-        lastOffset: readInt64(buffer, at + 18),
-        lastStableOffset: readInt64(buffer, at + 26),
+        producerId: int64At(buffer, at + 2),
+        firstOffset: int64At(buffer, at + 10),
+        lastOffset: int64At(buffer, at + 18),
+        lastStableOffset: int64At(buffer, at + 26),
       });
     }
     return entries;

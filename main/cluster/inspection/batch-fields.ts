@@ -1,7 +1,7 @@
 // What each byte of a batch and of a record means, for the view that sets hex beside meaning. Pure.
 
+import { int64At } from '../../core/big-endian.ts';
 import type { FieldView } from '../../contract/endpoints/segments.ts';
-import { readInt64 } from '../../wire/records/int64.ts';
 import { attributeBits, type RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 
 const textShownMax = 120;
@@ -17,7 +17,7 @@ export function batchFields(batch: RecordBatch): readonly FieldView[] {
     meaning,
   });
   const shared = [
-    field('baseOffset', 0, 8, readInt64(buffer, position), 'Offset of the first record; the leader assigns it'),
+    field('baseOffset', 0, 8, int64At(buffer, position), 'Offset of the first record; the leader assigns it'),
     field('batchLength', 8, 12, buffer.readInt32BE(position + 8), 'Bytes that follow this field'),
   ];
   if (batch.isLegacy) return [...shared, field('message', 12, batch.sizeInBytes, '', `Message format ${batch.magic}`)];
@@ -44,7 +44,7 @@ export function batchFields(batch: RecordBatch): readonly FieldView[] {
     ),
     field('attributes', 21, 23, `0x${batch.attributes.toString(16).padStart(4, '0')}`, attributeWords(batch)),
     field('lastOffsetDelta', 23, 27, batch.lastOffsetDelta, `The last record has offset ${batch.lastOffset}`),
-    field('baseTimestamp', 27, 35, readInt64(buffer, position + 27), timeWords(readInt64(buffer, position + 27))),
+    field('baseTimestamp', 27, 35, int64At(buffer, position + 27), timeWords(int64At(buffer, position + 27))),
     field('maxTimestamp', 35, 43, batch.maxTimestamp, timeWords(batch.maxTimestamp)),
     field(
       'producerId',

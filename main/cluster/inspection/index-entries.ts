@@ -1,12 +1,12 @@
 // Entries of `.index` and `.timeindex` files. The broker gives an active index its full size ahead of its entries:
 // the zeros behind them are room, not entries.
 
+import { int64At } from '../../core/big-endian.ts';
 import {
   indexEntriesShownMax,
   type IndexEntryView,
   type TimeIndexEntryView,
 } from '../../contract/endpoints/segments.ts';
-import { readInt64 } from '../../wire/records/int64.ts';
 import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
 
 /** Relative offset and file position, four bytes each. */
@@ -42,7 +42,7 @@ export function readTimeIndex(
     const buffer = Buffer.alloc(timeEntryBytes);
     const entries = thinned(count).map((index) => {
       file.read(buffer, 0, timeEntryBytes, index * timeEntryBytes);
-      return { timestamp: readInt64(buffer, 0), offset: baseOffset + buffer.readInt32BE(8) };
+      return { timestamp: int64At(buffer, 0), offset: baseOffset + buffer.readInt32BE(8) };
     });
     return { entries, count };
   });

@@ -1,8 +1,8 @@
 // One replica's directory as it lies on the disk: files, segments, epochs, checkpoints. Opened read-only beside the
 // broker that writes it, so everything may be a moment old and a file may vanish while it is looked at.
 
+import { int64At } from '../../core/big-endian.ts';
 import type { LogFile, ReplicaLog, SegmentView } from '../../contract/endpoints/segments.ts';
-import { readInt64 } from '../../wire/records/int64.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { countIndexEntries, offsetEntryBytes, timeEntryBytes } from './index-entries.ts';
@@ -122,9 +122,9 @@ export class PartitionFiles {
     return Array.from({ length: Math.floor(bytes.length / abortedEntryBytes) }, (_, index) => {
       const at = index * abortedEntryBytes;
       return {
-        producerId: readInt64(bytes, at + 2),
-        firstOffset: readInt64(bytes, at + 10),
-        lastOffset: readInt64(bytes, at + 18),
+        producerId: int64At(bytes, at + 2),
+        firstOffset: int64At(bytes, at + 10),
+        lastOffset: int64At(bytes, at + 18),
       };
     });
   }
@@ -166,7 +166,7 @@ export class PartitionFiles {
   #largestTimestamp(baseOffset: number, entries: number): number | null {
     if (entries === 0) return null;
     const entry = this.#read(this.path(baseOffset, 'timeindex'), (entries - 1) * timeEntryBytes, timeEntryBytes);
-    return entry.length < timeEntryBytes ? null : readInt64(entry, 0);
+    return entry.length < timeEntryBytes ? null : int64At(entry, 0);
   }
 
   #sizeOf(path: string): number {

@@ -1,5 +1,7 @@
 // Follows where frames begin in a stream of bytes, and reads how a request begins. Nothing is kept.
 
+import { int16At, int32At, uint32At } from '../../core/big-endian.ts';
+
 const prefixBytes = 4;
 /** Length, API key, API version, correlation id, length of the client id. */
 const bytesBeforeClientId = 14;
@@ -29,7 +31,7 @@ export class FrameBorders {
           return at;
         }
         if (at + prefixBytes <= chunk.length) {
-          at += prefixBytes + chunk.readUInt32BE(at);
+          at += prefixBytes + uint32At(chunk, at);
           continue;
         }
       }
@@ -48,17 +50,17 @@ export class FrameBorders {
 export function requestStartAt(bytes: Buffer, from: number): RequestStart | 'more' | null {
   const there = bytes.length - from;
   if (there < prefixBytes) return 'more';
-  const frameBytes = prefixBytes + bytes.readUInt32BE(from);
+  const frameBytes = prefixBytes + uint32At(bytes, from);
   if (frameBytes < bytesBeforeClientId) return null;
   if (there < bytesBeforeClientId) return 'more';
-  const length = bytes.readInt16BE(from + bytesBeforeClientId - 2);
+  const length = int16At(bytes, from + bytesBeforeClientId - 2);
   const start = from + bytesBeforeClientId;
   if (frameBytes < bytesBeforeClientId + length) return null;
   if (there < bytesBeforeClientId + length) return 'more';
   return {
-    apiKey: bytes.readInt16BE(from + 4),
-    apiVersion: bytes.readInt16BE(from + 6),
-    correlationId: bytes.readInt32BE(from + 8),
+    apiKey: int16At(bytes, from + 4),
+    apiVersion: int16At(bytes, from + 6),
+    correlationId: int32At(bytes, from + 8),
     clientId: length < 0 ? null : bytes.toString('utf8', start, start + length),
   };
 }

@@ -1,6 +1,7 @@
 // From a request frame to the handler that serves it, and from what the handler says to the bytes of the answer.
 // What Kafka refuses by closing the connection leaves here as RequestRefused.
 
+import { int16At, int32At } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
 import { ApiKey } from '../protocol/api-keys.ts';
 import { ErrorCode } from '../protocol/errors.ts';
@@ -71,7 +72,7 @@ export class Router {
 
   /** Whether the request in this frame may start before those ahead of it are answered. */
   isPipelined(frame: Buffer): boolean {
-    return frame.length >= headerBytesMin && this.#routesByKey[frame.readInt16BE(0)]?.isPipelined === true;
+    return frame.length >= headerBytesMin && this.#routesByKey[int16At(frame, 0)]?.isPipelined === true;
   }
 
   /**
@@ -82,8 +83,8 @@ export class Router {
     if (frame.length < headerBytesMin) {
       throw new RequestRefused('undecodable', `request of ${frame.length} bytes is too short for a header`);
     }
-    const apiKey = frame.readInt16BE(0);
-    const apiVersion = frame.readInt16BE(2);
+    const apiKey = int16At(frame, 0);
+    const apiVersion = int16At(frame, 2);
     const found = this.#routesByKey[apiKey];
     if (found === undefined) {
       throw new RequestRefused(
@@ -159,7 +160,7 @@ export function isOpened(request: OpenedRequest | EncodedChunks): request is Ope
 
 /** Version 0, error 35 and the one range that the client must know to ask again. */
 function unsupportedApiVersions(frame: Buffer, found: Route): EncodedChunks {
-  return encodeResponse(apiVersionsApi, 0, frame.readInt32BE(4), {
+  return encodeResponse(apiVersionsApi, 0, int32At(frame, 4), {
     errorCode: ErrorCode.UNSUPPORTED_VERSION,
     apiKeys: [{ apiKey: ApiKey.ApiVersions, minVersion: found.minVersion, maxVersion: found.maxVersion }],
   });

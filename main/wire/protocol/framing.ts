@@ -1,6 +1,7 @@
 // Cuts a stream of bytes into frames (int32 length, then that many bytes). The length is checked before anything
 // is kept, so a hostile prefix costs its connection and no memory.
 
+import { int32At } from '../../core/big-endian.ts';
 import { FrameSizeError } from './protocol-error.ts';
 
 const prefixBytes = 4;
@@ -56,7 +57,7 @@ export class FrameSplitter {
         continue;
       }
       if (this.#prefixFilled === 0 && chunk.length - position >= prefixBytes) {
-        this.#frameBytes = this.#checked(chunk.readInt32BE(position));
+        this.#frameBytes = this.#checked(int32At(chunk, position));
         position += prefixBytes;
       } else {
         const copied = chunk.copy(this.#prefix, this.#prefixFilled, position);
@@ -64,7 +65,7 @@ export class FrameSplitter {
         this.#prefixFilled += copied;
         if (this.#prefixFilled < prefixBytes) return;
         this.#prefixFilled = 0;
-        this.#frameBytes = this.#checked(this.#prefix.readInt32BE(0));
+        this.#frameBytes = this.#checked(int32At(this.#prefix, 0));
       }
       const end = position + this.#frameBytes;
       if (end <= chunk.length) {

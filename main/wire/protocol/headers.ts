@@ -2,6 +2,7 @@
 // version: 2 and 1 from the flexible versions on, else 1 and 0; an ApiVersions response always has 0, since its
 // sender may not know the version yet.
 
+import { int32At } from '../../core/big-endian.ts';
 import { ApiKey, findApi } from './api-keys.ts';
 import { requestHeaderMessage, responseHeaderMessage } from './messages/headers.ts';
 import { ProtocolError } from './protocol-error.ts';
@@ -41,7 +42,7 @@ export function readRequestHeader(reader: WireReader): RequestHeader {
 /** The correlation id alone, from a frame of any response: it comes first in both header versions. */
 export function peekCorrelationId(frame: Buffer): number {
   if (frame.length < 4) throw new ProtocolError(`response of ${frame.length} bytes has no correlation id`);
-  return frame.readInt32BE(0);
+  return int32At(frame, 0);
 }
 
 /** Reads the header and leaves the reader at the body. */

@@ -1,6 +1,7 @@
 // Reads Kafka's wire types from one frame. The only place, with wire-writer.ts, that sees 64-bit integers:
 // they become numbers, and what a number cannot hold is refused, clamped (saturating) or, in wide mode, a bigint.
 
+import { int16At, int32At, int64At, int8At, uint32At } from '../../core/big-endian.ts';
 import { readBase128 } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 
@@ -9,7 +10,6 @@ export const stringBytesMax = 0x7fff;
 
 const highMax = 0x1fffff;
 const highMin = -0x200000;
-const twoTo32 = 0x1_0000_0000;
 
 export type WireReaderOptions = {
   /** 64-bit integers beyond ±(2^53−1) become bigint instead of an error. For the conformance runner. */
@@ -46,11 +46,11 @@ export class WireReader {
   }
 
   int8(): number {
-    return this.buffer.readInt8(this.take(1));
+    return int8At(this.buffer, this.take(1));
   }
 
   int16(): number {
-    return this.buffer.readInt16BE(this.take(2));
+    return int16At(this.buffer, this.take(2));
   }
 
   uint16(): number {
@@ -58,11 +58,11 @@ export class WireReader {
   }
 
   int32(): number {
-    return this.buffer.readInt32BE(this.take(4));
+    return int32At(this.buffer, this.take(4));
   }
 
   uint32(): number {
-    return this.buffer.readUInt32BE(this.take(4));
+    return uint32At(this.buffer, this.take(4));
   }
 
   float64(): number {
@@ -71,8 +71,8 @@ export class WireReader {
 
   int64(): number {
     const start = this.take(8);
-    const high = this.buffer.readInt32BE(start);
-    if (high <= highMax && high > highMin) return high * twoTo32 + this.buffer.readUInt32BE(start + 4);
+    const high = int32At(this.buffer, start);
+    if (high <= highMax && high > highMin) return int64At(this.buffer, start);
     return this.#int64BeyondHigh(start);
   }
 
@@ -80,10 +80,10 @@ export class WireReader {
   int64Saturating(): number {
     const start = this.take(8);
     if (this.wide) return this.#wideSaturating(start);
-    const high = this.buffer.readInt32BE(start);
+    const high = int32At(this.buffer, start);
     if (high > highMax) return Number.MAX_SAFE_INTEGER;
     if (high < highMin) return Number.MIN_SAFE_INTEGER;
-    const value = high * twoTo32 + this.buffer.readUInt32BE(start + 4);
+    const value = int64At(this.buffer, start);
     return value < Number.MIN_SAFE_INTEGER ? Number.MIN_SAFE_INTEGER : value;
   }
 

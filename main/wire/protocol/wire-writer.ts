@@ -1,6 +1,7 @@
 // Writes Kafka's wire types into a list of chunks. Small values go into blocks of our own; big byte fields
 // (record sets) are appended by reference and never copied: they must not change until the bytes are sent.
 
+import { putInt16, putInt32, putInt64 } from '../../core/big-endian.ts';
 import { base128 } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 import { stringBytesMax } from './wire-reader.ts';
@@ -10,7 +11,6 @@ export const referenceBytesMin = 1024;
 
 const firstBlockBytes = 256;
 const blockBytesMax = 64 * 1024;
-const twoTo32 = 0x1_0000_0000;
 
 /** Bytes to write: one view, or several that stand one after another (a fetch over several segments). */
 export type Bytes = Uint8Array | readonly Uint8Array[];
@@ -94,7 +94,7 @@ export class WireWriter {
 
   int16(value: number): void {
     const at = this.#reserve(2);
-    this.#block.writeInt16BE(value, at);
+    putInt16(this.#block, at, value);
   }
 
   uint16(value: number): void {
@@ -104,7 +104,7 @@ export class WireWriter {
 
   int32(value: number): void {
     const at = this.#reserve(4);
-    this.#block.writeInt32BE(value, at);
+    putInt32(this.#block, at, value);
   }
 
   uint32(value: number): void {
@@ -124,9 +124,7 @@ export class WireWriter {
       return;
     }
     if (!Number.isSafeInteger(value)) throw new ProtocolError(`${value} is no 64-bit integer that a number can hold`);
-    const high = Math.floor(value / twoTo32);
-    this.#block.writeInt32BE(high, at);
-    this.#block.writeUInt32BE(value - high * twoTo32, at + 4);
+    putInt64(this.#block, at, value);
   }
 
   unsignedVarint(value: number): void {

@@ -1,10 +1,11 @@
 // Writes format 2 batches: byte for byte what Kafka's own builder writes when nothing is compressed.
 
+import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
 import { isLater, timeBetween, type Timestamp } from '../../core/timestamp.ts';
 import { compress } from './compression/compression.ts';
 import { compressionIdOf, type CompressionType } from './compression-type.ts';
-import { sizeOfVarint, sizeOfVarlong, writeInt64, writeVarint, writeVarlong } from './int64.ts';
+import { sizeOfVarint, sizeOfVarlong, writeVarint, writeVarlong } from './varints.ts';
 import type { RecordCursor } from './record.ts';
 import { attributeBits, logOverheadBytes, RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
@@ -172,7 +173,7 @@ function writeHeader(batch: Buffer, options: BatchOptions, totals: HeaderTotals)
     (options.isTransactional === true ? attributeBits.transactional : 0) |
     (options.isControl === true ? attributeBits.control : 0) |
     (options.deleteHorizonMs === undefined ? 0 : attributeBits.deleteHorizon);
-  writeInt64(batch, 0, options.baseOffset ?? 0);
+  putInt64(batch, 0, options.baseOffset ?? 0);
   batch.writeInt32BE(batch.length - logOverheadBytes, 8);
   batch.writeInt32BE(options.partitionLeaderEpoch ?? -1, 12);
   batch.writeInt8(2, 16);
@@ -180,7 +181,7 @@ function writeHeader(batch: Buffer, options: BatchOptions, totals: HeaderTotals)
   batch.writeInt32BE(totals.lastOffsetDelta, 23);
   writeTimestamp(batch, 27, totals.baseTimestamp);
   writeTimestamp(batch, 35, totals.maxTimestamp);
-  writeInt64(batch, 43, options.producerId ?? -1);
+  putInt64(batch, 43, options.producerId ?? -1);
   batch.writeInt16BE(options.producerEpoch ?? -1, 51);
   batch.writeInt32BE(options.baseSequence ?? -1, 53);
   batch.writeInt32BE(totals.recordCount, 57);
@@ -188,7 +189,7 @@ function writeHeader(batch: Buffer, options: BatchOptions, totals: HeaderTotals)
 }
 
 function writeTimestamp(batch: Buffer, position: number, timestamp: Timestamp): void {
-  if (typeof timestamp === 'number') writeInt64(batch, position, timestamp);
+  if (typeof timestamp === 'number') putInt64(batch, position, timestamp);
   else batch.writeBigInt64BE(BigInt(timestamp), position);
 }
 

@@ -1,12 +1,12 @@
 // Message formats 0 and 1, read-only: Kafka writes them no longer, old directories still hold them. A batch is
 // one message there; a compressed batch is a message whose value holds the compressed messages.
 
+import { int64At } from '../../core/big-endian.ts';
 import { crc32 } from 'node:zlib';
 import { compressionTypeOf } from './compression-type.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { decompress } from './compression/compression.ts';
 import { corruptRecord, invalidRecord } from './errors.ts';
-import { readInt64 } from './int64.ts';
 
 const logOverheadBytes = 12;
 const crcAt = 12;
@@ -82,7 +82,7 @@ export function legacyChecksum(buffer: Buffer, position: number): number {
 /** Offset of the first message: known without reading the value only when nothing is compressed. */
 export function legacyBaseOffset(buffer: Buffer, position: number): number {
   const first = readLegacyMessages(buffer, position)[0];
-  return first === undefined ? readInt64(buffer, position) : first.offset;
+  return first === undefined ? int64At(buffer, position) : first.offset;
 }
 
 /** All messages of the batch at `position`. Throws RecordsError where the bytes do not hold together. */
@@ -160,8 +160,8 @@ function readMessage(buffer: Buffer, position: number): LegacyMessage {
   const magic = buffer.readInt8(position + magicAt);
   const size = buffer.readInt32BE(position + 8);
   if (size < legacyOverhead(magic)) throw invalidRecord('Found invalid record structure');
-  const timestamp = magic === 0 ? -1 : readInt64(buffer, position + timestampAt);
-  return new LegacyMessage(buffer, position, readInt64(buffer, position), timestamp);
+  const timestamp = magic === 0 ? -1 : int64At(buffer, position + timestampAt);
+  return new LegacyMessage(buffer, position, int64At(buffer, position), timestamp);
 }
 
 function endOfField(buffer: Buffer, at: number, end: number): number {

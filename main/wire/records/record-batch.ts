@@ -1,10 +1,10 @@
 // A view of one record batch inside a buffer: reads header fields and patches them in place, without copies.
 // Format 2 throughout; of the old formats 0 and 1 the fields they have (what they lack reads as Kafka's "none").
 
+import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32At } from '../../core/big-endian.ts';
 import { compressionTypeOf, type CompressionType } from './compression-type.ts';
 import { crc32c } from './crc32c.ts';
 import { corruptRecord } from './errors.ts';
-import { readInt64, writeInt64 } from './int64.ts';
 import { legacyBaseOffset, legacyChecksum, legacyOverhead } from './legacy.ts';
 
 /** Base offset and batch length: what stands before the bytes that batchLength counts. */
@@ -70,11 +70,11 @@ export class RecordBatch {
   }
 
   get sizeInBytes(): number {
-    return this.buffer.readInt32BE(this.position + lengthAt) + logOverheadBytes;
+    return int32At(this.buffer, this.position + lengthAt) + logOverheadBytes;
   }
 
   get magic(): number {
-    return this.buffer.readInt8(this.position + magicAt);
+    return int8At(this.buffer, this.position + magicAt);
   }
 
   get isLegacy(): boolean {
@@ -84,16 +84,16 @@ export class RecordBatch {
   /** Offset of the first record. Of a compressed batch in an old format it takes decompressing to know. */
   get baseOffset(): number {
     if (this.isLegacy && this.compressionId !== 0) return legacyBaseOffset(this.buffer, this.position);
-    return readInt64(this.buffer, this.position);
+    return int64At(this.buffer, this.position);
   }
 
   get lastOffsetDelta(): number {
-    return this.isLegacy ? 0 : this.buffer.readInt32BE(this.position + lastOffsetDeltaAt);
+    return this.isLegacy ? 0 : int32At(this.buffer, this.position + lastOffsetDeltaAt);
   }
 
   get lastOffset(): number {
     // Old formats store the last offset in the place of the first.
-    return readInt64(this.buffer, this.position) + this.lastOffsetDelta;
+    return int64At(this.buffer, this.position) + this.lastOffsetDelta;
   }
 
   get nextOffset(): number {
@@ -102,18 +102,18 @@ export class RecordBatch {
 
   /** −1 when not set yet, and in old formats. */
   get partitionLeaderEpoch(): number {
-    return this.isLegacy ? -1 : this.buffer.readInt32BE(this.position + leaderEpochAt);
+    return this.isLegacy ? -1 : int32At(this.buffer, this.position + leaderEpochAt);
   }
 
   /** The stored checksum. */
   get crc(): number {
-    return this.buffer.readUInt32BE(this.position + (this.isLegacy ? legacyCrcAt : crcAt));
+    return uint32At(this.buffer, this.position + (this.isLegacy ? legacyCrcAt : crcAt));
   }
 
   get attributes(): number {
     return this.isLegacy
       ? this.buffer.readUInt8(this.position + legacyAttributesAt)
-      : this.buffer.readInt16BE(this.position + attributesAt);
+      : int16At(this.buffer, this.position + attributesAt);
   }
 
   get compressionId(): number {
@@ -157,7 +157,7 @@ export class RecordBatch {
 
   /** What the records' timestamp deltas count from. */
   get baseTimestamp(): number {
-    return this.isLegacy ? this.maxTimestamp : readInt64(this.buffer, this.position + baseTimestampAt);
+    return this.isLegacy ? this.maxTimestamp : int64At(this.buffer, this.position + baseTimestampAt);
   }
 
   /** The same with all its digits, of format 2. */
@@ -168,11 +168,11 @@ export class RecordBatch {
   get maxTimestamp(): number {
     const magic = this.magic;
     if (magic === 0) return -1;
-    return readInt64(this.buffer, this.position + (magic === 1 ? legacyTimestampAt : maxTimestampAt));
+    return int64At(this.buffer, this.position + (magic === 1 ? legacyTimestampAt : maxTimestampAt));
   }
 
   get producerId(): number {
-    return this.isLegacy ? -1 : readInt64(this.buffer, this.position + producerIdAt);
+    return this.isLegacy ? -1 : int64At(this.buffer, this.position + producerIdAt);
   }
 
   get hasProducerId(): boolean {
@@ -180,11 +180,11 @@ export class RecordBatch {
   }
 
   get producerEpoch(): number {
-    return this.isLegacy ? -1 : this.buffer.readInt16BE(this.position + producerEpochAt);
+    return this.isLegacy ? -1 : int16At(this.buffer, this.position + producerEpochAt);
   }
 
   get baseSequence(): number {
-    return this.isLegacy ? -1 : this.buffer.readInt32BE(this.position + baseSequenceAt);
+    return this.isLegacy ? -1 : int32At(this.buffer, this.position + baseSequenceAt);
   }
 
   get lastSequence(): number {
@@ -194,7 +194,7 @@ export class RecordBatch {
 
   /** How many records the header declares; null in old formats, which don't say. */
   get recordCount(): number | null {
-    return this.isLegacy ? null : this.buffer.readInt32BE(this.position + recordCountAt);
+    return this.isLegacy ? null : int32At(this.buffer, this.position + recordCountAt);
   }
 
   /** Where the records (possibly compressed) of a format 2 batch begin in the buffer. */
@@ -235,17 +235,17 @@ export class RecordBatch {
 
   /** In place; outside the checksum of format 2. */
   setBaseOffset(offset: number): void {
-    writeInt64(this.buffer, this.position, offset);
+    putInt64(this.buffer, this.position, offset);
   }
 
   /** In place: moves the whole batch so that its last record stands at `offset`. */
   setLastOffset(offset: number): void {
-    writeInt64(this.buffer, this.position, offset - this.lastOffsetDelta);
+    putInt64(this.buffer, this.position, offset - this.lastOffsetDelta);
   }
 
   /** In place; outside the checksum. */
   setPartitionLeaderEpoch(leaderEpoch: number): void {
-    this.buffer.writeInt32BE(leaderEpoch, this.position + leaderEpochAt);
+    putInt32(this.buffer, this.position + leaderEpochAt, leaderEpoch);
   }
 
   /**
@@ -256,19 +256,20 @@ export class RecordBatch {
     if (this.timestampType === type && isSame) return;
     // Kafka builds the attributes anew here: bits that no reader knows are dropped.
     const kept = this.attributes & (attributeBits.compression | 0x70);
-    this.buffer.writeInt16BE(
-      kept | (type === 'LogAppendTime' ? attributeBits.logAppendTime : 0),
+    putInt16(
+      this.buffer,
       this.position + attributesAt,
+      kept | (type === 'LogAppendTime' ? attributeBits.logAppendTime : 0),
     );
-    writeInt64(this.buffer, this.position + maxTimestampAt, maxTimestamp);
+    putInt64(this.buffer, this.position + maxTimestampAt, maxTimestamp);
     this.updateChecksum();
   }
 
   /** In place, with a new checksum. */
   setProducerState(producerId: number, producerEpoch: number, baseSequence: number): void {
-    writeInt64(this.buffer, this.position + producerIdAt, producerId);
-    this.buffer.writeInt16BE(producerEpoch, this.position + producerEpochAt);
-    this.buffer.writeInt32BE(baseSequence, this.position + baseSequenceAt);
+    putInt64(this.buffer, this.position + producerIdAt, producerId);
+    putInt16(this.buffer, this.position + producerEpochAt, producerEpoch);
+    putInt32(this.buffer, this.position + baseSequenceAt, baseSequence);
     this.updateChecksum();
   }
 
@@ -284,12 +285,12 @@ export class RecordBatch {
 export function wholeBatchSize(buffer: Buffer, position: number, end = buffer.length): number {
   const remaining = end - position;
   if (remaining < logOverheadBytes) return 0;
-  const length = buffer.readInt32BE(position + lengthAt);
+  const length = int32At(buffer, position + lengthAt);
   if (length < leastRecordBytes) {
     throw corruptRecord(`Record size ${length} is less than the minimum record overhead (${leastRecordBytes})`);
   }
   if (remaining < headerUpToMagicBytes) return 0;
-  const magic = buffer.readInt8(position + magicAt);
+  const magic = int8At(buffer, position + magicAt);
   if (magic < 0 || magic > 2) throw corruptRecord(`Invalid magic found in record: ${magic}`);
   return remaining < length + logOverheadBytes ? 0 : length + logOverheadBytes;
 }

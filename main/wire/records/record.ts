@@ -4,7 +4,7 @@ import { nameOfBytes } from '../../core/header-name.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { decompress, type DecompressOptions } from './compression/compression.ts';
 import { corruptRecord, invalidRecord, type RecordsError } from './errors.ts';
-import { bigVarlongAt } from './int64.ts';
+import { bigVarlongAt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 

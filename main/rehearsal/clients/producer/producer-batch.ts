@@ -1,9 +1,9 @@
 // One batch of one partition, from its first record to its answer. Records are written into the batch at once; the
 // producer's id and sequence are put in when it is drained, because only then its place in the order is known.
 
+import { putInt64 } from '../../../core/big-endian.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
-import { writeInt64 } from '../../../wire/records/int64.ts';
 import { RecordBatch } from '../../../wire/records/record-batch.ts';
 
 export type SendOutcome =
@@ -81,7 +81,7 @@ export class ProducerBatch {
   /** Gives the batch its place in the producer's order, also anew after a new epoch. */
   setSequence(producerId: number, producerEpoch: number, baseSequence: number): void {
     const bytes = this.bytes();
-    writeInt64(bytes, producerIdAt, producerId);
+    putInt64(bytes, producerIdAt, producerId);
     bytes.writeInt16BE(producerEpoch, producerEpochAt);
     bytes.writeInt32BE(baseSequence, baseSequenceAt);
     new RecordBatch(bytes).updateChecksum();

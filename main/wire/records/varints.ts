@@ -1,19 +1,6 @@
-// 64-bit integers of stored batches as numbers: exact within ±2^53, rounded beyond. A stored batch is never
-// rewritten from a rounded value: what is not meant to change is not touched.
+// Signed varints and varlongs, as records have them: their sizes, and how they are written.
 
 import { base128, readBase128 } from '../../core/base-128.ts';
-
-const two32 = 4294967296;
-
-export function readInt64(buffer: Buffer, position: number): number {
-  return buffer.readInt32BE(position) * two32 + buffer.readUInt32BE(position + 4);
-}
-
-export function writeInt64(buffer: Buffer, position: number, value: number): void {
-  const high = Math.floor(value / two32);
-  buffer.writeInt32BE(high, position);
-  buffer.writeUInt32BE(value - high * two32, position + 4);
-}
 
 /** How many bytes a signed varint takes. */
 export function sizeOfVarint(value: number): number {

@@ -1,0 +1,63 @@
+// Big-endian integers in a Buffer, for paths that run with every request or batch. Node's own methods check their arguments
+// through three further calls, which cost more than the read until V8 has optimised the caller. Whatever is unusual (a position
+// outside the buffer, a value that does not fit) is left to those methods, so that results and errors are theirs.
+
+const twoTo32 = 0x1_0000_0000;
+
+export function int8At(buffer: Buffer, position: number): number {
+  const byte = buffer[position];
+  return byte === undefined ? buffer.readInt8(position) : (byte << 24) >> 24;
+}
+
+export function int16At(buffer: Buffer, position: number): number {
+  const first = buffer[position];
+  const last = buffer[position + 1];
+  if (first === undefined || last === undefined) return buffer.readInt16BE(position);
+  return ((first << 24) >> 16) | last;
+}
+
+export function int32At(buffer: Buffer, position: number): number {
+  const first = buffer[position];
+  const last = buffer[position + 3];
+  if (first === undefined || last === undefined) return buffer.readInt32BE(position);
+  return (first << 24) | ((buffer[position + 1] ?? 0) << 16) | ((buffer[position + 2] ?? 0) << 8) | last;
+}
+
+export function uint32At(buffer: Buffer, position: number): number {
+  return int32At(buffer, position) >>> 0;
+}
+
+export function putInt16(buffer: Buffer, position: number, value: number): void {
+  if ((value << 16) >> 16 !== value || position < 0 || position + 2 > buffer.length) {
+    buffer.writeInt16BE(value, position);
+    return;
+  }
+  buffer[position] = value >> 8;
+  buffer[position + 1] = value;
+}
+
+export function putInt32(buffer: Buffer, position: number, value: number): void {
+  if ((value | 0) !== value || position < 0 || position + 4 > buffer.length) {
+    buffer.writeInt32BE(value, position);
+    return;
+  }
+  buffer[position] = value >> 24;
+  buffer[position + 1] = value >> 16;
+  buffer[position + 2] = value >> 8;
+  buffer[position + 3] = value;
+}
+
+/** Exact within ±2^53, rounded beyond. */
+export function int64At(buffer: Buffer, position: number): number {
+  const high = int32At(buffer, position);
+  const low = int32At(buffer, position + 4);
+  // Most fit in 32 bits. A product would be a number on the heap, and so would every offset that is computed from it.
+  return high === low >> 31 ? low : high * twoTo32 + (low >>> 0);
+}
+
+export function putInt64(buffer: Buffer, position: number, value: number): void {
+  const isSmall = (value | 0) === value;
+  const high = isSmall ? value >> 31 : Math.floor(value / twoTo32);
+  putInt32(buffer, position, high);
+  putInt32(buffer, position + 4, isSmall ? value : (value - high * twoTo32) | 0);
+}
