@@ -1,16 +1,22 @@
-// Composes the codec of one (message, version) from closures, one per field. What a version does not have costs
+// Composes the codec of one (message, version) from those of its fields. What a version does not have costs
 // nothing when reading. Errors carry the path of the field; every length is checked before anything is allocated.
 // Fields are gone through by index: an iterator is garbage until the code is optimised, and a broker at rest never gets there.
 
 import { locate, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
+import {
+  asFunctions,
+  structReader,
+  structWriter,
+  type FunctionCodec,
+  type Struct,
+  type StructField,
+  type ValueCodec,
+  type Values,
+} from './struct-functions.ts';
 import { includesVersion, parseVersions } from './versions.ts';
 import type { WireReader } from './wire-reader.ts';
 import { bytesLength, WireWriter, type Bytes } from './wire-writer.ts';
-
-type Values = Record<string, unknown>;
-type Read = (reader: WireReader) => unknown;
-type Write = (writer: WireWriter, value: unknown) => void;
 
 export type Codec = {
   /** Fewest bytes an encoded value can take. */
@@ -18,8 +24,6 @@ export type Codec = {
   readonly read: (reader: WireReader) => Values;
   readonly write: (writer: WireWriter, value: Values) => void;
 };
-
-type ValueCodec = { readonly bytesMin: number; readonly read: Read; readonly write: Write };
 
 function existsIn(versions: string | null, version: number): boolean {
   return versions !== null && includesVersion(parseVersions(versions), version);
@@ -83,75 +87,40 @@ function isDefaultStruct(fields: Fields): IsDefault {
 
 /** Codec of a struct or message body in one version. */
 export function compileCodec(fields: Fields, version: number, flexible: boolean): Codec {
-  const names: string[] = [];
-  const codecs: ValueCodec[] = [];
-  const defaults: unknown[] = [];
-  const all: DecodedField[] = [];
+  const all: StructField[] = [];
   const tagged: TaggedCodec[] = [];
   const missing: OptionalField[] = [];
   let bytesMin = flexible ? 1 : 0;
   for (const [name, field] of Object.entries(fields)) {
-    const value = defaultOf(field);
-    const decoded: DecodedField = { name, value, read: null };
-    all.push(decoded);
+    let codec: ValueCodec | null = null;
     if (!existsIn(field.versions, version)) {
       if (!field.ignorable) missing.push({ name, isDefault: compileIsDefault(field) });
     } else if (existsIn(field.tagged, version)) {
-      const codec = compileField(field, version, flexible, true);
-      tagged.push({ name, isDefault: compileIsDefault(field), tag: field.tag, codec });
+      const inTag = asFunctions(compileField(field, version, flexible, true));
+      tagged.push({ name, isDefault: compileIsDefault(field), tag: field.tag, codec: inTag });
     } else {
-      const codec = compileField(field, version, flexible, false);
-      names.push(name);
-      codecs.push(codec);
-      defaults.push(value);
-      decoded.read = codec.read;
+      codec = compileField(field, version, flexible, false);
       bytesMin += codec.bytesMin;
     }
+    all.push({ name, default: defaultOf(field), codec });
   }
   tagged.sort((a, b) => a.tag - b.tag);
-  const writes = codecs.map((codec) => codec.write);
-  const count = names.length;
-
-  function read(reader: WireReader): Values {
-    // Field by field, each once: a copy of the defaults that is then written over takes half as long again.
-    const values: Values = {};
-    let index = 0;
-    try {
-      for (; index < all.length; index++) {
-        const { name, value, read: readValue } = all[index] as DecodedField;
-        values[name] = readValue === null ? value : readValue(reader);
-      }
-    } catch (error) {
-      throw locate(error, (all[index] as DecodedField).name);
-    }
-    if (flexible) readTagged(reader, values, tagged);
-    return values;
-  }
-
-  function write(writer: WireWriter, values: Values): void {
-    if (missing.length > 0) refuseMissing(values, missing, version);
-    let index = 0;
-    try {
-      for (; index < count; index++) {
-        const value = values[names[index] as string];
-        (writes[index] as Write)(writer, value === undefined ? defaults[index] : value);
-      }
-    } catch (error) {
-      throw locate(error, names[index] as string);
-    }
-    if (flexible) writeTagged(writer, values, tagged);
-    else refuseUnknownTags(values, version);
-  }
-
-  return { bytesMin, read, write };
+  const struct: Struct = {
+    fields: all,
+    readTagged: flexible ? (reader, values, count) => readTagged(reader, values, count, tagged) : null,
+    writeRest: (writer, values) => {
+      refuseMissing(values, missing, version);
+      if (flexible) writeTagged(writer, values, tagged);
+      else refuseUnknownTags(values, version);
+    },
+  };
+  return { bytesMin, read: structReader(struct), write: structWriter(struct) };
 }
 
 const noTags: readonly UnknownTaggedField[] = [];
 
-/** In the order of the schema, which is that of the bytes; `read` is null where `value` stands for it. */
-type DecodedField = { readonly name: string; readonly value: unknown; read: Read | null };
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
-type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: ValueCodec };
+type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: FunctionCodec };
 
 function refuseMissing(values: Values, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {
@@ -169,9 +138,7 @@ function refuseUnknownTags(values: Values, version: number): void {
   }
 }
 
-function readTagged(reader: WireReader, values: Values, tagged: readonly TaggedCodec[]): void {
-  const count = reader.unsignedVarint();
-  if (count === 0) return;
+function readTagged(reader: WireReader, values: Values, count: number, tagged: readonly TaggedCodec[]): void {
   if (count * 2 > reader.remaining) throw new ProtocolError(`${count} tagged fields do not fit in the bytes left`);
   const unknown: UnknownTaggedField[] = [];
   for (let index = 0; index < count; index++) {
@@ -280,8 +247,9 @@ function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
 const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 'bytes', 'records']);
 
 /** On the wire these can be null in any version; where the schema does not allow it, it is an error. */
-function refuseNull(codec: ValueCodec, kind: PrimitiveKind): ValueCodec {
-  if (!mayBeNull.has(kind)) return codec;
+function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
+  if (!mayBeNull.has(kind)) return nullable;
+  const codec = asFunctions(nullable);
   return {
     bytesMin: codec.bytesMin,
     read: (reader) => {
@@ -297,7 +265,7 @@ function refuseNull(codec: ValueCodec, kind: PrimitiveKind): ValueCodec {
 }
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
-  const element = elementCodec(field.element, version, flexible);
+  const element = asFunctions(elementCodec(field.element, version, flexible));
   // An element may take no bytes at all in old versions; Kafka counts it as one.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;
@@ -347,37 +315,33 @@ function elementCodec(element: Field['element'], version: number, flexible: bool
 }
 
 function primitiveCodec(kind: PrimitiveKind, flexible: boolean): ValueCodec {
+  const by = (method: keyof WireReader & keyof WireWriter, bytesMin: number) => ({
+    bytesMin,
+    read: method,
+    write: method,
+  });
   switch (kind) {
     case 'bool':
-      return { bytesMin: 1, read: (r) => r.bool(), write: (w, v) => w.bool(v as boolean) };
     case 'int8':
-      return { bytesMin: 1, read: (r) => r.int8(), write: (w, v) => w.int8(v as number) };
+      return by(kind, 1);
     case 'int16':
-      return { bytesMin: 2, read: (r) => r.int16(), write: (w, v) => w.int16(v as number) };
     case 'uint16':
-      return { bytesMin: 2, read: (r) => r.uint16(), write: (w, v) => w.uint16(v as number) };
+      return by(kind, 2);
     case 'int32':
-      return { bytesMin: 4, read: (r) => r.int32(), write: (w, v) => w.int32(v as number) };
     case 'uint32':
-      return { bytesMin: 4, read: (r) => r.uint32(), write: (w, v) => w.uint32(v as number) };
+      return by(kind, 4);
     case 'int64':
-      return { bytesMin: 8, read: (r) => r.int64(), write: (w, v) => w.int64(v as number) };
-    case 'int64Saturating':
-      return { bytesMin: 8, read: (r) => r.int64Saturating(), write: (w, v) => w.int64(v as number) };
-    case 'int64Exact':
-      return { bytesMin: 8, read: (r) => r.int64Exact(), write: (w, v) => w.int64(v as bigint) };
     case 'float64':
-      return { bytesMin: 8, read: (r) => r.float64(), write: (w, v) => w.float64(v as number) };
+      return by(kind, 8);
+    case 'int64Saturating':
+    case 'int64Exact':
+      return { bytesMin: 8, read: kind, write: 'int64' };
     case 'uuid':
-      return { bytesMin: 16, read: (r) => r.uuid(), write: (w, v) => w.uuid(v as string) };
+      return by(kind, 16);
     case 'string':
-      return flexible
-        ? { bytesMin: 1, read: (r) => r.compactString(), write: (w, v) => w.compactString(v as string | null) }
-        : { bytesMin: 2, read: (r) => r.string(), write: (w, v) => w.string(v as string | null) };
+      return flexible ? by('compactString', 1) : by('string', 2);
     case 'bytes':
     case 'records':
-      return flexible
-        ? { bytesMin: 1, read: (r) => r.compactBytes(), write: (w, v) => w.compactBytes(v as Bytes | null) }
-        : { bytesMin: 4, read: (r) => r.bytes(), write: (w, v) => w.bytes(v as Bytes | null) };
+      return flexible ? by('compactBytes', 1) : by('bytes', 4);
   }
 }
