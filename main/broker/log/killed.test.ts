@@ -45,19 +45,25 @@ function dyingDisk(disk: Disk, changesMax: number): Disk {
   });
 }
 
-const settings = { 'internal.segment.bytes': '150000', 'index.interval.bytes': '2000' };
+/** With large segments recovery passes most batches of each; with small ones there are many that were rolled. */
+const settingsOf = (seed: number) => ({
+  'internal.segment.bytes': seed < 60 ? '150000' : '30000',
+  'index.interval.bytes': '2000',
+});
 
 /** The same for the same seed, up to the kill. Returns what was acknowledged and not cut away since. */
 function work(disk: Disk, seed: number): string[] {
   const random = seededRandom(seed, 'work');
   const acknowledged: string[] = [];
-  const log = openKitLog({ disk, settings });
+  const log = openKitLog({ disk, settings: settingsOf(seed) });
   const sequences = new Map<number, number>();
   let epoch = 0;
   let firstProducerId = 0;
   try {
     for (let step = 0; step < 60; step++) {
       const dice = random.below(14);
+      // Writes the checkpoint of epochs, as a timer does in a broker.
+      if (step % 7 === seed % 7) log.flush();
       if (dice === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
       else if (dice === 1 && log.logEndOffset > 0) {
         // The batches are of one record.
@@ -97,6 +103,16 @@ function work(disk: Disk, seed: number): string[] {
   return acknowledged;
 }
 
+/** A recovery that reads every segment makes their indexes anew, and is killed on its way. */
+function killInRecovery(disk: Disk, seed: number): void {
+  const dying = dyingDisk(disk, seededRandom(seed, 'second kill').below(30));
+  try {
+    openKitLog({ disk: dying, settings: settingsOf(seed), hadCleanShutdown: false }).abandon();
+  } catch (error) {
+    if (!(error instanceof Killed)) throw error;
+  }
+}
+
 function stateOf(log: PartitionLog): unknown {
   return {
     end: log.logEndOffset,
@@ -109,14 +125,16 @@ function stateOf(log: PartitionLog): unknown {
   };
 }
 
-test.each(Array.from({ length: 60 }, (_, seed) => seed))(
+test.each(Array.from({ length: 150 }, (_, seed) => seed))(
   'seed %i: whatever change of a file the kill comes with, nothing acknowledged is missing and all is as after a full recovery',
   (seed) => {
+    const settings = settingsOf(seed);
     const changesMax = 10 + seededRandom(seed, 'kill').below(190);
     const [opened, checked] = [true, false].map((hasKeptPower) => {
       const { disk } = new SimulatedWorld({ seed }).runtimeFor(1);
       disk.makeDirectory('/data');
       const acknowledged = work(dyingDisk(disk, changesMax), seed);
+      if (seed % 3 === 0) killInRecovery(disk, seed);
       const log = openKitLog({ disk, settings, hadCleanShutdown: false, hasKeptPower });
       const found = contents(log);
       for (const line of acknowledged) if (line !== 'marker') expect(found).toContain(line);
@@ -131,10 +149,16 @@ test.each(Array.from({ length: 60 }, (_, seed) => seed))(
   },
 );
 
-test('every byte is read after a power loss, hardly any after a kill, and what a killed process left is safe after a flush', () => {
+const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
+
+/** A formatted log directory on node 3, and how many bytes its last opening has read. */
+function countedDirectory(settings: Record<string, string> = {}) {
   const world = new SimulatedWorld({ seed: 1 });
+  const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 3, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
+  formatLogDirectory({ disk: world.runtimeFor(3).disk, path: '/n', ...identity });
   let readBytes = 0;
   const open = (): LogDirectory => {
+    readBytes = 0;
     const { disk } = world.runtimeFor(3);
     const openFile = disk.open.bind(disk);
     disk.open = (path, mode) => {
@@ -146,7 +170,7 @@ test('every byte is read after a power loss, hardly any after a kill, and what a
       };
       return { ...file, read };
     };
-    const configFor = () => logConfigFrom({ 'segment.index.bytes': '4096' });
+    const configFor = () => logConfigFrom({ 'segment.index.bytes': '4096', ...settings });
     const clock = movableClock();
     return LogDirectory.open({
       disk,
@@ -158,22 +182,44 @@ test('every byte is read after a power loss, hardly any after a kill, and what a
       configFor,
     });
   };
-  const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
-  const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 3, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
-  formatLogDirectory({ disk: world.runtimeFor(3).disk, path: '/n', ...identity });
+  return { world, open, readBytes: () => readBytes };
+}
+
+test('every byte is read after a power loss, hardly any after a kill, and what a killed process left is safe after a flush', () => {
+  const { world, open, readBytes } = countedDirectory();
   const value = 'v'.repeat(100_000);
   const first = open().createLog('t', toPartitionId(0), topicId);
   for (let count = 0; count < 30; count++) append(first, [value]);
 
   world.kill(3);
-  readBytes = 0;
   const second = open().getLog('t', toPartitionId(0));
   expect(second?.logEndOffset).toBe(30);
-  expect(readBytes).toBeLessThan(300_000);
+  expect(readBytes()).toBeLessThan(300_000);
   second?.flush();
 
   world.crash(3);
-  readBytes = 0;
   expect(open().getLog('t', toPartitionId(0))?.logEndOffset).toBe(30);
-  expect(readBytes).toBeGreaterThan(3_000_000);
+  expect(readBytes()).toBeGreaterThan(3_000_000);
+});
+
+test('segments that were rolled before a kill are not read again, and are safe after a flush', () => {
+  const { world, open, readBytes } = countedDirectory({ 'internal.segment.bytes': '1000000' });
+  const first = open().createLog('t', toPartitionId(0), topicId);
+  append(first, ['first']);
+  first.flush();
+  // The sync that follows a roll does not end before the kill.
+  world.disk(3).syncDelayMs = 1000;
+  // So close together that to pass their headers is to read them.
+  for (let count = 0; count < 1000; count++) append(first, ['v'.repeat(3000)]);
+  expect(first.segments).toHaveLength(4);
+
+  world.kill(3);
+  const second = open().getLog('t', toPartitionId(0));
+  expect(readBytes()).toBeLessThan(300_000);
+  expect(second?.epochEntries).toEqual([{ epoch: 0, startOffset: 0 }]);
+  second?.flush();
+
+  world.crash(3);
+  const third = open().getLog('t', toPartitionId(0));
+  expect(third && contents(third, 0, 100_000).length).toBe(1001);
 });

@@ -6,9 +6,10 @@ import type { Journal } from '../../core/journal.ts';
 import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
 import { forEachStoredBatch } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
-import type { LeaderEpochs } from './leader-epochs.ts';
+import type { EpochEntry } from './log-types.ts';
+import { LeaderEpochs } from './leader-epochs.ts';
 import { ProducerSnapshots, snapshotOffsets } from './producer-snapshots.ts';
-import { recoverSegment } from './segment-recovery.ts';
+import { endsAsCheckpointed, recoverSegment } from './segment-recovery.ts';
 import { Segment, type SegmentEnvironment } from './segment.ts';
 import {
   cleanedSuffix,
@@ -84,10 +85,11 @@ class Recovery {
 
   load(): LoadedLog {
     const { hadCleanShutdown, logStartOffset, epochs } = this.#options;
+    const checkpointed = epochs.entries.slice();
     // A segment without an index is walked as it is loaded, the others below.
     this.#forgetUncertainEpochs();
     this.#loadSegments(this.#options.isNew ? [] : this.#finishInterrupted(this.#list()));
-    if (!hadCleanShutdown) this.#recoverUnflushed();
+    if (!hadCleanShutdown) this.#recoverUnflushed(checkpointed);
     else this.#recoverDamagedEnd();
     const end = this.#endOfSegments();
     const active = this.#segments.at(-1) ?? this.#addFirstSegment();
@@ -214,11 +216,11 @@ class Recovery {
     if (!hadCleanShutdown) epochs.truncateFromEnd(recoveryPoint);
   }
 
-  #recoverUnflushed(): void {
+  #recoverUnflushed(checkpointed: readonly EpochEntry[]): void {
     const { recoveryPoint } = this.#options;
     this.#forgetUncertainEpochs();
     const floor = this.#segments.findLastIndex((segment) => segment.baseOffset <= recoveryPoint);
-    for (let index = Math.max(0, floor); index < this.#segments.length; index++) {
+    for (let index = this.#passRolled(Math.max(0, floor), checkpointed); index < this.#segments.length; index++) {
       const segment = this.#segments[index];
       if (segment === undefined || this.#recoverSegment(segment) === 0) continue;
       this.#findings.push(
@@ -226,6 +228,26 @@ class Recovery {
       );
       this.#deleteSegments(this.#segments.splice(index + 1));
       return;
+    }
+  }
+
+  /**
+   * On a machine that has run on, a segment that was rolled need not be read again. The snapshot at its end is the proof: a roll
+   * writes it after the indexes, and a recovery removes it before it changes them. Returns the first segment that must be read.
+   */
+  #passRolled(from: number, checkpointed: readonly EpochEntry[]): number {
+    const { hasKeptPower, recoveryPoint, epochs } = this.#options;
+    for (let index = from; ; index++) {
+      const segment = this.#segments[index];
+      const end = this.#segments[index + 1]?.baseOffset;
+      if (hasKeptPower !== true || segment === undefined || end === undefined) return index;
+      if (!this.#snapshots.includes(end) || !endsAsCheckpointed(segment, end, new LeaderEpochs(checkpointed)))
+        return index;
+      const start = Math.max(recoveryPoint, segment.baseOffset);
+      for (const { epoch, startOffset } of checkpointed) {
+        if (startOffset >= start && startOffset < end) epochs.assign(epoch, startOffset);
+      }
+      segment.noteUnsynced();
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
+import type { LeaderEpochs } from './leader-epochs.ts';
 import { forEachHeader, forEachStoredBatch, readRange } from './log-file.ts';
 import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
@@ -17,6 +18,19 @@ export type SegmentRecovery = {
   /** What it throws as RecordsError ends the log before the batch. */
   readonly onBatch: (batch: RecordBatch) => void;
 };
+
+/**
+ * For a rolled segment on a machine that has run on: whether it ends with a whole batch of the epoch that the checkpoint names
+ * there. The checkpoint is written whole, so it then names all earlier epochs too.
+ */
+export function endsAsCheckpointed(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
+  let isNamed = false;
+  const end = forEachHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
+    const { lastOffset, partitionLeaderEpoch } = header;
+    isNamed = lastOffset < nextBaseOffset && checkpoint.epochForOffset(lastOffset) === partitionLeaderEpoch;
+  });
+  return isNamed && end === segment.sizeBytes;
+}
 
 /** Returns how many bytes were cut. */
 export function recoverSegment(segment: Segment, recovery: SegmentRecovery): number {

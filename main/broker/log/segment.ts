@@ -117,6 +117,11 @@ export class Segment {
     return this.#changeCount !== this.#syncedChangeCount;
   }
 
+  /** An earlier process wrote it, and may not have synced it. */
+  noteUnsynced(): void {
+    this.#changeCount++;
+  }
+
   canHold(lastOffset: number): boolean {
     const relative = lastOffset - this.baseOffset;
     return relative >= 0 && relative <= relativeOffsetMax;
