@@ -24,7 +24,7 @@ export function readOffsetCheckpoint(disk: Disk, path: string): Map<string, numb
   return offsets;
 }
 
-export type OffsetCheckpointLine = { readonly topic: string; readonly partition: number; readonly offset: number };
+type OffsetCheckpointLine = { readonly topic: string; readonly partition: number; readonly offset: number };
 
 export function offsetCheckpointText(lines: readonly OffsetCheckpointLine[]): string {
   const rows = lines.map((line) => `${line.topic} ${line.partition} ${line.offset}\n`);

@@ -31,7 +31,7 @@ import { LaterWrites } from './later-writes.ts';
 import { defaultLogConfig, type LogConfig } from './log-config.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
-import { OffsetCheckpoint, type NamedLine } from './offset-checkpoint.ts';
+import { OffsetCheckpoint } from './offset-checkpoint.ts';
 import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { joinPath } from './segment-names.ts';
@@ -73,6 +73,8 @@ export type LogDirectoryOptions = {
   readonly environment?: LogEnvironment;
 };
 
+type LogIdentity = Pick<PartitionLogOptions, 'directory' | 'topic' | 'partition' | 'topicId' | 'config'>;
+
 export class LogDirectory {
   /** Takes the lock, checks identity and opens every partition. Throws LogDirectoryError. */
   static open(options: LogDirectoryOptions): LogDirectory {
@@ -98,10 +100,10 @@ export class LogDirectory {
   readonly #highWatermarks: Map<string, number>;
   readonly #cleaner: LogCleaner;
   readonly #deletedLogs: DeletedLogs;
-  readonly #highWatermarkFile: OffsetCheckpoint;
-  readonly #recoveryPointFile: OffsetCheckpoint;
-  readonly #logStartFile: OffsetCheckpoint;
-  readonly #cleanedToFile: OffsetCheckpoint;
+  readonly #highWatermarkFile: OffsetCheckpoint<PartitionLog>;
+  readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
+  readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
+  readonly #cleanedToFile: OffsetCheckpoint<PartitionLog>;
   /** One for all logs. */
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
   /** Something failed that nobody waited for. */
@@ -241,14 +243,20 @@ export class LogDirectory {
 
   /** One that is new, or was closed by this process. */
   #openWhole(
-    log: Pick<PartitionLogOptions, 'directory' | 'topic' | 'partition' | 'topicId' | 'config'>,
-    offsets = { recoveryPoint: zeroOffset, logStartOffset: zeroOffset },
+    { directory, topic, partition, topicId, config }: LogIdentity,
+    { recoveryPoint, logStartOffset } = { recoveryPoint: zeroOffset, logStartOffset: zeroOffset },
   ): PartitionLog {
     return PartitionLog.open({
-      ...log,
-      ...offsets,
       environment: this.#environment,
+      directory,
+      topic,
+      partition,
+      topicId,
+      config,
+      recoveryPoint,
+      logStartOffset,
       hadCleanShutdown: true,
+      hasKeptPower: false,
       onRecoveryPointLowered: this.#onRecoveryPointLowered,
     });
   }
@@ -297,7 +305,8 @@ export class LogDirectory {
   }
 
   #everyLog(): PartitionLog[] {
-    return [...this.#logs.values(), ...this.#futures.values()];
+    // V8 copies a single iterator in one go, and steps through several.
+    return [...this.#logs.values()].concat([...this.#futures.values()]);
   }
 
   /** The high watermark that the last checkpoint of the previous run held; 0 when none. */
@@ -472,18 +481,14 @@ export class LogDirectory {
     }
   }
 
-  get #checkpoints(): readonly OffsetCheckpoint[] {
+  get #checkpoints(): readonly OffsetCheckpoint<PartitionLog>[] {
     return [this.#highWatermarkFile, this.#recoveryPointFile, this.#logStartFile, this.#cleanedToFile];
   }
 
   /** `offsetOf`: null for a log that the file need not name. */
-  #checkpoint(name: string, offsetOf: (log: PartitionLog) => number | null): OffsetCheckpoint {
-    const lines = (): NamedLine[] =>
-      this.#everyLog().flatMap((log) => {
-        const offset = offsetOf(log);
-        return offset === null ? [] : [{ name: log.name, topic: log.topic, partition: log.partition, offset }];
-      });
-    return new OffsetCheckpoint({ disk: this.#options.disk, directory: this.path, name, lines });
+  #checkpoint(name: string, offsetOf: (log: PartitionLog) => number | null): OffsetCheckpoint<PartitionLog> {
+    const logs = (): PartitionLog[] => this.#everyLog();
+    return new OffsetCheckpoint({ disk: this.#options.disk, directory: this.path, name, logs, offsetOf });
   }
 
   #noteFailure(error: unknown): void {

@@ -1,21 +1,22 @@
 import { expect, test } from 'vitest';
 import type { Disk } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { OffsetCheckpoint, type NamedLine } from './offset-checkpoint.ts';
+import { OffsetCheckpoint, type NamedLog } from './offset-checkpoint.ts';
 
 const node = 1;
 const path = '/data/recovery-point-offset-checkpoint';
 
-function setUp(): { world: SimulatedWorld; disk: Disk; lines: NamedLine[]; checkpoint: OffsetCheckpoint } {
+function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(node);
   disk.makeDirectory('/data');
-  const lines: NamedLine[] = [];
+  const lines: (NamedLog & { offset: number })[] = [];
   const checkpoint = new OffsetCheckpoint({
     disk,
     directory: '/data',
     name: 'recovery-point-offset-checkpoint',
-    lines: () => lines,
+    logs: () => lines,
+    offsetOf: ({ offset }) => (offset < 0 ? null : offset),
   });
   return { world, disk, lines, checkpoint };
 }
@@ -53,4 +54,26 @@ test('what must stand at once overtakes a renewal that is under way', async () =
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 9 };
   checkpoint.writeNow();
   expect(textOn(disk)).toBe('0\n1\nt 0 9\n');
+});
+
+test('it is written when an offset moves or a log comes or goes, and not otherwise', () => {
+  const { disk, lines, checkpoint } = setUp();
+  const first = { name: 't-0', topic: 't', partition: 0, offset: 1 };
+  const second = { name: 't-1', topic: 't', partition: 1, offset: -1 };
+  const written = (): string | null => {
+    disk.remove(path);
+    checkpoint.writeNow();
+    return disk.exists(path) ? textOn(disk) : null;
+  };
+  lines.push(first, second);
+  expect(written()).toBe('0\n1\nt 0 1\n');
+  expect(written()).toBeNull();
+  first.offset = 2;
+  expect(written()).toBe('0\n1\nt 0 2\n');
+  second.offset = 2;
+  expect(written()).toBe('0\n2\nt 0 2\nt 1 2\n');
+  lines.pop();
+  expect(written()).toBe('0\n1\nt 0 2\n');
+  lines[0] = second;
+  expect(written()).toBe('0\n1\nt 1 2\n');
 });

@@ -3,36 +3,35 @@
 // broker that waited would serve nobody and look dead. What must stand before anything else happens is written at once.
 
 import type { Disk } from '../../runtime/runtime.ts';
-import {
-  DamagedCheckpoint,
-  offsetCheckpointText,
-  readOffsetCheckpoint,
-  type OffsetCheckpointLine,
-} from './checkpoints.ts';
+import { DamagedCheckpoint, offsetCheckpointText, readOffsetCheckpoint } from './checkpoints.ts';
 import { joinPath } from './segment-names.ts';
 
 /** `name`: `topic-3`. */
-export type NamedLine = OffsetCheckpointLine & { readonly name: string };
+export type NamedLog = { readonly name: string; readonly topic: string; readonly partition: number };
 
-type OffsetCheckpointOptions = {
+type OffsetCheckpointOptions<Log> = {
   readonly disk: Disk;
   readonly directory: string;
   readonly name: string;
-  /** What it is to say now. */
-  readonly lines: () => readonly NamedLine[];
+  readonly logs: () => readonly Log[];
+  /** What it is to say of a log now; null: nothing. */
+  readonly offsetOf: (log: Log) => number | null;
 };
 
-export class OffsetCheckpoint {
-  readonly #options: OffsetCheckpointOptions;
+/** What the file says, by the same index. */
+type Lines<Log> = { readonly logs: readonly Log[]; readonly offsets: readonly number[] };
+
+export class OffsetCheckpoint<Log extends NamedLog> {
+  readonly #options: OffsetCheckpointOptions<Log>;
   readonly #path: string;
   /** What stands in the file; null while nobody knows. */
-  #written: string | null = null;
+  #written: Lines<Log> | null = null;
   /** Logs that the file may name. */
   #named: ReadonlySet<string> = new Set();
   /** The write in the background; whoever finds another one in its place has been overtaken and leaves the file alone. */
   #underWay: object | null = null;
 
-  constructor(options: OffsetCheckpointOptions) {
+  constructor(options: OffsetCheckpointOptions<Log>) {
     this.#options = options;
     this.#path = joinPath(options.directory, options.name);
   }
@@ -57,20 +56,22 @@ export class OffsetCheckpoint {
 
   /** Blocks until it is safe. */
   writeNow(): void {
-    const { text, named } = this.#compose();
-    if (text === this.#written) return;
+    const lines = this.#changedLines();
+    if (lines === null) return;
+    const { text, named } = compose(lines);
     this.#underWay = null;
     this.#written = null;
     this.#options.disk.writeFileAtomic(this.#path, Buffer.from(text));
-    this.#written = text;
+    this.#written = lines;
     this.#named = named;
   }
 
   /** The same without blocking. While an earlier one is under way it does nothing: its timer comes again. */
   async write(): Promise<void> {
     if (this.#underWay !== null) return;
-    const { text, named } = this.#compose();
-    if (text === this.#written) return;
+    const lines = this.#changedLines();
+    if (lines === null) return;
+    const { text, named } = compose(lines);
     const write = {};
     this.#underWay = write;
     this.#written = null;
@@ -78,7 +79,7 @@ export class OffsetCheckpoint {
     try {
       await this.#replace(text, () => this.#underWay === write);
       if (this.#underWay !== write) return;
-      this.#written = text;
+      this.#written = lines;
       this.#named = named;
     } finally {
       if (this.#underWay === write) this.#underWay = null;
@@ -106,11 +107,24 @@ export class OffsetCheckpoint {
     await disk.settleDirectory(directory);
   }
 
-  #compose(): { readonly text: string; readonly named: ReadonlySet<string> } {
-    const lines = this.#options.lines();
-    return {
-      text: offsetCheckpointText(lines),
-      named: new Set(lines.map(({ name }) => name)),
-    };
+  /** Null: the file says so already. Timers ask every few seconds, and of an idle broker's logs none has changed. */
+  #changedLines(): Lines<Log> | null {
+    const logs: Log[] = [];
+    const offsets: number[] = [];
+    const written = this.#written;
+    let isSame = written !== null;
+    for (const log of this.#options.logs()) {
+      const offset = this.#options.offsetOf(log);
+      if (offset === null) continue;
+      isSame &&= written?.logs[logs.length] === log && written.offsets[logs.length] === offset;
+      logs.push(log);
+      offsets.push(offset);
+    }
+    return isSame && written?.logs.length === logs.length ? null : { logs, offsets };
   }
+}
+
+function compose({ logs, offsets }: Lines<NamedLog>): { readonly text: string; readonly named: ReadonlySet<string> } {
+  const lines = logs.map(({ topic, partition }, index) => ({ topic, partition, offset: offsets[index] ?? 0 }));
+  return { text: offsetCheckpointText(lines), named: new Set(logs.map(({ name }) => name)) };
 }
