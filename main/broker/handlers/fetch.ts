@@ -54,7 +54,8 @@ function withLeaderHints(
     partitions: (topic.partitions ?? []).map((row) => {
       if (!isLedElsewhere(row)) return row;
       const topicId = toTopicId(topic.topicId ?? '');
-      return { ...row, currentLeader: hints.leaderOf(topicId, topic.topic ?? '', row.partitionIndex ?? -1) };
+      const currentLeader = hints.leaderOf(topicId, topic.topic ?? '', row.partitionIndex ?? -1);
+      return { currentLeader, ...row };
     }),
   }));
   return { ...response, responses: hinted, nodeEndpoints: isFollower ? [] : hints.nodeEndpoints };

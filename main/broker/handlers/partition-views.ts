@@ -67,20 +67,15 @@ export function partitionView(
     hidesUnavailable ? ids.filter((id) => isAlive(image, listenerName, id)) : ids;
   const replicaNodes = shown(partition.replicas);
   const isrNodes = shown(partition.inSyncReplicas);
+  const offlineReplicas = partition.replicas.filter((id) => isOffline(image, listenerName, partition, id));
   const { leader, leaderEpoch } = partition;
-  const common = {
-    partitionIndex,
-    leaderEpoch,
-    replicaNodes,
-    isrNodes,
-    offlineReplicas: partition.replicas.filter((id) => isOffline(image, listenerName, partition, id)),
-  };
-  if (!isAlive(image, listenerName, leader)) {
-    const isKnown = knowsListenerError && image.cluster.brokers.has(leader);
-    const errorCode = isKnown ? ErrorCode.LISTENER_NOT_FOUND : ErrorCode.LEADER_NOT_AVAILABLE;
-    return { ...common, errorCode, leaderId: noLeader };
-  }
+  const leaderId = isAlive(image, listenerName, leader) ? leader : noLeader;
   const isWhole =
     replicaNodes.length === partition.replicas.length && isrNodes.length === partition.inSyncReplicas.length;
-  return { ...common, errorCode: isWhole ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE, leaderId: leader };
+  let errorCode: number = isWhole ? ErrorCode.NONE : ErrorCode.REPLICA_NOT_AVAILABLE;
+  if (leaderId === noLeader) {
+    const isKnown = knowsListenerError && image.cluster.brokers.has(leader);
+    errorCode = isKnown ? ErrorCode.LISTENER_NOT_FOUND : ErrorCode.LEADER_NOT_AVAILABLE;
+  }
+  return { errorCode, partitionIndex, leaderId, leaderEpoch, replicaNodes, isrNodes, offlineReplicas };
 }

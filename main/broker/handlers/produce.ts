@@ -154,7 +154,7 @@ function toResponse(
       if (apiVersion < leaderHintVersionMin || outcome.errorCode !== ErrorCode.NOT_LEADER_OR_FOLLOWER) return row;
       hints ??= new LeaderHints(replicas, listenerName);
       const id = topicId === zeroTopicId ? zeroTopicId : toTopicId(topicId);
-      return { ...row, currentLeader: hints.leaderOf(id, name, index) };
+      return { currentLeader: hints.leaderOf(id, name, index), ...row };
     }),
   }));
   return { responses, nodeEndpoints: endpointsOf(hints) };

@@ -94,7 +94,7 @@ export class PartitionLog implements FailureNotes {
     this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
     const { epochs, isMissing, isDamaged } = this.#directory.loadEpochs();
     if (!options.hadCleanShutdown || mayBeTorn) this.#directory.noteUnsyncedFiles();
-    const loaded = loadLog({ ...options, name: this.name, epochs, isNew: this.#directory.isNew });
+    const loaded = loadLog(options, { name: this.name, epochs, isNew: this.#directory.isNew });
     this.#epochs = epochs;
     this.#segments = new SegmentList(loaded.segments);
     this.#producers = loaded.producers;

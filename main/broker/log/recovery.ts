@@ -27,15 +27,19 @@ import {
 export type RecoveryOptions = {
   readonly environment: SegmentEnvironment;
   readonly directory: string;
-  /** `topic-3`, for messages. */
-  readonly name: string;
   readonly config: LogConfig;
-  readonly epochs: LeaderEpochs;
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
   /** The machine has run on since the process before opened the log. */
   readonly hasKeptPower?: boolean;
+};
+
+/** What is known of the log when its small files have been read. */
+export type FoundLog = {
+  /** `topic-3`, for messages. */
+  readonly name: string;
+  readonly epochs: LeaderEpochs;
   /** The directory was made just now. */
   readonly isNew: boolean;
 };
@@ -53,8 +57,8 @@ export type LoadedLog = {
   readonly findings: string[];
 };
 
-export function loadLog(options: RecoveryOptions): LoadedLog {
-  return new Recovery(options).load();
+export function loadLog(options: RecoveryOptions, found: FoundLog): LoadedLog {
+  return new Recovery(options, found).load();
 }
 
 /** Silent where nothing was wrong. */
@@ -69,6 +73,7 @@ export function reportRecovery(
 
 class Recovery {
   readonly #options: RecoveryOptions;
+  readonly #found: FoundLog;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
@@ -79,16 +84,18 @@ class Recovery {
   /** As of the log's end, where recovery came that far. */
   #producers: ProducerSnapshots | null = null;
 
-  constructor(options: RecoveryOptions) {
+  constructor(options: RecoveryOptions, found: FoundLog) {
     this.#options = options;
+    this.#found = found;
   }
 
   load(): LoadedLog {
-    const { hadCleanShutdown, logStartOffset, epochs } = this.#options;
+    const { hadCleanShutdown, logStartOffset } = this.#options;
+    const { epochs } = this.#found;
     const checkpointed = epochs.entries.slice();
     // A segment without an index is walked as it is loaded, the others below.
     this.#forgetUncertainEpochs();
-    this.#loadSegments(this.#options.isNew ? [] : this.#finishInterrupted(this.#list()));
+    this.#loadSegments(this.#found.isNew ? [] : this.#finishInterrupted(this.#list()));
     if (!hadCleanShutdown) this.#recoverUnflushed(checkpointed);
     else this.#recoverDamagedEnd();
     const end = this.#endOfSegments();
@@ -212,7 +219,8 @@ class Recovery {
    * epochs is taken for its leader's and differs.
    */
   #forgetUncertainEpochs(): void {
-    const { hadCleanShutdown, recoveryPoint, epochs } = this.#options;
+    const { hadCleanShutdown, recoveryPoint } = this.#options;
+    const { epochs } = this.#found;
     if (!hadCleanShutdown) epochs.truncateFromEnd(recoveryPoint);
   }
 
@@ -236,7 +244,8 @@ class Recovery {
    * writes it after the indexes, and a recovery removes it before it changes them. Returns the first segment that must be read.
    */
   #passRolled(from: number, checkpointed: readonly EpochEntry[]): number {
-    const { hasKeptPower, recoveryPoint, epochs } = this.#options;
+    const { hasKeptPower, recoveryPoint } = this.#options;
+    const { epochs } = this.#found;
     for (let index = from; ; index++) {
       const segment = this.#segments[index];
       const end = this.#segments[index + 1]?.baseOffset;
@@ -275,14 +284,14 @@ class Recovery {
       isActive,
       onBatch: (batch) => {
         const epoch = batch.partitionLeaderEpoch;
-        const latest = this.#options.epochs.latestEpoch;
+        const latest = this.#found.epochs.latestEpoch;
         if (!hadCleanShutdown && epoch >= 0 && epoch < (latest ?? -1) && batch.baseOffset >= recoveryPoint) {
           throw corruptRecord(`a batch of epoch ${epoch} stands where epoch ${latest ?? -1} has begun`);
         }
         if (epoch >= 0 && (latest === null || epoch > latest)) {
-          this.#options.epochs.assign(epoch, batch.baseOffset);
+          this.#found.epochs.assign(epoch, batch.baseOffset);
         }
-        const aborted = producers.state.replay(batch, this.#options.name);
+        const aborted = producers.state.replay(batch, this.#found.name);
         if (aborted !== null) segment.transactionIndex.append(aborted);
         producers.mapEndOffset = batch.nextOffset;
       },
@@ -305,7 +314,8 @@ class Recovery {
 
   /** Null when there is no segment, or none that reaches the log start. */
   #endOfSegments(): Offset | null {
-    const { logStartOffset, epochs } = this.#options;
+    const { logStartOffset } = this.#options;
+    const { epochs } = this.#found;
     const last = this.#segments.at(-1);
     if (last === undefined) return null;
     const end = this.#producers === null ? last.nextOffset() : toOffset(this.#producers.mapEndOffset);
@@ -317,15 +327,10 @@ class Recovery {
   }
 
   #addFirstSegment(): Segment {
-    const { environment, directory, config, logStartOffset, isNew } = this.#options;
+    const { environment, directory, config, logStartOffset } = this.#options;
+    const { isNew } = this.#found;
     const names = isNew ? new Set<string>() : undefined;
-    const segment = new Segment({
-      environment,
-      directory,
-      baseOffset: logStartOffset,
-      config,
-      ...(names && { names }),
-    });
+    const segment = new Segment({ environment, directory, baseOffset: logStartOffset, config, names });
     if (isNew) segment.createLogFile();
     else segment.createFiles();
     this.#segments.push(segment);
@@ -336,7 +341,7 @@ class Recovery {
     rebuildProducers({
       producers,
       segments: this.#segments,
-      name: this.#options.name,
+      name: this.#found.name,
       logStartOffset: start,
       logEndOffset: end,
       nowMs: this.#options.environment.clock.wallMs(),

@@ -49,7 +49,7 @@ export type SegmentOptions = {
   /** `.swap` or `.cleaned`, behind each file's name. */
   readonly suffix?: string;
   /** What the directory holds, when that is known: saves asking the disk for each file. */
-  readonly names?: ReadonlySet<string>;
+  readonly names?: ReadonlySet<string> | undefined;
 };
 
 export class Segment {

@@ -15,7 +15,7 @@ import {
   type BrokerRegistration,
   type ControllerRegistration,
 } from './cluster-image.ts';
-import { emptyMetadataImage, type MetadataImage, type MetadataProvenance } from './metadata-image.ts';
+import { emptyMetadataImage, imageToRecords, type MetadataImage, type MetadataProvenance } from './metadata-image.ts';
 import {
   configKey,
   ConfigResourceType,
@@ -70,6 +70,15 @@ export type MetadataDeltaOptions = {
 };
 
 export class MetadataDelta {
+  /** What leads from nothing to the image. */
+  static ofWhole(image: MetadataImage): MetadataDelta {
+    // Not by way of their records: for ten thousand partitions that takes a broker's thread for 20 ms.
+    const others = imageToRecords({ ...image, topics: emptyMetadataImage.topics });
+    const delta = new MetadataDelta(emptyMetadataImage).replayAll(others);
+    for (const topic of image.topics.byId.values()) delta.#topics.addTopic(topic);
+    return delta;
+  }
+
   readonly image: MetadataImage;
   readonly isSnapshot: boolean;
   readonly #topics: TopicsDelta;

@@ -3,7 +3,7 @@
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { MetadataDelta } from './metadata-delta.ts';
-import { emptyMetadataImage, imageToRecords, type MetadataImage } from './metadata-image.ts';
+import { emptyMetadataImage, type MetadataImage } from './metadata-image.ts';
 
 /** A committed batch of the metadata log; control batches come with no records. */
 export type CommittedBatch = {
@@ -55,8 +55,7 @@ export class MetadataLoader {
   install(publisher: MetadataPublisher): void {
     this.#publishers.push(publisher);
     const { lastContainedOffset: offset, lastContainedEpoch: epoch } = this.#image.provenance;
-    const delta = new MetadataDelta(emptyMetadataImage).replayAll(imageToRecords(this.#image));
-    publisher.onUpdate(delta, this.#image, { offset, epoch });
+    publisher.onUpdate(MetadataDelta.ofWhole(this.#image), this.#image, { offset, epoch });
   }
 
   remove(publisher: MetadataPublisher): void {

@@ -87,6 +87,12 @@ export class TopicsDelta {
     this.#open(newTopicImage(record.name, record.topicId), null);
   }
 
+  /** As the records of the topic and of all its partitions would. */
+  addTopic(topic: TopicImage): void {
+    const { partitions, all } = this.#open(topic, null);
+    for (const [index, registration] of all) partitions.set(index, registration);
+  }
+
   replayPartition(record: PartitionRecord): void {
     this.#set(record.topicId, record.partitionId, partitionFromRecord(record));
   }
@@ -166,15 +172,15 @@ export class TopicsDelta {
       }
     }
     for (const { topic, before, partitions } of this.#changes.values()) {
+      const { name, id: topicId } = topic;
       for (const [partition, registration] of partitions) {
         const previous = before?.partitions.get(partition) ?? null;
         const wasLocal = previous?.replicas.includes(brokerId) ?? false;
-        const name = { topic: topic.name, topicId: topic.id, partition };
         if (!registration.replicas.includes(brokerId)) {
-          if (wasLocal) removed.push(name);
+          if (wasLocal) removed.push({ topic: name, topicId, partition });
           continue;
         }
-        const local = { ...name, registration, before: wasLocal ? previous : null };
+        const local = { topic: name, topicId, partition, registration, before: wasLocal ? previous : null };
         if (registration.leader === brokerId) leading.push(local);
         else following.push(local);
       }

@@ -266,12 +266,15 @@ export class FaultyDisk implements Disk {
   /** What a power loss would leave of a file, or null when it is too large to be kept. */
   #safeContents(path: string): Uint8Array | null {
     const file = this.#base.open(path, 'read');
+    let contents: Buffer;
     try {
-      if (file.size() > contentsBytesMax) return null;
+      const size = file.size();
+      if (size > contentsBytesMax) return null;
+      contents = Buffer.allocUnsafe(size);
+      contents = contents.subarray(0, file.read(contents, 0, size, 0));
     } finally {
       file.close();
     }
-    let contents = Buffer.from(this.#base.readFile(path));
     this.#files
       .get(path, () => contents.length)
       ?.rollBack(

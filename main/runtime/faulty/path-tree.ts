@@ -10,9 +10,13 @@ const sharedNamesMax = 256;
 export class PathTree<T extends number | object> {
   readonly #root: Branch<T> = new Map();
   readonly #sharedNames = new Map<string, string>();
+  /** The directory that was looked up last: the files of one log come one after another. */
+  #last: { readonly path: string; readonly branch: Branch<T> } | null = null;
 
   get(path: string): T | undefined {
-    const found = this.#find(path);
+    const { parent, name } = placeOf(path);
+    const branch = this.#last?.path === parent ? this.#last.branch : this.#find(parent);
+    const found = branch instanceof Map ? branch.get(name) : undefined;
     return found instanceof Map ? undefined : found;
   }
 
@@ -25,6 +29,7 @@ export class PathTree<T extends number | object> {
   delete(path: string): void {
     const { parent, name } = placeOf(path);
     const branch = this.#find(parent);
+    this.#last = null;
     if (branch instanceof Map) branch.delete(name);
   }
 
@@ -39,6 +44,7 @@ export class PathTree<T extends number | object> {
 
   /** Puts something else in the place of each file; null forgets it, and directories that are left empty. Returns how many stay. */
   replaceAll(replacement: (value: T) => T | null): number {
+    this.#last = null;
     return replaceIn(this.#root, replacement);
   }
 
@@ -58,6 +64,7 @@ export class PathTree<T extends number | object> {
 
   /** The directory, known from now on. */
   #made(path: string): Branch<T> {
+    if (this.#last?.path === path) return this.#last.branch;
     let branch = this.#root;
     for (const each of path === '' ? [] : path.split('/')) {
       const next = branch.get(each);
@@ -69,6 +76,7 @@ export class PathTree<T extends number | object> {
       branch.set(ownText(each), made);
       branch = made;
     }
+    this.#last = { path, branch };
     return branch;
   }
 
