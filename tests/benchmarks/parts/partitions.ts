@@ -14,7 +14,8 @@ const create = figure('many-create', 'slowest CreateTopics');
 const ready = figure('many-ready', 'until each has acknowledged a record');
 const createCpu = figure('many-create-cpu', 'CPU until then', 'CPU s');
 const createWait = figure('many-create-wait', 'longest wait of others until then', 'ms');
-const idle = figure('many-idle', 'idle CPU', '% of a core');
+const afterCpu = figure('many-after-cpu', 'CPU of the next 30 s', 'CPU s');
+const idle = figure('many-idle', 'idle CPU after that', '% of a core');
 const memory = figure('many-memory', 'memory', 'MB');
 const failover = figure('many-failover', 'SIGKILL until every partition has a new leader');
 const back = figure('many-back', 'restart until back in every ISR');
@@ -24,8 +25,9 @@ const deleteWait = figure('many-delete-wait', 'longest wait while all are delete
 
 const patienceMs = 300_000;
 const pollMs = 100;
-/** What creating them left to do is over. */
-const settleMs = 5000;
+/** What creating them left to do is over: files that may come later are made, and garbage is collected. */
+const afterCreateMs = 30_000;
+const afterDeleteMs = 5000;
 
 type Partition = {
   readonly leaderId: number;
@@ -39,7 +41,7 @@ export const partitionsPart: Part = {
   // With a session of a second Apache Kafka's brokers lose theirs again and again on two cores.
   profile: 'kafka',
   figures: [
-    ...[create, ready, createCpu, createWait, idle, memory],
+    ...[create, ready, createCpu, createWait, afterCpu, idle, memory],
     ...[failover, back, failoverCpu, failoverWait, deleteWait],
   ],
   run: async ({ cluster, observer, options, note, say }) => {
@@ -81,7 +83,9 @@ export const partitionsPart: Part = {
     note(createWait, createMs);
     observer.close();
 
-    await pause(settleMs);
+    usedBefore = cpuSeconds(cluster.pids());
+    await pause(afterCreateMs);
+    note(afterCpu, cpuSeconds(cluster.pids()) - usedBefore);
     usedBefore = cpuSeconds(cluster.pids());
     await pause(options.idleSeconds * 1000);
     note(idle, (100 * (cpuSeconds(cluster.pids()) - usedBefore)) / options.idleSeconds);
@@ -108,7 +112,7 @@ export const partitionsPart: Part = {
     say(`broker ${victim} is back among ${names.length * options.partitions} partitions`);
     const deleteMs = await longestWaitMs(cluster.nodes, async () => {
       for (const name of names) await survivors.deleteTopic(name);
-      await pause(settleMs);
+      await pause(afterDeleteMs);
     });
     note(deleteWait, deleteMs);
     survivors.close();

@@ -8,6 +8,7 @@ import { steadyLoad, type SteadyLoad } from '../load/steady-load.ts';
 import { createValue, recordBytes } from '../load/values.ts';
 import { connectTo, type TopicView } from '../observer.ts';
 import { cpuSeconds } from '../processes.ts';
+import { warmMemory } from '../warm-memory.ts';
 import type { Figure, Part, PartInput } from './figures.ts';
 
 const single: Figure = {
@@ -61,6 +62,7 @@ async function measure(
   const run = (overSeconds: number): SteadyLoad => ({ ...load, requests: Math.round(perSecond * overSeconds) });
   const reader = isRead ? await Reader.start(cluster.nodes, view) : null;
   await steadyLoad(run(warmUpSeconds));
+  await warmMemory(batch.length * run(seconds).requests * cluster.nodes.length);
   const pids = [...cluster.brokerPids().values()];
   const usedBefore = cpuSeconds(pids);
   await steadyLoad(run(seconds));
