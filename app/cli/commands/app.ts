@@ -5,6 +5,7 @@ import { openInBrowser } from '../../browser/open-page.ts';
 import { serveUi } from '../../browser/server.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
+import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { endSignal } from '../end-signal.ts';
 import { clusterOptions, integer, parse, rendererDir } from '../options.ts';
 import { isEphemeral, prepareClusters, readyText } from './up.ts';
@@ -52,6 +53,7 @@ export async function run(args: string[]): Promise<number> {
     workspaces.setUiUrl(ui.url);
     forgetEntry = open();
     console.log(`Highwater is at ${ui.url}`);
+    releaseMemoryWhenIdle(supervisorFloorBytes);
     const ready = await Promise.race([started, end.whenAsked.then(() => null)]);
     if (ready !== null) {
       console.log(readyText(engine, ready.readyMs, ui.url, isEphemeral(parsed)));

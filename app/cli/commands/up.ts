@@ -13,6 +13,7 @@ import type { Engine } from '../../../main/host/engine.ts';
 import { freePortRange } from '../../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import type { Workspaces } from '../../../main/host/workspaces/workspaces.ts';
+import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
 import { endSignal } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
 import { followInput, followParent } from '../lifeline.ts';
@@ -48,6 +49,7 @@ async function runCluster(args: string[]): Promise<number> {
   workspaces.onShutdownAsked(() => end.now());
   let ui: UiServer | null = null;
   try {
+    releaseMemoryWhenIdle(supervisorFloorBytes);
     const { readyMs } = await Promise.race([workspaces.startHome(), end.whenAsked.then(() => ({ readyMs: -1 }))]);
     if (readyMs >= 0) {
       if (parsed.values['ui'] === true) {

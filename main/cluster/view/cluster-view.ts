@@ -236,12 +236,14 @@ export class ClusterViewState {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
     for (const key of this.#flowing) {
       const partition = this.#partitions.get(key);
-      const replica = broker.replicas.get(key);
+      const replica = partition?.report.leader === brokerId ? broker.replicas.get(key) : undefined;
       if (partition === undefined) this.#flowing.delete(key);
-      else if (partition.report.leader === brokerId && replica !== undefined && !mentioned.has(key)) {
+      else if (replica !== undefined && !mentioned.has(key)) {
         partition.rate.add(report.monotonicMs, { messages: replica.logEndOffset ?? undefined });
         this.#movedPartitions.add(key);
-        if ((partition.rate.perSecond('messages') ?? 0) === 0) this.#flowing.delete(key);
+        if ((partition.rate.perSecond('messages') ?? 0) > 0) continue;
+        this.#flowing.delete(key);
+        partition.rate.rest();
       }
     }
   }

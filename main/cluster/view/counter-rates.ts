@@ -20,6 +20,11 @@ export class CounterRates {
     }
   }
 
+  /** Nothing grew within the window, and no samples follow for now: two say as much as all. */
+  rest(): void {
+    this.#samples.splice(0, this.#samples.length - 2);
+  }
+
   /** Until then a rate of 0 only says that nobody knows. */
   get isKnown(): boolean {
     return (this.#samples.at(-1)?.atMs ?? 0) > (this.#samples[0]?.atMs ?? 0);

@@ -13,7 +13,13 @@ import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../proce
  * Buffers are many, so that a full collection ran every 20 MB or so: a third of all CPU under load. A larger initial old
  * space only raises that limit; idle memory stays as it is, under load a broker holds about 40 MB more.
  */
-const engineFlags = ['--max-semi-space-size=4', '--initial-old-space-size=128', '--expose-gc', ...patientCompiler()];
+const engineFlags = [
+  '--max-semi-space-size=4',
+  '--initial-old-space-size=128',
+  '--expose-gc',
+  ...patientCompiler(),
+  ...withoutMemoryReducer(),
+];
 
 /**
  * Node 20's V8 compiles with all its art whatever ran a few hundred times: a fifth of the CPU that a cluster's first
@@ -22,6 +28,14 @@ const engineFlags = ['--max-semi-space-size=4', '--initial-old-space-size=128', 
  */
 function patientCompiler(): readonly string[] {
   return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
+}
+
+/**
+ * V8 collects an idle process up to three times, which was a third of the CPU of a cluster's first half minute. A broker does it
+ * once by itself (idle-memory.ts). A flag that V8 does not know keeps it from starting: only for versions that were tried.
+ */
+function withoutMemoryReducer(): readonly string[] {
+  return Number.parseInt(process.versions.v8) <= 13 ? ['--no-memory-reducer'] : [];
 }
 
 /**
