@@ -8,6 +8,8 @@ const delayMs = 1000;
 /** Together a few milliseconds. */
 const perTurn = 16;
 const pauseMs = 20;
+/** So many new writers in one delay are a flood of new logs or leaders, which needs the disk more: it is waited out. */
+const floodMin = 500;
 
 /** Who has such a file. Must not throw. */
 export type LateWriter = { writeLate(): void };
@@ -24,25 +26,31 @@ export class LaterWrites {
   /** Who is added again while it waits writes once. */
   add(writer: LateWriter): void {
     this.#waiting.add(writer);
-    this.#arm(delayMs);
+    if (this.#timer === null) this.#delay();
   }
 
   remove(writer: LateWriter): void {
     this.#waiting.delete(writer);
   }
 
-  #arm(ms: number): void {
-    this.#timer ??= this.#clock.at(this.#clock.monotonicMs() + ms, () => this.#writeSome());
+  /** A flood ends at the latest when every log waits. */
+  #delay(): void {
+    const countBefore = this.#waiting.size;
+    this.#after(delayMs, () => (this.#waiting.size - countBefore >= floodMin ? this.#delay() : this.#writeSome()));
+  }
+
+  #after(ms: number, action: () => void): void {
+    this.#timer = this.#clock.at(this.#clock.monotonicMs() + ms, action);
   }
 
   #writeSome(): void {
-    this.#timer = null;
     let count = 0;
     for (const writer of this.#waiting) {
       if (count++ === perTurn) break;
       this.#waiting.delete(writer);
       writer.writeLate();
     }
-    if (this.#waiting.size > 0) this.#arm(pauseMs);
+    if (this.#waiting.size > 0) this.#after(pauseMs, () => this.#writeSome());
+    else this.#timer = null;
   }
 }
