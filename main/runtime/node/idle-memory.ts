@@ -8,6 +8,8 @@ const lookMs = 3000;
 /** Of a core. Above it a collection could be in somebody's way. */
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
+/** A collection costs by what it keeps: a quarter of a CPU second with ten thousand partitions. */
+const growthMin = 1.25;
 /** V8 shrinks its space for young objects only in a collection that follows five seconds with few of them. */
 const shrinkAfterLooks = 2;
 /** The supervisor of a cluster with a few topics holds less, and has nothing to give back. */
@@ -28,7 +30,7 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
       void collect?.({ type: 'minor' });
       keptBytes = heldBytes();
     }
-    if (heldBytes() < Math.max(floorBytes, keptBytes + growthBytesMin)) return;
+    if (heldBytes() < Math.max(floorBytes, keptBytes + growthBytesMin, keptBytes * growthMin)) return;
     collect ??= exposedCollector();
     // Pages that are a third empty stay as they are otherwise: a quarter of all memory after ten thousand partitions were made.
     setFlagsFromString('--compact-on-every-full-gc');
