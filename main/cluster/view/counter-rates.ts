@@ -31,15 +31,14 @@ export class CounterRates {
   }
 
   /**
-   * Growth of one counter per second over the window; 0 until two samples are there. Null when nobody counts it, or nobody did a
-   * moment ago.
+   * Growth of one counter per second over the window; 0 before the first sample. Null when nobody counts it, or only one sample has it.
    */
   perSecond(name: string): number | null {
     // What was unknown for a while did not grow from nothing.
     const first = this.#samples.find(({ counters }) => counters[name] !== undefined);
     const last = this.#samples.at(-1);
     if (last !== undefined && last.counters[name] === undefined) return null;
-    if (first === last && this.#samples.length > 1) return null;
+    if (first !== undefined && first === last) return null;
     if (first === undefined || last === undefined || last.atMs <= first.atMs) return 0;
     return Math.max(0, (((last.counters[name] ?? 0) - (first.counters[name] ?? 0)) * 1000) / (last.atMs - first.atMs));
   }
