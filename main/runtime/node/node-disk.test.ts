@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DiskError } from '../runtime.ts';
 import { nodeDisk } from './node-disk.ts';
 
 let directory = '';
@@ -134,6 +135,16 @@ describe('directories', () => {
     disk.writeFileAtomic(path, Buffer.from('short'));
     expect(readFileSync(path, 'utf8')).toBe('short');
     expect(readdirSync(directory)).toEqual(['f']);
+  });
+
+  it.skipIf(process.platform !== 'linux')('are refused below a parent that takes none', () => {
+    expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
+  });
+
+  it('are not made in the place of a file, nor below one', () => {
+    writeFileSync(join(directory, 'f'), '');
+    expect(() => disk.makeDirectory(join(directory, 'f'))).toThrow(code('exists'));
+    expect(() => disk.makeDirectory(join(directory, 'f/below'))).toThrow(DiskError);
   });
 
   it('times can be set and volumes measured', () => {

@@ -1,7 +1,6 @@
 // The real disk, synchronously. Every failure becomes a DiskError that names the path and what was tried.
 
 import {
-  accessSync,
   closeSync,
   constants,
   existsSync,
@@ -9,7 +8,6 @@ import {
   fsync,
   fsyncSync,
   ftruncateSync,
-  mkdirSync,
   openSync,
   readdirSync,
   readFileSync,
@@ -22,12 +20,13 @@ import {
   utimesSync,
 } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemCode, toDiskError } from './disk-errors.ts';
 import { systemSyncs } from './gathered-syncs.ts';
 import { isHeld, onceFree } from './held-files.ts';
 import { takeLock } from './lock-file.ts';
+import { makeDirectories } from './make-directories.ts';
 import { FilesInSync, NodeFile, writeFully } from './node-file.ts';
 import { isPowerMarkTrue, writePowerMark } from './power-mark.ts';
 
@@ -42,6 +41,7 @@ const heldRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDel
 
 /** Records, tokens and configs are their owner's. */
 const privateFile = 0o600;
+const privateDirectory = 0o700;
 
 function run<T>(path: string, doing: string, action: () => T): T {
   try {
@@ -71,7 +71,7 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
     exists: (path) => existsSync(path),
     isDirectory: (path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false,
     list: (path) => run(path, 'list', () => readdirSync(path).sort()),
-    makeDirectory: (path) => run(path, 'make directory', () => makeDirectory(path)),
+    makeDirectory: (path) => run(path, 'make directory', () => makeDirectories(path, privateDirectory)),
     remove: (path) => run(path, 'remove', () => onceFree(() => remove(path))),
     removeTree: (path) => run(path, 'remove', () => rmSync(path, { recursive: true, force: true, ...heldRetries })),
     discard: (path) => runAside(path, 'remove', () => discard(path, isWindows)),
@@ -94,25 +94,6 @@ export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
       }),
     lock: takeLock,
   };
-}
-
-function makeDirectory(path: string): string | null {
-  try {
-    const first = mkdirSync(path, { recursive: true, mode: 0o700 });
-    if (first === undefined) return null;
-    // Windows tells it in its own way of writing.
-    let each = path;
-    while (each !== first && resolve(each) !== resolve(first) && dirname(each) !== each) each = dirname(each);
-    return each;
-  } catch (error) {
-    // Node calls a parent missing that can't be written: asked by itself, it tells why.
-    if (systemCode(error) === 'ENOENT') accessSync(nearestThere(dirname(path)), constants.W_OK);
-    throw error;
-  }
-}
-
-function nearestThere(path: string): string {
-  return existsSync(path) || dirname(path) === path ? path : nearestThere(dirname(path));
 }
 
 function remove(path: string): void {
