@@ -3,6 +3,8 @@
 // Electron's own binary where that is installed (project electron).
 
 import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { eventually, isAlive, temporaryDirectory } from '../support/cluster.ts';
@@ -13,6 +15,9 @@ const temporary = temporaryDirectory();
 const data = join(temporary.path, 'cluster');
 let app: ShellApp;
 let page: Page;
+/** Another site, which would answer the page. */
+const elsewhere = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
+const elsewhereUrl = (): string => `http://127.0.0.1:${(elsewhere.address() as AddressInfo).port}/`;
 
 // One app for the file: starting it is most of the time.
 test.describe.configure({ mode: 'serial' });
@@ -24,10 +29,12 @@ test.beforeAll(async ({}, testInfo) => {
     args: [`--user-data-dir=${userData}`, `--data=${data}`, '--cluster-port=0'],
   });
   page = await app.window();
+  await new Promise<void>((resolve) => elsewhere.listen(0, '127.0.0.1', resolve));
 });
 
 test.afterAll(async () => {
   await app.dispose();
+  elsewhere.close();
   temporary.remove();
 });
 
@@ -82,7 +89,7 @@ test('the page is sandboxed: no Node, an API of two functions, nothing from else
   expect(window?.url).toMatch(/^app:\/\/highwater\//);
   expect(window?.preferences).toMatchObject({ sandbox: true, contextIsolation: true, nodeIntegration: false });
 
-  const seen = await page.evaluate(async () => {
+  const seen = await page.evaluate(async (outside) => {
     type Scope = { highwater: object; Notification: { permission: string } } & Record<string, unknown>;
     const scope = globalThis as unknown as Scope;
     const status = (address: string) =>
@@ -95,11 +102,11 @@ test('the page is sandboxed: no Node, an API of two functions, nothing from else
       api: Object.keys(scope.highwater),
       node: [typeof scope['require'], typeof scope['process'], typeof scope['module']],
       policy: own.headers.get('content-security-policy'),
-      outside: await status('https://kafka.apache.org/'),
+      outside: await status(outside),
       above: await status('/%2e%2e/electron/main.cjs'),
       notifications: scope.Notification.permission,
     };
-  });
+  }, elsewhereUrl());
   expect(seen).toMatchObject({
     api: ['request', 'subscribe'],
     node: ['undefined', 'undefined', 'undefined'],
@@ -124,10 +131,10 @@ test('the page can’t be led away, and opens no windows', async () => {
   const record = (name: 'asked' | 'external') =>
     app.evaluate((_, key) => (globalThis as unknown as Record<string, string[]>)[key] ?? [], name);
 
-  await page.evaluate(() => {
-    (globalThis as unknown as { location: { href: string } }).location.href = 'https://kafka.apache.org/elsewhere';
-  });
-  await expect.poll(() => record('asked')).toEqual(['https://kafka.apache.org/elsewhere refused']);
+  await page.evaluate((address) => {
+    (globalThis as unknown as { location: { href: string } }).location.href = address;
+  }, elsewhereUrl());
+  await expect.poll(() => record('asked')).toEqual([`${elsewhereUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
   // On the real thing Playwright goes on waiting for the navigation that was refused, until there is another. On the double
