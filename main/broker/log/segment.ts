@@ -84,6 +84,8 @@ export class Segment {
   /** Something in its files may not survive a power loss. */
   #changeCount = 0;
   #syncedChangeCount = 0;
+  /** The change that last cut the log's file. */
+  #cutChangeCount = 0;
 
   constructor(options: SegmentOptions) {
     const { environment, baseOffset, config } = options;
@@ -137,6 +139,9 @@ export class Segment {
   /** Whole batches with their final offsets; one write. */
   append(records: Buffer, lastOffset: number): void {
     assert(this.canHold(lastOffset), `${this.log.path} cannot hold offset ${lastOffset}`);
+    // Pages reach the device in any order. After a power loss a batch that was cut away could stand before those that followed
+    // it, with a valid checksum and a lower epoch: nobody would notice that this replica differs.
+    if (this.#syncedChangeCount < this.#cutChangeCount) this.syncLogNow();
     this.#isUnsealed = true;
     this.#changeCount++;
     let position = this.#sizeBytes;
@@ -342,6 +347,7 @@ export class Segment {
     if (position === this.#sizeBytes) return;
     this.log.getToChange().truncate(position);
     this.#sizeBytes = position;
+    this.#cutChangeCount = ++this.#changeCount;
   }
 
   /** Recovery found this while it rebuilt the indexes. */

@@ -1,7 +1,7 @@
 // Follows one leader broker for all partitions it leads of which this broker holds a replica: one long poll in an
 // incremental session. The next fetch's offset is the proof that this replica holds what came before it.
 // A partition here is: ready (in the session) → delayed (after an error) → ready; ready → searching (out of range)
-// → ready; ready → fenced (until metadata brings a newer epoch).
+// → ready; ready → syncing (after a cut) → ready; ready → fenced (until metadata brings a newer epoch).
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -21,7 +21,7 @@ type FetchedRow = FetchResponse['responses'][number]['partitions'][number];
 
 type Followed = {
   readonly partition: Partition;
-  state: 'ready' | 'delayed' | 'searching' | 'fenced';
+  state: 'ready' | 'delayed' | 'searching' | 'syncing' | 'fenced';
   /** The leader's session holds it. */
   isInSession: boolean;
   /** Position and epoch that the session holds, and the request that carried them. */
@@ -139,7 +139,7 @@ export class ReplicaFetcher {
     if (partitions.size === 0) this.followed.delete(partition.topicId);
   }
 
-  private leaveReady(entry: Followed, state: 'delayed' | 'searching' | 'fenced'): void {
+  private leaveReady(entry: Followed, state: 'delayed' | 'searching' | 'syncing' | 'fenced'): void {
     if (entry.state === 'ready') this.readyCount--;
     entry.state = state;
     if (entry.delay !== null) this.options.deadlines.cancel(entry.delay);
@@ -395,8 +395,26 @@ export class ReplicaFetcher {
     const endBefore = log.logEndOffset;
     const epochBefore = log.latestEpoch;
     partition.truncateTo(truncationOffset(log, row.divergingEpoch));
-    if (log.logEndOffset === endBefore && log.latestEpoch === epochBefore) this.delayEntry(entry);
+    if (log.logEndOffset < endBefore) void this.syncCut(entry);
+    else if (log.latestEpoch === epochBefore) this.delayEntry(entry);
     else this.changed.add(entry);
+  }
+
+  /** A log syncs a cut before it writes behind it. Left to the append, that would block the whole broker. */
+  private async syncCut(entry: Followed): Promise<void> {
+    this.leaveReady(entry, 'syncing');
+    const { partition } = entry;
+    const isCurrent = (): boolean => !this.isClosed && entry.state === 'syncing' && !partition.isClosed;
+    try {
+      await partition.log.sync();
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      if (isCurrent()) this.options.onStorageError(partition, error);
+      return;
+    }
+    if (!isCurrent()) return;
+    this.enterReady(entry);
+    this.kick();
   }
 
   /** The leader has nothing at our offset: its log ends before (unclean election) or begins after (retention). */

@@ -232,6 +232,27 @@ describe('replication', () => {
     expect(cluster.values(1)).toEqual(['new']);
   });
 
+  test('a follower that has cut its log waits for a slow disk without blocking, and then goes on', async () => {
+    const cluster = await threeNodes(11);
+    await cluster.world.settle(cluster.produce(1, ['first']));
+    cluster.world.isolate(1);
+    cluster.world.heal(900, 1);
+    cluster.world.heal(1, 900);
+    await cluster.world.settle(cluster.produce(1, ['stale'], { acks: 1 }));
+    cluster.controller.fence(toBrokerId(1));
+    await cluster.world.runUntil(() => cluster.node(2).partition().isLeader, 100);
+    await cluster.world.settle(cluster.produce(2, ['new']));
+    cluster.world.disk(1).syncDelayMs = 3000;
+    cluster.world.healAll();
+    cluster.controller.unfence(toBrokerId(1));
+    await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
+    // A sync that blocks takes no virtual time: the new record would be there at once.
+    await cluster.world.runFor(2000);
+    expect(cluster.values(1)).toEqual(['first']);
+    await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
+    expect(cluster.values(1)).toEqual(['first', 'new']);
+  });
+
   test('a partition added during a long poll is fetched at once', async () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic(3);
