@@ -61,6 +61,15 @@ export class Durability {
     this.#lastFlushMs = this.#options.clock.wallMs();
   }
 
+  /**
+   * Before an append. Pages reach the device in any order: after a power loss a batch that was cut away could stand before those
+   * that followed the cut, with a valid checksum and a lower epoch, and nobody would notice that this replica differs. The whole
+   * log is flushed: the cut segment alone could outlive the end of the one before it, or the removal of those behind it.
+   */
+  secureCut(logEndOffset: Offset): void {
+    if (this.#options.segments.active.hasUnsyncedCut) this.flush(logEndOffset);
+  }
+
   /** Without blocking; records appended meanwhile are not waited for. */
   async sync(logEndOffset: Offset): Promise<void> {
     const { unsynced } = this.#options.segments;

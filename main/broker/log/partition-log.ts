@@ -507,12 +507,12 @@ export class PartitionLog implements FailureNotes {
   /** Returns the batch that is repeated, when nothing is to be written. */
   #append(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): BatchMetadata | null {
     return this.#guarded(() => {
+      this.#durability.secureCut(this.#logEndOffset);
       const changes = this.#prepare(validated, origin, options);
-      if (changes.duplicate === null) {
-        this.#directory.secureTopicId(this.name);
-        this.#write(validated, changes, origin === 'replication');
-      }
-      return changes.duplicate;
+      if (changes.duplicate !== null) return changes.duplicate;
+      this.#directory.secureTopicId(this.name);
+      this.#write(validated, changes, origin === 'replication');
+      return null;
     });
   }
 

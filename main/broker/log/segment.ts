@@ -119,6 +119,10 @@ export class Segment {
     return this.#changeCount !== this.#syncedChangeCount;
   }
 
+  get hasUnsyncedCut(): boolean {
+    return this.#syncedChangeCount < this.#cutChangeCount;
+  }
+
   /** An earlier process wrote it, and may not have synced it. */
   noteUnsynced(): void {
     this.#changeCount++;
@@ -139,9 +143,6 @@ export class Segment {
   /** Whole batches with their final offsets; one write. */
   append(records: Buffer, lastOffset: number): void {
     assert(this.canHold(lastOffset), `${this.log.path} cannot hold offset ${lastOffset}`);
-    // Pages reach the device in any order. After a power loss a batch that was cut away could stand before those that followed
-    // it, with a valid checksum and a lower epoch: nobody would notice that this replica differs.
-    if (this.#syncedChangeCount < this.#cutChangeCount) this.syncLogNow();
     this.#isUnsealed = true;
     this.#changeCount++;
     let position = this.#sizeBytes;
