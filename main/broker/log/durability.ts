@@ -7,11 +7,13 @@ import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
+import type { UnsyncedMarks } from './unsynced-marks.ts';
 
 export type DurabilityOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
+  readonly marks: UnsyncedMarks;
   readonly clock: Clock;
   readonly recoveryPoint: Offset;
 };
@@ -49,7 +51,7 @@ export class Durability {
   }
 
   flush(logEndOffset: Offset): void {
-    const { segments, directory } = this.#options;
+    const { segments, directory, marks } = this.#options;
     const { unsynced, active } = segments;
     if (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset) return;
     for (const segment of unsynced) {
@@ -57,6 +59,7 @@ export class Durability {
       else segment.syncNow();
     }
     if (directory.isUnsynced) directory.syncNow();
+    marks.noteSynced(logEndOffset);
     this.#recoveryPoint = logEndOffset;
     this.#lastFlushMs = this.#options.clock.wallMs();
   }
@@ -64,10 +67,10 @@ export class Durability {
   /**
    * Before an append. Pages reach the device in any order: after a power loss a batch that was cut away could stand before those
    * that followed the cut, with a valid checksum and a lower epoch, and nobody would notice that this replica differs. The whole
-   * log is flushed: the cut segment alone could outlive the end of the one before it, or the removal of those behind it.
+   * log is flushed: the cut segment alone could outlive the end of the one before it.
    */
   secureCut(logEndOffset: Offset): void {
-    if (this.#options.segments.active.hasUnsyncedCut) this.flush(logEndOffset);
+    if (this.#options.marks.hasCut) this.flush(logEndOffset);
   }
 
   /** Without blocking; records appended meanwhile are not waited for. */
@@ -76,7 +79,10 @@ export class Durability {
     if (this.#isClosed || (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset)) return;
     this.#lastFlushMs = this.#options.clock.wallMs();
     try {
-      if (await this.#syncSegments(unsynced)) this.#recoveryPoint = maxOffset(this.#recoveryPoint, logEndOffset);
+      await this.#syncSegments(unsynced, () => {
+        this.#options.marks.noteSynced(logEndOffset);
+        this.#recoveryPoint = maxOffset(this.#recoveryPoint, logEndOffset);
+      });
     } catch (error) {
       throw this.#noteFailure(error);
     }
@@ -84,13 +90,15 @@ export class Durability {
 
   /** Makes all but the active segment, which begins at `baseOffset`, safe soon: Kafka's scheduled flush. */
   flushRolled(baseOffset: Offset): void {
-    const { segments, producers } = this.#options;
+    const { segments, producers, marks } = this.#options;
     const { active } = segments;
     const rolled = segments.unsynced.filter((segment) => segment !== active);
     const flush = async (): Promise<void> => {
-      if (!(await this.#syncSegments(rolled))) return;
-      this.#recoveryPoint = maxOffset(this.#recoveryPoint, baseOffset);
-      await producers.sync(baseOffset);
+      const isSynced = await this.#syncSegments(rolled, () => {
+        marks.removeEnds(0, baseOffset);
+        this.#recoveryPoint = maxOffset(this.#recoveryPoint, baseOffset);
+      });
+      if (isSynced) await producers.sync(baseOffset);
     };
     flush().catch((error: unknown) => this.#noteFailure(error));
   }
@@ -113,7 +121,14 @@ export class Durability {
   }
 
   /** Everything is safe, and the log is done. */
-  close(): void {
+  close(logEndOffset: Offset): void {
+    this.#options.marks.noteSynced(logEndOffset);
+    this.raiseTo(logEndOffset);
+    this.#isClosed = true;
+  }
+
+  /** Nothing is written any more. */
+  abandon(): void {
     this.#isClosed = true;
   }
 
@@ -125,8 +140,8 @@ export class Durability {
     return failure;
   }
 
-  /** False when batches went meanwhile: what was synced is not what is in the log now. */
-  async #syncSegments(segments: readonly Segment[]): Promise<boolean> {
+  /** False, and `onSynced` is not called, when batches went meanwhile: what was synced is not what is in the log now. */
+  async #syncSegments(segments: readonly Segment[], onSynced: () => void): Promise<boolean> {
     const removals = this.#removalCount;
     const isStale = (): boolean => this.#isClosed || removals !== this.#removalCount;
     for (const segment of segments) {
@@ -136,6 +151,8 @@ export class Durability {
     if (isStale()) return false;
     const { directory } = this.#options;
     if (directory.isUnsynced) await directory.sync();
-    return !isStale();
+    if (isStale()) return false;
+    onSynced();
+    return true;
   }
 }

@@ -378,6 +378,7 @@ describe('after a stop', () => {
         // A cut that was not flushed may be undone: then what it took away is back.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
+        expect(found.map((line) => Number.parseInt(line))).toEqual([...Array(log.logEndOffset).keys()]);
         const lives = found.map((line) => Number(/:(\d+)/.exec(line)?.[1]));
         expect(lives).toEqual([...lives].sort((a, b) => a - b));
         written = found;

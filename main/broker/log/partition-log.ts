@@ -105,6 +105,7 @@ export class PartitionLog implements FailureNotes {
       segments: this.#segments,
       directory: this.#directory,
       producers: this.#producers,
+      marks: loaded.marks,
       clock: environment.clock,
       recoveryPoint: loaded.recoveryPoint,
     });
@@ -115,6 +116,7 @@ export class PartitionLog implements FailureNotes {
       directory: this.#directory,
       producers: this.#producers,
       durability: this.#durability,
+      marks: loaded.marks,
     });
     this.#turnover.removeLater(loaded.deletedPaths);
     if (this.#directory.isNew) this.#directory.completeLater(this.#segments);
@@ -301,10 +303,8 @@ export class PartitionLog implements FailureNotes {
       this.truncateFullyAndStartAt(offset);
       return true;
     }
-    this.#durability.noteRemoval();
     this.#tail.truncateTo(offset);
-    this.#turnover.drop(this.#segments.removeFrom(this.#segments.floorIndex(offset) + 1));
-    this.#guarded(() => this.#segments.active.truncateTo(offset));
+    this.#guarded(() => this.#turnover.cutAt(offset));
     this.#logEndOffset = toOffset(offset);
     const isBelowSafe = this.#durability.lowerTo(this.#logEndOffset);
     this.#logStartOffset = minOffset(this.#logStartOffset, this.#logEndOffset);
@@ -318,7 +318,7 @@ export class PartitionLog implements FailureNotes {
   /** Drops all records; the log goes on at `offset`, as a follower does whose leader has deleted what it lacks. */
   truncateFullyAndStartAt(offset: number, logStartOffset: number = offset): void {
     this.#tail.clear();
-    this.#turnover.drop(this.#segments.removeFrom(0));
+    this.#turnover.dropAll();
     this.#logEndOffset = toOffset(offset);
     this.#logStartOffset = toOffset(logStartOffset);
     this.#durability.lowerTo(this.#logEndOffset);
@@ -476,8 +476,7 @@ export class PartitionLog implements FailureNotes {
     this.#directory.completeAtStop(this.#logEndOffset);
     if (this.#directory.isUnsynced && this.#logEndOffset > 0) this.#directory.syncNow();
     this.#directory.release();
-    this.#durability.raiseTo(this.#logEndOffset);
-    this.#durability.close();
+    this.#durability.close(this.#logEndOffset);
     this.#tail.clear();
     this.#isClosed = true;
   }
@@ -499,7 +498,7 @@ export class PartitionLog implements FailureNotes {
   abandon(): void {
     this.#isClosed = true;
     this.#directory.release();
-    this.#durability.close();
+    this.#durability.abandon();
     this.#tail.clear();
     for (const segment of this.#segments.all) segment.closeFiles();
   }

@@ -23,6 +23,7 @@ import {
   timeIndexSuffix,
   transactionIndexSuffix,
 } from './segment-names.ts';
+import { UnsyncedMarks } from './unsynced-marks.ts';
 
 export type RecoveryOptions = {
   readonly environment: SegmentEnvironment;
@@ -47,6 +48,7 @@ export type FoundLog = {
 export type LoadedLog = {
   readonly segments: Segment[];
   readonly producers: ProducerSnapshots;
+  readonly marks: UnsyncedMarks;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly recoveryPoint: Offset;
@@ -74,6 +76,9 @@ export function reportRecovery(
 class Recovery {
   readonly #options: RecoveryOptions;
   readonly #found: FoundLog;
+  /** What the directory holds, with no compaction under way. */
+  readonly #names: readonly string[];
+  readonly #marks: UnsyncedMarks;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
@@ -87,6 +92,8 @@ class Recovery {
   constructor(options: RecoveryOptions, found: FoundLog) {
     this.#options = options;
     this.#found = found;
+    this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());
+    this.#marks = new UnsyncedMarks(options.environment.pool.disk, options.directory, this.#names);
   }
 
   load(): LoadedLog {
@@ -95,12 +102,14 @@ class Recovery {
     const checkpointed = epochs.entries.slice();
     // A segment without an index is walked as it is loaded, the others below.
     this.#forgetUncertainEpochs();
-    this.#loadSegments(this.#found.isNew ? [] : this.#finishInterrupted(this.#list()));
+    if (hadCleanShutdown) this.#marks.clear();
+    this.#loadSegments(this.#names);
     if (!hadCleanShutdown) this.#recoverUnflushed(checkpointed);
     else this.#recoverDamagedEnd();
     const end = this.#endOfSegments();
     const active = this.#segments.at(-1) ?? this.#addFirstSegment();
     const logEndOffset = end ?? active.nextOffset();
+    this.#settleMarks(active);
     const newStart = maxOffset(logStartOffset, this.#segments[0]?.baseOffset ?? logStartOffset);
     epochs.truncateFromEnd(logEndOffset);
     epochs.truncateFromStart(logStartOffset);
@@ -112,6 +121,7 @@ class Recovery {
     return {
       segments: this.#segments,
       producers,
+      marks: this.#marks,
       logStartOffset: newStart,
       logEndOffset,
       recoveryPoint: isClean ? logEndOffset : toOffset(Math.min(this.#options.recoveryPoint, logEndOffset)),
@@ -119,6 +129,17 @@ class Recovery {
       truncatedBytes: this.#truncatedBytes,
       findings: this.#findings,
     };
+  }
+
+  /** Leaves those that still hold, and one for what recovery has cut. */
+  #settleMarks(active: Segment): void {
+    const { environment, directory, recoveryPoint } = this.#options;
+    // What was dropped must not come back behind what is written from now on.
+    if (this.#deletedPaths.length > 0) environment.pool.disk.syncDirectory(directory);
+    this.#marks.removeEnds(0, recoveryPoint);
+    this.#marks.removeEnds(active.baseOffset);
+    if (this.#truncatedBytes > 0) this.#marks.noteCut();
+    if (this.#marks.hasCut) active.noteUnsynced();
   }
 
   #list(): string[] {
@@ -230,13 +251,21 @@ class Recovery {
     const floor = this.#segments.findLastIndex((segment) => segment.baseOffset <= recoveryPoint);
     for (let index = this.#passRolled(Math.max(0, floor), checkpointed); index < this.#segments.length; index++) {
       const segment = this.#segments[index];
-      if (segment === undefined || this.#recoverSegment(segment) === 0) continue;
+      if (segment === undefined) continue;
+      const isCut = this.#recoverSegment(segment) > 0;
+      if (!isCut && !this.#hasLostEnd(segment, this.#segments[index + 1])) continue;
       this.#findings.push(
         `log segment ${offsetName(segment.baseOffset)} ended early: cut to its last whole batch, end ${segment.nextOffset()}`,
       );
       this.#deleteSegments(this.#segments.splice(index + 1));
       return;
     }
+  }
+
+  /** Whole batches are missing between the two. A gap alone does not tell: compaction leaves those too. */
+  #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
+    if (next === undefined) return false;
+    return this.#marks.hasEndWithin(Math.max(segment.nextOffset(), this.#options.recoveryPoint), next.baseOffset);
   }
 
   /**

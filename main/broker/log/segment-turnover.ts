@@ -10,6 +10,7 @@ import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import { cleanedSuffix, swapSuffix } from './segment-names.ts';
+import type { UnsyncedMarks } from './unsynced-marks.ts';
 
 type SegmentTurnoverOptions = {
   readonly environment: LogEnvironment;
@@ -18,6 +19,7 @@ type SegmentTurnoverOptions = {
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
   readonly durability: Durability;
+  readonly marks: UnsyncedMarks;
 };
 
 export class SegmentTurnover {
@@ -38,19 +40,38 @@ export class SegmentTurnover {
 
   /** Ends the active segment and begins the next. */
   roll(baseOffset: Offset): Segment {
-    const { segments, producers, durability } = this.#options;
+    const { segments, producers, durability, marks } = this.#options;
     const { active } = segments;
     if (active.baseOffset === baseOffset && active.sizeBytes === 0) {
       // Nothing in it yet, only its settings were those of another day.
       segments.removeFrom(segments.all.length - 1);
       active.remove();
     } else active.seal();
+    if (active.sizeBytes > 0 && active.isUnsynced) marks.noteRoll(active.nextOffset());
     producers.mapEndOffset = baseOffset;
     producers.take({ syncNow: false });
     const segment = this.begin(baseOffset);
     segment.log.get();
     durability.flushRolled(baseOffset);
     return segment;
+  }
+
+  /** Drops the batch that holds `offset` and all behind it. */
+  cutAt(offset: number): void {
+    const { segments, directory, durability, marks } = this.#options;
+    durability.noteRemoval();
+    const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
+    this.drop(behind.toReversed());
+    marks.removeEnds(segments.active.baseOffset);
+    // Or they could outlive a power loss that the cut outlives too, and stand behind a hole.
+    if (behind.length > 0) directory.syncNow();
+    marks.noteCut();
+    segments.active.truncateTo(offset);
+  }
+
+  dropAll(): void {
+    this.drop(this.#options.segments.removeFrom(0));
+    this.#options.marks.clear();
   }
 
   /** Of segments that are off the list. */
@@ -74,7 +95,9 @@ export class SegmentTurnover {
    * power loss.
    */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void> {
-    const { segments, directory, producers } = this.#options;
+    const { segments, directory, producers, marks } = this.#options;
+    const next = segments.all[segments.floorIndex(cleaned.baseOffset) + sources.length];
+    marks.removeEnds(cleaned.baseOffset, next?.baseOffset);
     cleaned.renameSuffix(cleanedSuffix, swapSuffix);
     segments.replace(sources, cleaned);
     for (const source of sources) {

@@ -84,8 +84,6 @@ export class Segment {
   /** Something in its files may not survive a power loss. */
   #changeCount = 0;
   #syncedChangeCount = 0;
-  /** The change that last cut the log's file. */
-  #cutChangeCount = 0;
 
   constructor(options: SegmentOptions) {
     const { environment, baseOffset, config } = options;
@@ -117,10 +115,6 @@ export class Segment {
 
   get isUnsynced(): boolean {
     return this.#changeCount !== this.#syncedChangeCount;
-  }
-
-  get hasUnsyncedCut(): boolean {
-    return this.#syncedChangeCount < this.#cutChangeCount;
   }
 
   /** An earlier process wrote it, and may not have synced it. */
@@ -348,7 +342,7 @@ export class Segment {
     if (position === this.#sizeBytes) return;
     this.log.getToChange().truncate(position);
     this.#sizeBytes = position;
-    this.#cutChangeCount = ++this.#changeCount;
+    this.#changeCount++;
   }
 
   /** Recovery found this while it rebuilt the indexes. */

@@ -138,7 +138,9 @@ export class SimulatedFile {
   #tear(durable: Buffer, random: Random, mayFlip: MayFlip): Buffer {
     const least = Math.min(durable.length, this.#size);
     const most = Math.max(durable.length, this.#size);
-    const size = least + random.below(most - least + 1);
+    // File systems note a size now and then, not byte by byte: the synced one and the last one are the likely ones.
+    const sizes = [durable.length, this.#size, least + random.below(most - least + 1)];
+    const size = sizes[random.below(sizes.length)] ?? least;
     const torn = withZeros(durable, size);
     const present = this.contents();
     const safeBytes = commonLength(durable, present);

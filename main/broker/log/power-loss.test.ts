@@ -1,0 +1,130 @@
+// After a power loss a log holds one history without a hole, whichever of its pages and names reached the device.
+
+import { describe, expect, test } from 'vitest';
+import { present } from '../../core/assert.ts';
+import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { append, batchOf, contents, openKitLog, record, startMs } from './log.test-kit.ts';
+
+const pageBytes = 4096;
+const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
+
+/** Its batch fills a page: an old one fits exactly in the place of a new one, as records of one size do now and then. */
+function pageOf(name: string): string {
+  const overheadBytes = batchOf(['.'.repeat(4000)]).length - 4000;
+  return name.padEnd(pageBytes - overheadBytes, '.');
+}
+
+function machine(seed: number, settings: Record<string, string> = {}) {
+  const world = new SimulatedWorld({ seed });
+  world.runtimeFor(1).disk.makeDirectory('/data');
+  world.runtimeFor(1).disk.syncDirectory('/');
+  const open = (options = {}) =>
+    openKitLog({ disk: world.runtimeFor(1).disk, settings, hadCleanShutdown: false, ...options });
+  return {
+    world,
+    open,
+    write(log: ReturnType<typeof open>, name: string, count: number, epoch = 0) {
+      for (let written = 0; written < count; written++) append(log, [pageOf(name)], {}, epoch);
+    },
+    killed(log: ReturnType<typeof open>, recoveryPoint: number) {
+      log.abandon();
+      return open({ hasKeptPower: true, recoveryPoint });
+    },
+    expectStartOf(histories: string[], recoveryPoint: number) {
+      world.crash(1, { torn: true });
+      const log = open({ recoveryPoint });
+      const found = contents(log).map((line) => line.replace(/\.+$/, ''));
+      const starts = histories.map((history) =>
+        history
+          .split(' ')
+          .slice(0, log.logEndOffset)
+          .map((name, offset) => `${offset}:${name}`),
+      );
+      expect(starts, `seed ${seed}`).toContainEqual(found);
+    },
+  };
+}
+
+const seeds = Array.from({ length: 100 }, (_, seed) => seed);
+
+describe.each([
+  { stop: 'without a stop', isKilled: false },
+  { stop: 'with a kill in between', isKilled: true },
+])('$stop', ({ isKilled }) => {
+  test('a batch that was cut away never stands again before those that followed the cut', () => {
+    for (const seed of seeds) {
+      const { open, write, killed, expectStartOf } = machine(seed);
+      let log = open();
+      write(log, 'first', 1);
+      write(log, 'old', 2);
+      log.flush();
+      log.truncateTo(1);
+      if (isKilled) log = killed(log, 1);
+      write(log, 'new', 4, 1);
+      expectStartOf(['first old old', 'first new new new new'], 1);
+    }
+  });
+
+  test('a segment that loses its end takes the later ones along', () => {
+    for (const seed of seeds) {
+      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+      let log = open();
+      write(log, 'a', 1);
+      log.flush();
+      write(log, 'b', 4);
+      if (isKilled) log = killed(log, 1);
+      write(log, 'c', 1);
+      expectStartOf(['a b b b b c'], 1);
+    }
+  });
+
+  test.each([1, 2, 3])('segments behind a cut at offset %i never come back without what was cut', (cut) => {
+    for (const seed of seeds) {
+      const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
+      let log = open();
+      write(log, 'old', 6);
+      log.flush();
+      log.truncateTo(cut);
+      if (isKilled) log = killed(log, cut);
+      write(log, 'new', seed % 4, 1);
+      expectStartOf(['old old old old old old', `${'old '.repeat(cut)}new new new`], cut);
+    }
+  });
+});
+
+test('a gap that the leader had is kept, with all behind it', () => {
+  const { world, open } = machine(0, twoPagesPerSegment);
+  const log = open();
+  for (const offset of [0, 1, 7, 8, 20]) {
+    const batch = batchOf([pageOf('copied')]);
+    batch.writeBigInt64BE(BigInt(offset), 0);
+    log.appendAsFollower(batch);
+  }
+  log.abandon();
+  const offsetsOf = (opened: typeof log) => contents(opened).map((line) => Number.parseInt(line));
+  const unflushed = open();
+  expect(offsetsOf(unflushed)).toEqual([0, 1, 7, 8, 20]);
+  unflushed.flush();
+  world.crash(1, { torn: true });
+  expect(offsetsOf(open())).toEqual([0, 1, 7, 8, 20]);
+});
+
+test('what compaction has removed from a segment that was never flushed is not taken for lost', () => {
+  const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
+  const log = open();
+  for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
+  const cleaning = log.clean(present(log.cleaningRange(null, startMs), 'range'), startMs);
+  while (cleaning.next().done !== true);
+  log.abandon();
+  expect(contents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
+});
+
+test('a log that is flushed has no files but those of Kafka', () => {
+  const { world, open, write } = machine(0, twoPagesPerSegment);
+  const log = open();
+  write(log, 'a', 6);
+  log.truncateTo(5);
+  log.flush();
+  const names = world.runtimeFor(1).disk.list(log.directory);
+  expect(names.filter((name) => name.startsWith('.'))).toEqual([]);
+});
