@@ -4,11 +4,14 @@
 import { linkSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { DiskError } from '../runtime.ts';
+import { block } from './block.ts';
 import { systemCode, toDiskError } from './disk-errors.ts';
 import { onceFree } from './held-files.ts';
 import { hasFiles, processEntry, startedMs, startedMsByPs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
+/** Between making a lock and filling it, where that takes two steps. One that stays empty is left by a crash. */
+const fillingMs = 300;
 
 /** A process that began so much later than the holder of a lock is another one. `ps` tells seconds. */
 const laterMs = 1000;
@@ -84,7 +87,10 @@ export function lockHolder(path: string): number | null {
   return content === null ? null : livingHolder(content, path);
 }
 
-export function takeLock(path: string): { release(): void } {
+/** What differs between file systems, and takes time. */
+export type LockMeans = { readonly link: (from: string, to: string) => void; readonly wait: (ms: number) => void };
+
+export function takeLock(path: string, means: LockMeans = { link: linkSync, wait: block }): { release(): void } {
   const start = processStart(process.pid) ?? `${byClock}${Math.round(performance.timeOrigin)}`;
   const content = `${process.pid} ${start}\n`;
   const own = `${path}.${process.pid}`;
@@ -92,8 +98,8 @@ export function takeLock(path: string): { release(): void } {
     // Linked into place with its content, so that nobody ever sees an empty lock.
     writeFileSync(own, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
-      if (linkIfFree(own, path)) return heldLock(path, content);
-      removeIfStale(path);
+      if (linkIfFree(own, path, means)) return heldLock(path, content);
+      removeIfStale(path, means);
     }
     throw new DiskError('busy', path, `${path}: several processes try to take this lock at once; try again`);
   } catch (error) {
@@ -107,9 +113,9 @@ function remove(path: string): void {
   onceFree(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(own: string, path: string): boolean {
+function linkIfFree(own: string, path: string, means: LockMeans): boolean {
   try {
-    linkSync(own, path);
+    linkOrCopy(own, path, means);
     return true;
   } catch (error) {
     if (systemCode(error) === 'EEXIST') return false;
@@ -117,9 +123,26 @@ function linkIfFree(own: string, path: string): boolean {
   }
 }
 
-/** Removes a lock whose holder is dead; throws 'busy' when it lives. */
-function removeIfStale(path: string): void {
+/** exFAT and many shared folders have no hard links, and each system has its own error for that. */
+function linkOrCopy(own: string, path: string, means: LockMeans): void {
+  try {
+    means.link(own, path);
+  } catch (error) {
+    if (systemCode(error) === 'EEXIST') throw error;
+    writeFileSync(path, readFileSync(own), { flag: 'wx', mode: 0o600 });
+  }
+}
+
+function readOnceFilled(path: string, means: LockMeans): string | null {
   const content = readIfPresent(path);
+  if (content !== '') return content;
+  means.wait(fillingMs);
+  return readIfPresent(path);
+}
+
+/** Removes a lock whose holder is dead; throws 'busy' when it lives. */
+function removeIfStale(path: string, means: LockMeans): void {
+  const content = readOnceFilled(path, means);
   if (content === null) return;
   const pid = livingHolder(content, path);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
@@ -131,7 +154,7 @@ function removeIfStale(path: string): void {
     if (systemCode(error) === 'ENOENT') return;
     throw error;
   }
-  if (readIfPresent(aside) !== content) linkIfFree(aside, path);
+  if (readIfPresent(aside) !== content) linkIfFree(aside, path, means);
   remove(aside);
 }
 
