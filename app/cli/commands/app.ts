@@ -40,6 +40,7 @@ export async function run(args: string[]): Promise<number> {
   const open = (place = ''): (() => void) =>
     parsed.values['no-open'] === true ? () => undefined : openInBrowser(`${ui.urlForOnce()}${place}`);
   let forgetEntry: () => void = () => undefined;
+  releaseMemoryWhenIdle(supervisorFloorBytes);
   try {
     if (parsed.values['no-cluster'] === true) {
       // Prepared, as the others in the list are: somebody may start it there.
@@ -53,7 +54,6 @@ export async function run(args: string[]): Promise<number> {
     workspaces.setUiUrl(ui.url);
     forgetEntry = open();
     console.log(`Highwater is at ${ui.url}`);
-    releaseMemoryWhenIdle(supervisorFloorBytes);
     const ready = await Promise.race([started, end.whenAsked.then(() => null)]);
     if (ready !== null) {
       console.log(readyText(engine, ready.readyMs, ui.url, isEphemeral(parsed)));

@@ -1,6 +1,6 @@
 // The stages of a connection test against servers that are wrong in one way each.
 
-import { createServer, type Server } from 'node:net';
+import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
 import { testCertificates } from '../../../tests/support/certificates.ts';
 import { testFeatures } from '../../../tests/support/test-server.ts';
@@ -17,6 +17,7 @@ import { principalBy } from '../../wire/net/tls/listener-tls.ts';
 import { principalMapping } from '../../wire/net/tls/principal-mapping.ts';
 import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
+import { speaksTls } from './tls-handshake.ts';
 
 const runtime = nodeRuntime();
 const servers: { close(): unknown }[] = [];
@@ -107,9 +108,18 @@ async function closedPort(): Promise<number> {
   return port;
 }
 
+/** No name is known, and no DNS server is asked. */
+const surroundings = {
+  resolve: (host: string) =>
+    isIP(host) === 0 && host !== 'localhost'
+      ? Promise.reject(Object.assign(new Error('no such name'), { code: 'ENOTFOUND' }))
+      : Promise.resolve([host === 'localhost' ? '127.0.0.1' : host]),
+  speaksTls,
+};
+
 function run(port: number, changes: Partial<ConnectionSettings> = {}, timeoutMs = 2000) {
   const settings = { bootstrap: [{ host: '127.0.0.1', port }], protocol: 'PLAINTEXT' as const, credentials: null };
-  return testConnection({ runtime, settings: { ...settings, tls: null, ...changes }, timeoutMs });
+  return testConnection({ runtime, settings: { ...settings, tls: null, ...changes }, timeoutMs, surroundings });
 }
 
 const noTls: ClientTls = { trusted: null, certificateChain: null, privateKey: null };
