@@ -1,6 +1,6 @@
 // Brokers whose session is over leave their partitions in runs of a thousand: decided at once, those of a large cluster
-// would keep everybody else waiting. What a broker led comes first. Its fencing comes last: a controller that takes over
-// meanwhile finds it unfenced, waits for its session and begins anew.
+// would keep everybody else waiting. What a broker led comes first, and is committed before the rest takes the controller's
+// time. Its fencing comes last: a controller that takes over meanwhile finds it unfenced, waits for its session and begins anew.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -12,6 +12,7 @@ import { leadershipChanges, type PlacedPartition } from './leadership-control.ts
 const partitionsPerRun = 1000;
 
 type Place = { readonly topicId: string; readonly index: number };
+type Places = { readonly led: Place[]; readonly followed: Place[] };
 
 export type DepartingBrokersOptions = {
   readonly clock: Clock;
@@ -19,8 +20,11 @@ export type DepartingBrokersOptions = {
   readonly image: () => MetadataImage | null;
   /** The broker was heard of again. */
   readonly hasSession: (brokerId: number) => boolean;
-  /** `onWritten`: only when the controller could take the decision. */
-  readonly decide: (decision: (view: ControllerView) => readonly MetadataRecord[], onWritten?: () => void) => void;
+  /** `onWritten`: only when the controller could take the decision. Resolves when it is committed, or never will be. */
+  readonly decide: (
+    decision: (view: ControllerView) => readonly MetadataRecord[],
+    onWritten?: () => void,
+  ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
   /** It has left, came back, or could not be fenced. */
   readonly onOver: (brokerId: number) => void;
@@ -30,7 +34,7 @@ export class DepartingBrokers {
   readonly #options: DepartingBrokersOptions;
   /** The first is under way: each sees what became of the one before. */
   readonly #brokers: number[] = [];
-  #left: Place[] | null = null;
+  #left: Places | null = null;
 
   constructor(options: DepartingBrokersOptions) {
     this.#options = options;
@@ -46,17 +50,19 @@ export class DepartingBrokers {
     const [brokerId] = this.#brokers;
     const now = image();
     if (brokerId === undefined || now === null) return;
-    this.#left ??= placesOf(now, brokerId);
+    const { led, followed } = (this.#left ??= placesOf(now, brokerId));
     if (hasSession(brokerId)) this.#next(brokerId);
-    else if (this.#left.length > partitionsPerRun) {
-      const places = this.#left.splice(0, partitionsPerRun);
-      decide((view) => leadershipChanges(view, { removed: brokerId }, found(view, places)));
+    else if (led.length + followed.length > partitionsPerRun) {
+      const isLastOfLed = led.length > 0 && led.length <= partitionsPerRun;
+      const places = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
+      const committed = decide((view) => leadershipChanges(view, { removed: brokerId }, found(view, places)));
+      if (isLastOfLed) return void committed.then(() => clock.soon(() => this.#step()));
     } else {
       const fence = (view: ControllerView): readonly MetadataRecord[] => {
         const broker = view.image.cluster.brokers.get(brokerId);
         return broker === undefined || broker.isFenced ? [] : fenceBroker(view, broker);
       };
-      decide(fence, () => this.#options.onFenced(brokerId));
+      void decide(fence, () => this.#options.onFenced(brokerId));
       this.#next(brokerId);
     }
     if (this.#brokers.length > 0) clock.soon(() => this.#step());
@@ -69,7 +75,7 @@ export class DepartingBrokers {
   }
 }
 
-function placesOf(image: MetadataImage, brokerId: number): Place[] {
+function placesOf(image: MetadataImage, brokerId: number): Places {
   const led: Place[] = [];
   const followed: Place[] = [];
   for (const topic of image.topics.byId.values()) {
@@ -78,7 +84,7 @@ function placesOf(image: MetadataImage, brokerId: number): Place[] {
       else if (inSyncReplicas.includes(brokerId)) followed.push({ topicId: topic.id, index });
     }
   }
-  return [...led, ...followed];
+  return { led, followed };
 }
 
 /** Those that are still there, as they are now. */

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { incrementalAlterConfigs } from './configuration-control.ts';
 import { ControllerWorld } from './controller.test-kit.ts';
+import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { PartitionRegistration } from '../metadata/topics-image.ts';
 import { createTopics, deleteTopics } from './topic-control.ts';
 import type { CreateTopicsRequest } from '../../wire/protocol/messages/create-topics.ts';
@@ -171,6 +172,16 @@ describe('a broker that falls silent', () => {
       { led: 0, inSync: 1000, isFenced: false },
       { led: 0, inSync: 0, isFenced: true },
     ]);
+  });
+
+  it('has new leaders committed before it turns to the partitions that the broker only followed', async () => {
+    const { cluster, create } = await threeBrokers(5);
+    await create(topicRequest('orders', 3600, 3));
+    const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>
+      [...(image?.topics.byName.get('orders')?.partitions.values() ?? [])].filter(isCounted).length;
+    cluster.silence(2);
+    await cluster.world.runUntil(() => countIn(cluster.loader.image, ({ leader }) => leader === 2) === 0, 20_000);
+    expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
 
   it('keeps what it has not lost yet when it is heard of again', async () => {

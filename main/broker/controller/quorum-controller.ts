@@ -281,7 +281,7 @@ export class QuorumController {
     for (const broker of loader.image.cluster.brokers.values()) heartbeats.register(broker.id, broker.isFenced, nowMs);
     const tasks = new PeriodicTasks(clock, settings, {
       checkSessions: (lateMs) => this.#checkSessions(lateMs),
-      writeNoOp: () => this.#inBackground('idle', () => [{ name: 'NoOpRecord', version: 0, value: {} }]),
+      writeNoOp: () => void this.#inBackground('idle', () => [{ name: 'NoOpRecord', version: 0, value: {} }]),
       balanceLeaders: () => this.#inRuns('leader rebalance', balanceLeaders),
       electUncleanLeaders: () => this.#inRuns('unclean leader election check', electUncleanLeaders),
       removeExpiredTokens: () => this.#inRuns('token expiry', removeExpiredTokens),
@@ -296,7 +296,7 @@ export class QuorumController {
     });
     this.#active = { epoch, heartbeats, tasks, departing, image: loader.image };
     journal.record({ kind: 'controller.active', epoch });
-    this.#inBackground('activation', (view) =>
+    void this.#inBackground('activation', (view) =>
       activationRecords(view, loader.isInTransaction, this.#options.bootstrapRecords),
     );
     tasks.start(heartbeats.deadlineMs);
@@ -319,9 +319,9 @@ export class QuorumController {
     cause: string,
     decide: (view: ControllerView) => readonly MetadataRecord[],
     afterAppend?: AfterAppend,
-  ): void {
-    const done = this.perform(cause, (view) => ({ records: decide(view), response: null }), afterAppend);
-    done.catch((error: unknown) => {
+  ): Promise<void> {
+    const done = this.perform(cause, (view) => ({ records: decide(view), response: undefined }), afterAppend);
+    return done.catch((error: unknown) => {
       if (!(error instanceof ApiError)) this.#options.fatal(error);
     });
   }
@@ -335,7 +335,7 @@ export class QuorumController {
       count = records.length;
       return records;
     };
-    this.#inBackground(cause, decideAndCount, () => {
+    void this.#inBackground(cause, decideAndCount, () => {
       isWritten = true;
     });
     return isWritten && count >= recordsPerRunMax;
