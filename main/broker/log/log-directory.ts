@@ -467,6 +467,7 @@ export class LogDirectory {
         directory: joinPath(this.path, directory),
         topic,
         partition,
+        isThere: true,
         topicId: null,
         config: this.#options.configFor(topic),
         recoveryPoint: toOffset(recoveryPoints.get(name) ?? 0),

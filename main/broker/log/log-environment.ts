@@ -21,6 +21,8 @@ export type PartitionLogOptions = {
   readonly environment: LogEnvironment;
   /** The partition's own directory, `…/topic-3`; made when missing. */
   readonly directory: string;
+  /** The caller has just seen the directory. */
+  readonly isThere?: boolean;
   readonly topic: string;
   readonly partition: PartitionId;
   /** Null: take what partition.metadata says. */

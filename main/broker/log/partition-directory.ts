@@ -15,7 +15,7 @@ import { loadEpochs, type LoadedEpochs } from './epoch-file.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { LogError } from './log-error.ts';
 import type { LateWriter, LaterWrites } from './later-writes.ts';
-import type { LogEnvironment } from './log-environment.ts';
+import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdNotes } from './topic-id-notes.ts';
@@ -64,18 +64,15 @@ export class PartitionDirectory implements LateWriter {
   /** Of the small files those that an earlier process has left. */
   #found: readonly SmallFile[] = none;
 
-  constructor(
-    { pool, laterWrites, topicIds }: Pick<LogEnvironment, 'pool' | 'laterWrites' | 'topicIds'>,
-    path: string,
-    owner: FailureNotes,
-  ) {
+  constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureNotes) {
+    const { pool, laterWrites, topicIds } = environment;
     const { disk } = pool;
     this.#disk = disk;
     this.#laterWrites = laterWrites;
     this.#topicIds = topicIds ?? null;
     this.#owner = owner;
     this.path = path;
-    this.isNew = disk.makeDirectory(path) !== null;
+    this.isNew = isThere !== true && disk.makeDirectory(path) !== null;
     this.#isParentUnsynced = this.isNew;
   }
 

@@ -88,7 +88,7 @@ export class PartitionLog implements FailureNotes {
     this.#config = options.config;
     this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
     this.#tail = environment.tailCache.newTail(options.isReadWhileFollowing);
-    this.#directory = new PartitionDirectory(environment, options.directory, this);
+    this.#directory = new PartitionDirectory(options, this);
     // A clean close flushes no small files of an empty log: what a power loss then takes holds nothing but the id.
     const mayBeTorn = options.recoveryPoint === 0;
     this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
