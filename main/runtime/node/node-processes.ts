@@ -8,6 +8,8 @@ import { processEntry } from './process-table.ts';
 import { hasStopSignal, standStillCommand } from './standstill.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 
+const v8Major = Number.parseInt(process.versions.v8);
+
 /**
  * V8 counts the bytes of Buffers against a limit that it derives from the live heap. A broker's heap is small and its
  * Buffers are many, so that a full collection ran every 20 MB or so: a third of all CPU under load. A larger initial old
@@ -19,6 +21,7 @@ const engineFlags = [
   '--expose-gc',
   ...patientCompiler(),
   ...withoutMemoryReducer(),
+  ...scavengingAlone(),
 ];
 
 /**
@@ -32,10 +35,18 @@ function patientCompiler(): readonly string[] {
 
 /**
  * V8 collects an idle process up to three times, which was a third of the CPU of a cluster's first half minute. A broker does it
- * once by itself (idle-memory.ts). A flag that V8 does not know keeps it from starting: only for versions that were tried.
+ * once by itself (idle-memory.ts). From version 12 on V8 keeps emptied pages until such a collection of its own: 13 MB a broker.
  */
 function withoutMemoryReducer(): readonly string[] {
-  return Number.parseInt(process.versions.v8) <= 13 ? ['--no-memory-reducer'] : [];
+  return v8Major < 12 ? ['--no-memory-reducer'] : [];
+}
+
+/**
+ * A young space of 4 MB is collected before helper threads pay, and they take cores from the other brokers: 6 % of the CPU while
+ * ten thousand partitions are made. A flag that V8 does not know keeps it from starting: only for versions that were tried.
+ */
+function scavengingAlone(): readonly string[] {
+  return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];
 }
 
 /**
