@@ -201,6 +201,8 @@ export class Engine implements HostedCluster {
       this.#firstTopics,
     );
     await this.#fleet.liftCordons().catch(() => undefined);
+    // What fails stays noted for the next start.
+    await this.#drills.takeBackLeft().catch(() => undefined);
     return started;
   }
 
@@ -373,6 +375,8 @@ export class Engine implements HostedCluster {
     this.#writeRunning();
     await starting;
     await this.#fleet.liftCordons().catch(() => undefined);
+    // What fails stays noted for the next start.
+    await this.#drills.takeBackLeft().catch(() => undefined);
   }
 
   #writeRunning(): void {

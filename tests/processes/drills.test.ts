@@ -15,7 +15,8 @@ import { quotaOf, setQuota } from '../../main/rehearsal/drills/drill-admin.ts';
 import { removeEarlierTopic } from '../../main/rehearsal/drills/earlier-run.ts';
 import { planDrill } from '../../main/rehearsal/drills/plan-drill.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { eventually, highwater, isAlive, temporaryDirectory } from '../support/cluster.ts';
+import { eventually, highwater, isAlive, temporaryDirectory, TestCluster } from '../support/cluster.ts';
+import { ContractClient } from '../support/contract-client.ts';
 import { createTopic, kafkaFor, readAll } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
@@ -388,4 +389,38 @@ test('on a cluster that people use a drill leaves their faults, stopped brokers 
   expect(supervisor.listFaults()).toMatchObject([{ fault: { brokerId: 1, syncMs: 1 } }]);
   expect(engine.view().brokers.map(({ process }) => process)).toEqual(['running', 'running', 'running', 'stopped']);
   expect(await quotaOf(client, 'shop')).toBe(900_000);
+});
+
+test('the start after an app that was killed in a drill sets its quotas back, but none that was changed since', async () => {
+  const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
+  const started = async () => {
+    const cluster = await TestCluster.up(...args);
+    const bootstrap = cluster.ready.brokers.map(({ host, port }) => ({ host, port }));
+    const client = new ClusterClient({ runtime: nodeRuntime(), bootstrap, clientId: 'test' });
+    cleanUps.push(
+      () => cluster.down(),
+      () => client.close(),
+    );
+    return { cluster, client };
+  };
+  const first = await started();
+  await setQuota(first.client, 'shop', 900_000);
+  const ids = ['shop', 'support', 'billing'];
+  const source = JSON.stringify({
+    ...{ name: 'long', title: 'Long', teaches: 'Nothing.', story: 'Nothing.', cluster: { brokers: 1 } },
+    topics: { orders: { replicationFactor: 1 } },
+    producers: Object.fromEntries(ids.map((id) => [id, { topic: 'orders' }])),
+    steps: [...ids.map((of) => ({ quota: { of, bytesPerSecond: 8000 } })), { wait: '60s' }],
+  });
+  const page = await ContractClient.connect(first.cluster.ready.uiUrl ?? '');
+  cleanUps.push(() => page.close());
+  await page.request('drill.run', { source });
+  await eventually('the drill has set its quotas', async () => (await quotaOf(first.client, 'billing')) === 8000);
+  await setQuota(first.client, 'support', 70_000);
+  await first.cluster.end('SIGKILL');
+  await eventually('the broker has ended', () => first.cluster.ready.brokers.every(({ pid }) => !isAlive(pid)));
+
+  const { client } = await started();
+  await eventually('the quota of the drill is gone', async () => (await quotaOf(client, 'billing')) === null);
+  expect([await quotaOf(client, 'shop'), await quotaOf(client, 'support')]).toEqual([900_000, 70_000]);
 });

@@ -8,7 +8,7 @@ const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
 /** By folder, the outer one last. A crash may leave the temporary file of an atomic write. */
 const ownNames = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
-  { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^made-topics\.json)(\.tmp)?$/ },
+  { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas)\.json)(\.tmp)?$/ },
   { folder: 'highwater/probes', names: /\.(hwrun\.jsonl|hwprobe\.json)(\.tmp)?$/ },
   { folder: 'highwater/tls', names: /^(ca|ca-key|broker|client-.+)\.pem(\.tmp)?$/ },
   {

@@ -4,8 +4,10 @@ import { errorMessage } from '../../core/error-message.ts';
 import { joinMarks } from '../timeline/drill-marks.ts';
 import type { DrillProgress, DrillRunRecord, DrillSummary } from '../../contract/drill-views.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
+import { ChangedQuotas } from './changed-quotas.ts';
 import { DrillLibrary, summaryOfPlan } from './drill-library.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { DrillRun, type DrillRunOptions } from './drill-run.ts';
@@ -46,6 +48,7 @@ export class DrillHost {
   readonly #kept: KeptRuns;
   /** On the cluster at hand. */
   readonly #made: MadeTopics;
+  readonly #quotas: ChangedQuotas;
   #current: { readonly runId: string; readonly run: DrillRun; readonly done: Promise<void> } | null = null;
   /** A cluster is being made for the next run. */
   #starting: Promise<{ readonly runId: string }> | null = null;
@@ -58,7 +61,8 @@ export class DrillHost {
     const { disk } = options.runtime;
     this.#library = new DrillLibrary(disk, catalogDirectory);
     this.#kept = new KeptRuns({ disk, runsDirectory, probesDirectory });
-    this.#made = new MadeTopics(disk, runsDirectory);
+    this.#made = new MadeTopics({ disk, directory: runsDirectory });
+    this.#quotas = new ChangedQuotas({ disk, directory: runsDirectory });
   }
 
   handlers(): Pick<EndpointHandlers, DrillEndpoint> {
@@ -91,6 +95,19 @@ export class DrillHost {
         return null;
       },
     };
+  }
+
+  /** Once the cluster serves: sets back the quotas of a run that the app did not outlive. */
+  async takeBackLeft(): Promise<void> {
+    if (this.#quotas.isEmpty || this.#current !== null) return;
+    const { runtime, bootstrap } = this.#options.world();
+    const { random } = this.#options.runtime;
+    const client = new ClusterClient({ runtime: { ...runtime, random }, bootstrap, clientId: 'highwater-drill' });
+    try {
+      await this.#quotas.takeBackLeft(client);
+    } finally {
+      client.close();
+    }
   }
 
   /** Ends what runs; resolves when the cluster is healed. */
@@ -163,7 +180,9 @@ export class DrillHost {
       runId,
       seed: seed ?? random.below(seedsMax),
       ...how,
-      ...(own === null ? { earlier: this.#earlierRuns(), onTopicMade: (id) => this.#made.add(id) } : {}),
+      ...(own === null
+        ? { earlier: this.#earlierRuns(), quotas: this.#quotas, onTopicMade: (id) => this.#made.add(id) }
+        : {}),
       onProgress: (told) => {
         const progress = { ...told, isOnOwnCluster };
         this.#progress = joined(this.#progress, progress);

@@ -11,6 +11,7 @@ import { RunNarrator } from '../timeline/run-narrator.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
 import { makeTopics, startLoad } from './actions.ts';
+import type { ChangedQuotas } from './changed-quotas.ts';
 import { ClusterRecording } from './cluster-recording.ts';
 import { DrillClients } from './drill-clients.ts';
 import { arePlaced, topicsShown } from './drill-topics.ts';
@@ -41,6 +42,8 @@ export type DrillRunOptions = {
   readonly onProgress?: (progress: DrillProgress) => void;
   /** On a cluster that outlives the run. Nobody looks at what earlier ones left there any more. */
   readonly earlier?: EarlierRuns;
+  /** Where the quotas that it changes are noted, on such a cluster. */
+  readonly quotas?: ChangedQuotas;
   /** Told the id of each topic that was made. */
   readonly onTopicMade?: (topicId: string) => void;
 };
@@ -81,7 +84,7 @@ export class DrillRun {
 
   constructor(options: DrillRunOptions) {
     const { seed, plan } = options;
-    const own = new OwnChanges(options.world);
+    const own = new OwnChanges(options.world, options.quotas);
     const world = { ...options.world, control: own.control, own };
     this.#options = { ...options, world };
     this.#startedWallMs = world.runtime.clock.wallMs();

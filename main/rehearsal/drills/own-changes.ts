@@ -5,7 +5,8 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
-import { quotaOf, setQuota } from './drill-admin.ts';
+import { ChangedQuotas } from './changed-quotas.ts';
+import { setQuota } from './drill-admin.ts';
 import type { DrillWorld } from './drill-world.ts';
 
 type Broker = Pick<BrokerView, 'id' | 'process'>;
@@ -24,11 +25,11 @@ export class OwnChanges {
   readonly #struck = new Set<number>();
   /** Whoever gives a run up does not wait for the step at hand: a broker may still be ending. */
   readonly #underWay: Promise<void>[] = [];
-  /** By client id, as they were; null: there was none. */
-  readonly #quotas = new Map<string, number | null>();
+  readonly #quotas: ChangedQuotas;
   #isOver = false;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, quotas = new ChangedQuotas()) {
+    this.#quotas = quotas;
     this.#cluster = cluster.control;
     this.#view = () => cluster.view();
     const isAtWork = ({ process }: Broker) => process === 'running' || process === 'starting';
@@ -54,9 +55,9 @@ export class OwnChanges {
   }
 
   async #changeQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
-    const before = this.#quotas.get(clientId) ?? (await quotaOf(client, clientId));
     this.#requireGoingOn();
-    if (!this.#quotas.has(clientId)) this.#quotas.set(clientId, before);
+    await this.#quotas.note(client, clientId, bytesPerSecond);
+    this.#requireGoingOn();
     await setQuota(client, clientId, bytesPerSecond);
   }
 
@@ -64,8 +65,7 @@ export class OwnChanges {
     try {
       await this.heal();
     } finally {
-      for (const [clientId, before] of this.#quotas) await setQuota(client, clientId, before);
-      this.#quotas.clear();
+      await this.#quotas.takeBack(client);
     }
   }
 
