@@ -11,7 +11,7 @@ declare const requestAnimationFrame: (act: (nowMs: number) => void) => void;
 export type Frames = { readonly count: number; readonly p50: number; readonly p95: number; readonly worst: number };
 
 /** A list that fills while one looks is scrolled when it is longer than two windows. */
-async function untilLong(page: Page, selector: string): Promise<void> {
+export async function untilLong(page: Page, selector: string): Promise<void> {
   await page.waitForFunction((selector) => {
     const scroller = document.querySelector(selector);
     return scroller !== null && scroller.scrollHeight > 2 * scroller.clientHeight;
@@ -20,7 +20,6 @@ async function untilLong(page: Page, selector: string): Promise<void> {
 
 /** Time between frames while the scroller of `selector` moves on by `step` pixels a frame. */
 export async function framesWhileScrolling(page: Page, selector: string, step: number, forMs: number): Promise<Frames> {
-  await untilLong(page, selector);
   const times = await page.evaluate(
     ({ selector, step, forMs }) =>
       new Promise<number[]>((resolve) => {

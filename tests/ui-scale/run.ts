@@ -23,7 +23,7 @@ import {
   startMembers,
   startTraffic,
 } from './large-cluster.ts';
-import { countPushes, type Frames, framesWhileScrolling, openingMs, pageCost } from './measure-page.ts';
+import { countPushes, framesWhileScrolling, openingMs, pageCost, untilLong } from './measure-page.ts';
 import { longLists, places } from './places.ts';
 
 const cliPath = resolve('dist/cli/main.js');
@@ -118,13 +118,17 @@ try {
 if (values['write-docs'] === true) writeFigures('ui-scale', 'npm run ui-scale', rows.join('\n'));
 
 async function scrolling(page: Page, session: CDPSession, name: string, selector: string): Promise<void> {
+  await untilLong(page, selector);
   const before = await pageCost(session);
-  const frames: Frames = await framesWhileScrolling(page, selector, 80, scrollMs);
+  const [frames, busy] = await Promise.all([
+    framesWhileScrolling(page, selector, 80, scrollMs),
+    machineCpuPercent(scrollMs),
+  ]);
   const work = (1000 * ((await pageCost(session)).taskSeconds - before.taskSeconds)) / frames.count;
   const perSecond = frames.count / (scrollMs / 1000);
   row(
     name,
-    `${perSecond.toFixed(0)} frames/s; median ${frames.p50.toFixed(1)}, p95 ${frames.p95.toFixed(1)}, worst ${frames.worst.toFixed(0)} ms; work ${work.toFixed(1)} ms a frame`,
+    `${perSecond.toFixed(0)} frames/s; median ${frames.p50.toFixed(1)}, p95 ${frames.p95.toFixed(1)}, worst ${frames.worst.toFixed(0)} ms; work ${work.toFixed(1)} ms a frame; all processes ${busy.toFixed(0)} % of a core`,
   );
 }
 
