@@ -4,6 +4,7 @@ import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ActiveFaults } from '../../cluster/faults/active-faults.ts';
 import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts';
 import type { BrokerView, Fault } from '../../contract/views.ts';
+import { ChangedQuotas } from './changed-quotas.ts';
 import { quotaOf, setQuota } from './drill-admin.ts';
 import { OwnChanges } from './own-changes.ts';
 
@@ -52,6 +53,27 @@ test('a run takes back what it changed, and nothing that others did', async () =
   expect([...processes.values()]).toEqual(['running', 'running', 'running', 'stopped', 'stopped', 'paused']);
   expect(await world.settle(quotaOf(client, 'checkout'))).toBe(5000);
   expect(await world.settle(quotaOf(client, 'support'))).toBeNull();
+  client.close();
+});
+
+test('what an earlier run could not take back does not overwrite a quota that somebody has set since', async () => {
+  const cluster = new SimulatedCluster(3, 1);
+  await cluster.startAll();
+  const { world } = cluster;
+  const bootstrap = [{ host: 'node-1', port: 19092 }];
+  const client = new ClusterClient({ runtime: world.runtimeFor(200), bootstrap, clientId: 'test' });
+  const quotas = new ChangedQuotas();
+  const control = { listFaults: () => [] } as unknown as ClusterControl;
+  const run = () => new OwnChanges({ control, view: () => ({ brokers: [] }) }, quotas);
+  const unfinished = run();
+  for (const id of ['checkout', 'support', 'billing']) await world.settle(unfinished.setQuota(client, id, 100));
+  for (const id of ['checkout', 'support']) await world.settle(setQuota(client, id, 5000));
+
+  const next = run();
+  await world.settle(next.setQuota(client, 'checkout', 200));
+  await world.settle(next.takeBack(client));
+  const found = await world.settle(Promise.all(['checkout', 'support', 'billing'].map((id) => quotaOf(client, id))));
+  expect(found).toEqual([5000, 5000, null]);
   client.close();
 });
 

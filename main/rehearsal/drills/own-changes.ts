@@ -26,6 +26,8 @@ export class OwnChanges {
   /** Whoever gives a run up does not wait for the step at hand: a broker may still be ending. */
   readonly #underWay: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
+  /** From then on all that is noted is this run's: what an earlier one left is taken back first. */
+  #hasSetQuota = false;
   #isOver = false;
 
   constructor(cluster: Cluster, quotas = new ChangedQuotas()) {
@@ -56,6 +58,8 @@ export class OwnChanges {
 
   async #changeQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     this.#requireGoingOn();
+    if (!this.#hasSetQuota) await this.#quotas.takeBackLeft(client);
+    this.#hasSetQuota = true;
     await this.#quotas.note(client, clientId, bytesPerSecond);
     this.#requireGoingOn();
     await setQuota(client, clientId, bytesPerSecond);
@@ -65,7 +69,7 @@ export class OwnChanges {
     try {
       await this.heal();
     } finally {
-      await this.#quotas.takeBack(client);
+      if (this.#hasSetQuota) await this.#quotas.takeBack(client);
     }
   }
 
