@@ -200,9 +200,7 @@ export class Engine implements HostedCluster {
       brokers.map(({ port }) => ({ host, port })),
       this.#firstTopics,
     );
-    await this.#fleet.liftCordons().catch(() => undefined);
-    // What fails stays noted for the next start.
-    await this.#drills.takeBackLeft().catch(() => undefined);
+    await this.#takeBackLeft();
     return started;
   }
 
@@ -374,8 +372,12 @@ export class Engine implements HostedCluster {
   async #started(starting: Promise<void>): Promise<void> {
     this.#writeRunning();
     await starting;
+    await this.#takeBackLeft();
+  }
+
+  /** Cordons and quotas of work that was cut short. What fails is tried again at the next start. */
+  async #takeBackLeft(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);
-    // What fails stays noted for the next start.
     await this.#drills.takeBackLeft().catch(() => undefined);
   }
 

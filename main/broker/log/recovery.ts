@@ -131,7 +131,7 @@ class Recovery {
     };
   }
 
-  /** Leaves those that still hold, and one for what recovery has cut. */
+  /** Removes the marks of segments that are synced or gone, and sets one where recovery has cut. */
   #settleMarks(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
     // What was dropped must not come back behind what is written from now on.

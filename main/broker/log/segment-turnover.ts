@@ -63,7 +63,7 @@ export class SegmentTurnover {
     const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
     this.drop(behind.toReversed());
     marks.removeEnds(segments.active.baseOffset);
-    // Or they could outlive a power loss that the cut outlives too, and stand behind a hole.
+    // Their removal is synced before the cut. Otherwise a power loss could keep the cut and bring them back, behind a hole.
     if (behind.length > 0) directory.syncNow();
     marks.noteCut();
     segments.active.truncateTo(offset);

@@ -5,8 +5,8 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * Behind it the offset at which a rolled segment ends. Without it, a segment that has lost its last batches in a power loss looks
- * like a compacted one. It is made before the next segment, and a journal keeps names in their order.
+ * The name goes on with the offset at which a rolled segment ends. Without this mark, a segment that lost its last batches looks
+ * like a compacted one. The mark is made before the next segment: a journalling file system keeps that order in a power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const cutName = '.highwater-unsynced-cut';

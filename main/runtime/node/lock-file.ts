@@ -87,7 +87,7 @@ export function lockHolder(path: string): number | null {
   return content === null ? null : livingHolder(content, path);
 }
 
-/** What differs between file systems, and takes time. */
+/** Tests replace these. */
 export type LockMeans = { readonly link: (from: string, to: string) => void; readonly wait: (ms: number) => void };
 
 export function takeLock(path: string, means: LockMeans = { link: linkSync, wait: block }): { release(): void } {
@@ -95,7 +95,7 @@ export function takeLock(path: string, means: LockMeans = { link: linkSync, wait
   const content = `${process.pid} ${start}\n`;
   const own = `${path}.${process.pid}`;
   try {
-    // Linked into place with its content, so that nobody ever sees an empty lock.
+    // Linked into place with its content, so that nobody sees an empty lock where there are hard links.
     writeFileSync(own, content, { mode: 0o600 });
     for (let tries = 0; tries < takeOverTriesMax; tries++) {
       if (linkIfFree(own, path, means)) return heldLock(path, content);
