@@ -7,7 +7,6 @@ import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { describeQuorum } from '../quorum/quorum-admin.ts';
-import { movesUnderWay } from '../topics/reassignments.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { partitionName } from '../../core/ids.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -15,13 +14,13 @@ import { describeClusterApi } from '../../wire/protocol/messages/describe-cluste
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
-import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { Gaps } from './gaps.ts';
 import { HiddenTopics } from './hidden-topics.ts';
 import { inSyncMinima } from './in-sync-minima.ts';
 import { GroupObserver } from './observed-groups.ts';
+import { MoveObserver } from './observed-moves.ts';
 import type { Observation, PartitionEnds, SeenBroker } from './observation.ts';
 
 const latest = -1;
@@ -41,6 +40,7 @@ export class Observer {
   readonly #controllerClient: ClusterClient;
   readonly #groups = new GroupObserver();
   readonly #hidden: HiddenTopics;
+  readonly #moves: MoveObserver;
   #rounds = 0;
   #topics: ReadonlySet<string> = new Set();
   #sizes: Observation['sizes'] = new Map();
@@ -50,12 +50,12 @@ export class Observer {
   #starts = new Map<string, number>();
   /** High watermarks as they were last told, also of partitions that have no leader now; by {@link endKey}. */
   #lastEnds = new Map<string, number>();
-  #isMoving = false;
 
   constructor(client: ClusterClient, controllerClient: ClusterClient) {
     this.#client = client;
     this.#controllerClient = controllerClient;
     this.#hidden = new HiddenTopics(client);
+    this.#moves = new MoveObserver(controllerClient);
   }
 
   /** The next round asks for what moves slowly, too. */
@@ -79,19 +79,18 @@ export class Observer {
       this.#groups.look(this.#client, gaps),
       quorum,
       // The controller tells them, too: one question is enough to wait for it in vain.
-      quorum.then((told) => (told.isControllerSilent ? new Map() : this.#moves(gaps))),
+      quorum.then((told) => (told.isControllerSilent ? null : this.#moves.look(gaps))),
       this.#hidden.look(this.#topics),
       // How far a move is shows in the sizes alone.
-      isSlowRound || this.#isMoving || this.#areSizesMissing ? this.#lookAtSizes(gaps) : null,
+      isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#lookAtSizes(gaps) : null,
     ]);
-    this.#isMoving = moves.size > 0;
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
     this.#rememberEnds(topics, ends);
     if (this.#sizesGap !== null) gaps.set(sizesOnDisk, this.#sizesGap);
     return {
       clusterId: metadata.clusterId ?? '',
       brokers,
-      topics: withMoves(topics, moves),
+      topics: this.#moves.join(topics, moves),
       hiddenTopics,
       ends,
       inSyncMinima: minima,
@@ -117,24 +116,6 @@ export class Observer {
       }
     }
     this.#lastEnds = remembered;
-  }
-
-  async #moves(gaps: Gaps): Promise<Moves> {
-    if (!this.#client.serves(listPartitionReassignmentsApi as Api)) return new Map();
-    try {
-      const topics = await movesUnderWay(this.#controllerClient, null);
-      return new Map(
-        topics.flatMap(({ name, partitions }) =>
-          partitions.map(({ partitionIndex, addingReplicas: adding, removingReplicas: removing }) => [
-            partitionName(name, partitionIndex),
-            { adding, removing },
-          ]),
-        ),
-      );
-    } catch (error) {
-      gaps.fail('moves of replicas', error);
-      return new Map();
-    }
   }
 
   /** DescribeCluster tells fenced brokers, too; before it Metadata tells those that are not. */
@@ -259,22 +240,8 @@ export class Observer {
 const named = (nodeId: number): number | null => (nodeId < 0 ? null : nodeId);
 
 type SeenQuorum = QuorumView & Pick<Observation, 'isControllerSilent'>;
-type Moves = ReadonlyMap<string, NonNullable<TopicReport['partitions'][number]['move']>>;
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
-
-function withMoves(topics: Observation['topics'], moves: Moves): Observation['topics'] {
-  if (moves.size === 0) return topics;
-  return new Map(
-    [...topics].map(([name, topic]) => {
-      const partitions = topic.partitions.map((each) => {
-        const move = moves.get(partitionName(name, each.partition));
-        return move === undefined ? each : { ...each, move };
-      });
-      return [name, { ...topic, partitions }];
-    }),
-  );
-}
 
 /** Leaders on the move: the next round knows more. */
 const passing: ReadonlySet<number> = new Set([

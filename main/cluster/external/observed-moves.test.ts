@@ -1,0 +1,87 @@
+// Real brokers under a virtual clock, and a poll in which the broker's answer is older than the controller's.
+
+import { expect, test, vi } from 'vitest';
+import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
+import { ClusterClient } from '../client/cluster-client.ts';
+import { ClusterError } from '../cluster-error.ts';
+import { askForReplicas } from '../topics/reassignments.ts';
+import { topicView } from '../view/topic-view.ts';
+import { Observer } from './observer.ts';
+
+/** A partition on brokers 1 and 2. Broker 4 is down, so that a move to it lasts. */
+async function observed() {
+  const cluster = new SimulatedCluster(1, 4);
+  await cluster.startAll();
+  const assignments = [{ partitionIndex: 0, brokerIds: [1, 2] }];
+  const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments }];
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.stop(4);
+  await cluster.world.runFor(5000);
+  const runtime = cluster.world.runtimeFor(200);
+  const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'watch' });
+  const observer = new Observer(client, client);
+  const settle = <Result>(work: Promise<Result>) => cluster.world.settle(work, 30_000);
+  return {
+    cluster,
+    client,
+    async move(replicas: readonly number[] | null) {
+      await settle(askForReplicas(client, [{ topic: 'orders', partition: 0, replicas }]));
+      await cluster.world.runFor(2000);
+    },
+    /** The next poll is told the partitions as they are now. */
+    async keepMetadata() {
+      const metadata = await settle(client.metadata(5000));
+      vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);
+    },
+    async look() {
+      const topic = (await settle(observer.look())).topics.get('orders')!;
+      const { replicas, move } = topic.partitions[0]!;
+      return { factor: topicView(topic).replicationFactor, replicas, move };
+    },
+  };
+}
+
+const still = { factor: 2, replicas: [1, 2], move: undefined };
+const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
+
+test('a move that begins during a poll is shown by the next one, with its replicas', async () => {
+  const { look, move, keepMetadata } = await observed();
+  expect(await look()).toEqual(still);
+  await keepMetadata();
+  await move([1, 4]);
+  expect(await look()).toEqual(still);
+  expect(await look()).toEqual(moving);
+});
+
+test('a move that is cancelled during a poll does not leave a missing replica behind', async () => {
+  const { look, move, keepMetadata } = await observed();
+  await look();
+  await move([1, 4]);
+  expect(await look()).toEqual(moving);
+  await keepMetadata();
+  await move(null);
+  expect(await look()).toEqual(moving);
+  expect(await look()).toEqual(still);
+});
+
+test('a move stays one while the controller does not tell the moves', async () => {
+  const { look, move, client } = await observed();
+  await look();
+  await move([1, 4]);
+  await look();
+  vi.spyOn(client, 'sendToController').mockRejectedValue(new ClusterError('CONTROLLER_UNREACHABLE', 'no answer'));
+  expect(await look()).toEqual(moving);
+  expect(await look()).toEqual(moving);
+});
+
+test('a move that only adds a replica is over when that is in sync', async () => {
+  const { look, move, cluster } = await observed();
+  await look();
+  await move([1, 2, 4]);
+  expect(await look()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });
+  await cluster.start(4);
+  await cluster.until(1, 'orders', ([partition]) => partition?.isrNodes.length === 3);
+  await cluster.world.runFor(2000);
+  expect(await look()).toEqual({ factor: 3, replicas: [1, 2, 4], move: undefined });
+});
