@@ -92,6 +92,21 @@ describe.each([
   });
 });
 
+test('what recovery has cut away does not come back with a second power loss', () => {
+  for (const seed of seeds) {
+    const { world, open, write, expectStartOf } = machine(seed);
+    const first = open();
+    write(first, 'old', 1);
+    first.flush();
+    write(first, 'old', 7);
+    world.crash(1, { torn: true });
+    const second = open({ recoveryPoint: 1 });
+    const kept = second.logEndOffset;
+    write(second, 'new', 7);
+    expectStartOf(['old '.repeat(kept) + 'new '.repeat(7)], 1);
+  }
+});
+
 test('a gap that the leader had is kept, with all behind it', () => {
   const { world, open } = machine(0, twoPagesPerSegment);
   const log = open();
