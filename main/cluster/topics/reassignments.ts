@@ -30,6 +30,7 @@ export type ReassignmentAnswer = {
 export async function askForReplicas(
   client: ClusterClient,
   wanted: readonly WantedReplicas[],
+  { allowReplicationFactorChange = true } = {},
 ): Promise<readonly ReassignmentAnswer[]> {
   const topics = [...groupBy(wanted, ({ topic }) => topic)].map(([name, partitions]) => ({
     name,
@@ -38,7 +39,8 @@ export async function askForReplicas(
       replicas: replicas === null ? null : [...replicas],
     })),
   }));
-  const answer = await client.sendToController(alterPartitionReassignmentsApi, { timeoutMs, topics }, timeoutMs);
+  const body = { timeoutMs, allowReplicationFactorChange, topics };
+  const answer = await client.sendToController(alterPartitionReassignmentsApi, body, timeoutMs);
   requireOk(answer.errorCode, answer.errorMessage);
   return answer.responses.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, errorCode, errorMessage }) => ({

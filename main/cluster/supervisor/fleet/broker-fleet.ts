@@ -5,29 +5,22 @@ import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterOutputs } from '../../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../../contract/host.ts';
 import type { FleetChange } from '../../../contract/views.ts';
-import { partitionName } from '../../../core/ids.ts';
+import type { SpreadBroker } from '../../../core/replica-spread.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { describeClusterApi } from '../../../wire/protocol/messages/describe-cluster.ts';
 import { unregisterBrokerApi } from '../../../wire/protocol/messages/unregister-broker.ts';
-import { pause } from '../../../runtime/pause.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
 import { untilSeen } from '../../client/until-seen.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
-import { askForReplicas, movesUnderWay, type WantedReplicas } from '../../topics/reassignments.ts';
 import type { Supervisor } from '../supervisor.ts';
 import { LeavingCordon, type CordonMemory } from './leaving-cordon.ts';
-import { planJoining, planLeaving, type PlacedPartition, type SpreadBroker } from '../../../core/replica-spread.ts';
+import { keepsReceiving, ReplicaHandover, roundsMax, type HandoverWatch } from './replica-handover.ts';
 
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
 const timeoutMs = 10_000;
-const lookMs = 200;
-/** On the move at once: more only take each other's bandwidth. */
-const movesAtOnceMax = 200;
-/** Somebody may make topics while a broker empties; after so many rounds it is their turn to stop. */
-const roundsMax = 10;
 /** One that was killed is fenced when its session ends, 9 s later with Kafka's defaults. */
 const fencedWithinMs = 20_000;
 
@@ -48,6 +41,7 @@ export class BrokerFleet {
   readonly #supervisor: Supervisor;
   readonly #client: ClusterClient;
   readonly #cordon: LeavingCordon;
+  readonly #handover: ReplicaHandover;
   #move: Move | null = null;
   /** Ends with the last move, however that ended. */
   #settled: Promise<void> = Promise.resolve();
@@ -64,6 +58,7 @@ export class BrokerFleet {
       clientId: 'highwater-ui-fleet',
     });
     this.#cordon = new LeavingCordon(this.#client, runtime.clock, options.cordons);
+    this.#handover = new ReplicaHandover(this.#client, runtime.clock);
   }
 
   /** Waits for what is cancelled by it: a broker that stays must not stay cordoned. */
@@ -135,7 +130,7 @@ export class BrokerFleet {
   async #takeShare(brokerId: number): Promise<void> {
     await this.#moving({ brokerId, isLeaving: false, isCancelled: false }, async (move) => {
       const [joining, others] = this.#apart(brokerId);
-      await this.#carryOut(planJoining(await this.#partitions(), joining, others), move);
+      await this.#handover.fill(joining, others, this.#followed(move));
     });
   }
 
@@ -180,7 +175,7 @@ export class BrokerFleet {
     let isGone = false;
     try {
       await this.#answersWithout(brokerId, { includeFencedBrokers: false });
-      if ((await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId))) return false;
+      if (await this.#handover.hasReplicas(brokerId)) return false;
       await this.#unregister(brokerId);
       isGone = true;
       return true;
@@ -234,65 +229,13 @@ export class BrokerFleet {
     if (this.#move !== null) this.#move.isCancelled = true;
   }
 
-  async #empty(brokerId: number, move: Move): Promise<void> {
-    for (let round = 0; round < roundsMax; round++) {
-      const [, others] = this.#apart(brokerId);
-      const { moves, stuck } = planLeaving(await this.#partitions(), brokerId, others);
-      const [first] = stuck;
-      if (first !== undefined) {
-        throw new ClusterError(
-          'REPLICAS_NEED_BROKER',
-          `${stuck.length} partitions, such as ${first.topic}-${first.partition}, have ${first.replicas.length} replicas, ` +
-            `but without broker ${brokerId} only ${others.length} brokers are left`,
-          'add another broker first, or give these topics fewer replicas',
-        );
-      }
-      if (moves.length === 0) return;
-      await this.#carryOut(moves, move);
-    }
-    throw keepsReceiving(brokerId);
+  #empty(brokerId: number, move: Move): Promise<void> {
+    const [, others] = this.#apart(brokerId);
+    return this.#handover.empty(brokerId, others, this.#followed(move));
   }
 
-  async #carryOut(moves: readonly PlacedPartition[], move: Move): Promise<void> {
-    const { clock } = this.#options.runtime;
-    for (let start = 0; start < moves.length; start += movesAtOnceMax) {
-      const some = moves.slice(start, start + movesAtOnceMax);
-      await this.#reassign(some);
-      for (;;) {
-        const left = await this.#countMoving(some);
-        this.#tell(move, { done: start + some.length - left, of: moves.length });
-        if (left === 0) break;
-        if (move.isCancelled) await this.#reassign(some.map((each) => ({ ...each, replicas: null })));
-        await pause(clock, lookMs);
-      }
-      if (move.isCancelled) throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
-    }
-  }
-
-  async #reassign(wanted: readonly WantedReplicas[]): Promise<void> {
-    // Deleted meanwhile, or there already.
-    const isOver: readonly number[] = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.NO_REASSIGNMENT_IN_PROGRESS];
-    for (const { errorCode, errorMessage } of await askForReplicas(this.#client, wanted)) {
-      if (!isOver.includes(errorCode)) requireOk(errorCode, errorMessage);
-    }
-  }
-
-  async #countMoving(moves: readonly PlacedPartition[]): Promise<number> {
-    const moving = new Set(
-      (await movesUnderWay(this.#client, null)).flatMap(({ name, partitions }) =>
-        partitions.map(({ partitionIndex }) => partitionName(name, partitionIndex)),
-      ),
-    );
-    return moves.filter(({ topic, partition }) => moving.has(partitionName(topic, partition))).length;
-  }
-
-  async #partitions(): Promise<PlacedPartition[]> {
-    const { topics } = await this.#client.metadata(timeoutMs);
-    return topics.flatMap(({ name, partitions }) =>
-      name === null
-        ? []
-        : partitions.map((each) => ({ topic: name, partition: each.partitionIndex, replicas: each.replicaNodes })),
-    );
+  #followed(move: Move): HandoverWatch {
+    return { isCancelled: () => move.isCancelled, onProgress: (progress) => this.#tell(move, progress) };
   }
 
   #apart(brokerId: number): readonly [SpreadBroker, readonly SpreadBroker[]] {
@@ -337,8 +280,4 @@ export class BrokerFleet {
     const problem = error === undefined ? null : errorMessage(error);
     this.#options.onChange({ brokerId, isLeaving, ...progress, problem });
   }
-}
-
-function keepsReceiving(brokerId: number): ClusterError {
-  return new ClusterError('BROKER_NOT_EMPTY', `broker ${brokerId} keeps receiving new replicas`, 'try again');
 }

@@ -1,0 +1,111 @@
+// Real brokers under a virtual clock: a broker is emptied or filled while its partitions move, and while answers are old.
+
+import { expect, test, vi } from 'vitest';
+import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.test-kit.ts';
+import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
+import { ClusterClient } from '../../client/cluster-client.ts';
+import { askForReplicas } from '../../topics/reassignments.ts';
+import { ReplicaHandover } from './replica-handover.ts';
+
+const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
+
+/** Five brokers, of which the last is down: a move to it lasts until it starts. */
+async function started(...placed: number[][]) {
+  const cluster = new SimulatedCluster(1, 5);
+  await cluster.startAll();
+  const assignments = placed.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }));
+  const topics = [{ name: 'orders', numPartitions: -1, replicationFactor: -1, assignments }];
+  await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
+  await cluster.stop(5);
+  await cluster.world.runFor(5000);
+  const runtime = cluster.world.runtimeFor(200);
+  const client = new ClusterClient({ runtime, bootstrap: [{ host: 'node-1', port: 19092 }], clientId: 'test' });
+  const settle = <Result>(work: Promise<Result>) => cluster.world.settle(work, 60_000);
+  const user = { hasCancelled: false };
+  return {
+    cluster,
+    client,
+    settle,
+    user,
+    handover: new ReplicaHandover(client, runtime.clock),
+    watch: { isCancelled: () => user.hasCancelled, onProgress: () => undefined },
+    async move(replicas: number[], partition = 0) {
+      await settle(askForReplicas(client, [{ topic: 'orders', partition, replicas }]));
+      await cluster.world.runFor(1000);
+    },
+    async replicas() {
+      await cluster.world.runFor(3000);
+      const { partitions } = await cluster.metadata(1, 'orders');
+      return partitions.map(({ replicaNodes }) => replicaNodes.toSorted());
+    },
+  };
+}
+
+test('a move to the broker that leaves gets another target, and no further replica', async () => {
+  const { handover, watch, settle, move, replicas } = await started([1, 2]);
+  await move([1, 5]);
+  await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
+  expect(await replicas()).toEqual([[1, 2]]);
+});
+
+test('a move that adds a replica on the broker that leaves adds it elsewhere', async () => {
+  const { handover, watch, settle, move, replicas } = await started([1, 2]);
+  await move([1, 2, 5]);
+  await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
+  expect(await replicas()).toEqual([[1, 2, 3]]);
+});
+
+test('a move off the broker that leaves is waited for, and ends where its user wanted', async () => {
+  const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
+  await move([1, 5]);
+  const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);
+  expect(await replicas()).toEqual([[1, 4, 5]]);
+  await cluster.start(5);
+  await settle(emptied);
+  expect(await replicas()).toEqual([[1, 5]]);
+});
+
+test('cancelling takes back the moves of the removal, and not that of the user', async () => {
+  const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
+  await move([1, 5]);
+  const emptied = handover.empty(4, brokers(1, 5), watch);
+  expect(await replicas()).toEqual([
+    [1, 4, 5],
+    [1, 4, 5],
+  ]);
+  user.hasCancelled = true;
+  await expect(settle(emptied)).rejects.toMatchObject({ code: 'CANCELLED' });
+  expect(await replicas()).toEqual([
+    [1, 4, 5],
+    [1, 4],
+  ]);
+});
+
+test('a broker that still tells the middle of a finished move is waited for', async () => {
+  const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
+  const emptied = handover.empty(4, brokers(1, 5), watch);
+  await cluster.world.runFor(1000);
+  const old = await settle(client.metadata(5000));
+  vi.spyOn(client, 'metadata').mockResolvedValueOnce(old).mockResolvedValueOnce(old);
+  await cluster.start(5);
+  await settle(emptied);
+  expect(await replicas()).toEqual([[1, 5]]);
+});
+
+test('a plan from an old answer does not change the replication factor', async () => {
+  const { client, handover, watch, settle, move, replicas } = await started([1, 2, 4]);
+  const old = await settle(client.metadata(5000));
+  await move([1, 4]);
+  vi.spyOn(client, 'metadata').mockResolvedValueOnce(old);
+  await settle(handover.empty(4, brokers(1, 2, 3), watch));
+  expect(await replicas()).toEqual([[1, 2]]);
+});
+
+test('a broker that joins takes no part of a partition on the move', async () => {
+  const { cluster, handover, watch, settle, move, replicas } = await started([1, 2], [1, 2], [1, 2], [1, 2]);
+  for (const partition of [0, 1, 2, 3]) await move([1, 5], partition);
+  const filled = handover.fill({ id: 4, rack: null }, brokers(1, 2, 5), watch);
+  await cluster.start(5);
+  await settle(filled);
+  expect(await replicas()).toEqual(Array.from({ length: 4 }, () => [1, 5]));
+});

@@ -1,0 +1,175 @@
+// Moves replicas to a broker that joins, and off one that leaves. Every partition keeps its replication factor, also one that
+// somebody else moves meanwhile.
+
+import type { FleetChange } from '../../../contract/views.ts';
+import { partitionName } from '../../../core/ids.ts';
+import { planJoining, planLeaving, type PlacedPartition, type SpreadBroker } from '../../../core/replica-spread.ts';
+import { pause } from '../../../runtime/pause.ts';
+import type { Clock } from '../../../runtime/runtime.ts';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
+import type { ClusterClient } from '../../client/cluster-client.ts';
+import { untilSeen } from '../../client/until-seen.ts';
+import { ClusterError, requireOk } from '../../cluster-error.ts';
+import { askForReplicas, movesUnderWay, type WantedReplicas } from '../../topics/reassignments.ts';
+
+const timeoutMs = 10_000;
+const lookMs = 200;
+/** On the move at once: more only take each other's bandwidth. */
+const movesAtOnceMax = 200;
+/** Somebody may make topics while a broker empties; after so many rounds it is their turn to stop. */
+export const roundsMax = 10;
+
+/** The partition was deleted, is there already, or has other replicas than the plan took it to have. */
+const outdated: readonly number[] = [
+  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+  ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
+  ErrorCode.INVALID_REPLICATION_FACTOR,
+];
+
+export type HandoverWatch = {
+  isCancelled(): boolean;
+  onProgress(progress: Pick<FleetChange, 'done' | 'of'>): void;
+};
+
+/** `replicas` are those that it will have, without those that its move removes. */
+type MovingPartition = PlacedPartition & { readonly removing: readonly number[] };
+
+export class ReplicaHandover {
+  readonly #client: ClusterClient;
+  readonly #clock: Clock;
+
+  constructor(client: ClusterClient, clock: Clock) {
+    this.#client = client;
+    this.#clock = clock;
+  }
+
+  /** Gives a broker its share. Partitions on the move are left alone. Throws ClusterError. */
+  async fill(joining: SpreadBroker, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
+    const moving = await this.#moving();
+    const plan = planJoining(await this.#targets(moving), joining, others);
+    await this.#carryOut(
+      plan.filter((each) => !moving.has(nameOf(each))),
+      watch,
+    );
+  }
+
+  /** Takes every replica off a broker. A move off it is waited for, one to it gets another target. Throws ClusterError. */
+  async empty(brokerId: number, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
+    for (let round = 0; round < roundsMax; round++) {
+      const moving = await this.#moving();
+      const { moves, stuck } = planLeaving(await this.#targets(moving), brokerId, others);
+      const [first] = stuck;
+      if (first !== undefined) {
+        throw new ClusterError(
+          'REPLICAS_NEED_BROKER',
+          `${stuck.length} partitions, such as ${nameOf(first)}, have ${first.replicas.length} replicas, ` +
+            `but without broker ${brokerId} only ${others.length} brokers are left`,
+          'add another broker first, or give these topics fewer replicas',
+        );
+      }
+      const leaving = [...moving.values()].filter(({ removing }) => removing.includes(brokerId));
+      if (moves.length === 0 && leaving.length === 0) return;
+      const redirected = await this.#redirect(moves.filter((each) => moving.has(nameOf(each))));
+      await this.#carryOut(
+        moves.filter((each) => !moving.has(nameOf(each))),
+        watch,
+      );
+      const awaited = [...leaving, ...redirected];
+      if (awaited.length > 0) await this.#untilArrived(awaited, watch, (done) => ({ done, of: awaited.length }));
+    }
+    throw keepsReceiving(brokerId);
+  }
+
+  async hasReplicas(brokerId: number): Promise<boolean> {
+    return (await this.#partitions()).some(({ replicas }) => replicas.includes(brokerId));
+  }
+
+  async #carryOut(moves: readonly PlacedPartition[], watch: HandoverWatch): Promise<void> {
+    for (let start = 0; start < moves.length; start += movesAtOnceMax) {
+      const some = moves.slice(start, start + movesAtOnceMax);
+      const begun = await this.#reassign(some);
+      try {
+        await this.#untilArrived(begun, watch, (done) => ({ done: start + done, of: moves.length }));
+      } finally {
+        if (watch.isCancelled()) await this.#reassign(begun.map(cancelling));
+      }
+    }
+  }
+
+  /**
+   * Gives moves under way another target. They are cancelled first: else the controller goes on waiting for a replica that the
+   * first target added. The new target has as many replicas as the first, which may be more or fewer than the partition had.
+   */
+  async #redirect(moves: readonly PlacedPartition[]): Promise<readonly PlacedPartition[]> {
+    await this.#reassign(moves.map(cancelling));
+    return this.#reassign(moves, { allowReplicationFactorChange: true });
+  }
+
+  /** Gives those that the controller has taken. */
+  async #reassign<Wanted extends WantedReplicas>(
+    wanted: readonly Wanted[],
+    terms = { allowReplicationFactorChange: false },
+  ): Promise<readonly Wanted[]> {
+    if (wanted.length === 0) return [];
+    const answers = await askForReplicas(this.#client, wanted, terms);
+    const refused = answers.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
+    for (const { errorCode, errorMessage } of refused) {
+      if (!outdated.includes(errorCode)) requireOk(errorCode, errorMessage);
+    }
+    const names = new Set(refused.map(nameOf));
+    return wanted.filter((each) => !names.has(nameOf(each)));
+  }
+
+  async #untilArrived(
+    moves: readonly PlacedPartition[],
+    watch: HandoverWatch,
+    progressOf: (done: number) => Pick<FleetChange, 'done' | 'of'>,
+  ): Promise<void> {
+    for (;;) {
+      const moving = await this.#moving();
+      const done = moves.filter((each) => !moving.has(nameOf(each))).length;
+      watch.onProgress(progressOf(done));
+      if (watch.isCancelled()) throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
+      if (done === moves.length) break;
+      await pause(this.#clock, lookMs);
+    }
+    // A broker hears of the end after the controller, and until then it tells both the old and the new replicas.
+    const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
+    const isAsWanted = (each: PlacedPartition): boolean =>
+      !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
+    await untilSeen(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
+  }
+
+  /** By partition name. */
+  async #moving(): Promise<ReadonlyMap<string, MovingPartition>> {
+    const partitions = (await movesUnderWay(this.#client, null)).flatMap(({ name: topic, partitions }) =>
+      partitions.map(({ partitionIndex: partition, replicas, removingReplicas: removing }) => {
+        return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)), removing };
+      }),
+    );
+    return new Map(partitions.map((each) => [nameOf(each), each]));
+  }
+
+  /** Every partition with the replicas that it has once its move is over. */
+  async #targets(moving: ReadonlyMap<string, MovingPartition>): Promise<PlacedPartition[]> {
+    return (await this.#partitions()).map((each) => moving.get(nameOf(each)) ?? each);
+  }
+
+  async #partitions(): Promise<PlacedPartition[]> {
+    const { topics } = await this.#client.metadata(timeoutMs);
+    return topics.flatMap(({ name, partitions }) =>
+      name === null
+        ? []
+        : partitions.map((each) => ({ topic: name, partition: each.partitionIndex, replicas: each.replicaNodes })),
+    );
+  }
+}
+
+const nameOf = ({ topic, partition }: Pick<PlacedPartition, 'topic' | 'partition'>): string =>
+  partitionName(topic, partition);
+
+const cancelling = (move: PlacedPartition): WantedReplicas => ({ ...move, replicas: null });
+
+export function keepsReceiving(brokerId: number): ClusterError {
+  return new ClusterError('BROKER_NOT_EMPTY', `broker ${brokerId} keeps receiving new replicas`, 'try again');
+}
