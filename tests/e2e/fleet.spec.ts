@@ -39,6 +39,7 @@ test('a broker is added with its part of the replicas, and hands them over befor
   await expect
     .poll(async () => (await admin.describeCluster()).brokers.map(({ nodeId }) => nodeId).sort())
     .toEqual([1, 2, 3]);
+  await cluster.untilInformed();
   const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
   expect(topics.flatMap(({ partitions }) => partitions.map(({ replicas }) => replicas.length))).toEqual(
     Array.from({ length: 12 }, () => 3),

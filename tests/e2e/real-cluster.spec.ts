@@ -61,10 +61,11 @@ test('killing a leader through the page: new leader, higher epoch, smaller ISR, 
   const shown = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
   const admin = kafkaFor(app.bootstrap).admin();
   await admin.connect();
-  const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
-  const told = topics[0]?.partitions.find((each) => each.partitionId === 0);
-  expect(told?.leader).toBe(shown);
-  expect(told?.isr).not.toContain(leader);
+  const told = async () => {
+    const { topics } = await admin.fetchTopicMetadata({ topics: ['orders'] });
+    return topics[0]?.partitions.find((each) => each.partitionId === 0);
+  };
+  await expect.poll(told).toMatchObject({ leader: shown, isr: expect.not.arrayContaining([leader]) });
 
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/, { timeout: 30_000 });

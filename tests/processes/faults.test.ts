@@ -30,6 +30,7 @@ async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: nu
   await admin.ask(createTopicsApi, 7, { topics, timeoutMs: 5000 });
   admin.close();
   const status = await cluster.until('all in sync', (each) => of(each)?.isr.length === replicationFactor);
+  await cluster.untilInformed();
   return { cluster, leader: of(status)?.leader ?? 0 };
 }
 
@@ -65,7 +66,9 @@ test('a leader that is cut off from the others is replaced, acknowledges nothing
     return now !== undefined && now.leader !== leader && now.leader > 0;
   });
   expect((await cluster.status()).faults.map((each) => each.fault.kind)).toEqual(['cut']);
-  expect(await produce(cluster.brokerAddresses[(of(after)?.leader ?? 1) - 1] ?? '', 'kept', -1)).toBe(ErrorCode.NONE);
+  const successor = of(after)?.leader ?? 1;
+  await cluster.untilInformed(successor);
+  expect(await produce(cluster.brokerAddresses[successor - 1] ?? '', 'kept', -1)).toBe(ErrorCode.NONE);
   expect(await fault(cluster, 'clear', '--all')).toBe('1 fault cleared\n');
   await cluster.until('all in sync again', (status) => of(status)?.isr.length === 3);
   expect(await values(cluster)).toEqual(['kept']);

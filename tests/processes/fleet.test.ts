@@ -55,7 +55,7 @@ test('brokers come and go while a producer writes', async () => {
   await writer.progress(50);
 
   expect((await brokerCommand('remove', '4')).stderr).toBe('');
-  const shrunk = await cluster.status();
+  const shrunk = await cluster.until('broker 4 is shown without replicas', (status) => held(status, 4).length === 0);
   expect(idsOf(shrunk)).toEqual([1, 2, 3, 5]);
   expect(shrunk.partitions.filter(({ replicas }) => replicas.includes(4) || replicas.length !== 3)).toEqual([]);
   await writer.progress(50);
@@ -129,6 +129,7 @@ test('topics that are made while a broker leaves do not get replicas there, and 
     made.push(name);
   }
   expect(await removal).toMatchObject({ code: 0, stderr: '' });
+  await cluster.untilInformed();
   const { topics } = await admin.fetchTopicMetadata({ topics: made });
   const partitions = topics.flatMap((each) => each.partitions);
   expect(partitions).toHaveLength(made.length * 8);

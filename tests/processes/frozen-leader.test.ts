@@ -38,6 +38,7 @@ test('a frozen leader that wakes up after an election gets nothing acknowledged'
   });
   admin.close();
   const before = of(await cluster.until('three in sync', (status) => of(status)?.isr.length === 3));
+  await cluster.untilInformed();
   const oldLeader = before?.leader ?? 0;
   const address = cluster.brokerAddresses[oldLeader - 1] ?? '';
   const client = await RawClient.connect(address);
@@ -53,6 +54,7 @@ test('a frozen leader that wakes up after an election gets nothing acknowledged'
     ),
   );
   expect(after?.leaderEpoch).toBeGreaterThan(before?.leaderEpoch ?? 0);
+  await cluster.untilInformed();
   const newLeader = await RawClient.connect(cluster.brokerAddresses[(after?.leader ?? 1) - 1] ?? '');
   expect(await produce(newLeader, 'after', -1)).toBe(0);
   await cluster.broker('resume', oldLeader);

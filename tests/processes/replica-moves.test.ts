@@ -65,6 +65,7 @@ beforeAll(async () => {
     })),
   });
   await admin.disconnect();
+  await theirs.untilInformed();
   connected = await ExternalCluster.open({
     runtime: nodeRuntime(),
     settings: {
@@ -95,6 +96,7 @@ test('a move under way is shown as one, not as missing replicas, and a single pa
   expect(await partitionOf('orders')).toMatchObject({ move: { adding: [3], removing: [2] }, inSyncReplicas: [1, 2] });
   const { view } = await ask('cluster.snapshot', {});
   expect(view.topics.find(({ topic }) => topic === 'orders')?.replicationFactor).toBe(2);
+  await theirs.untilInformed();
   expect(await throttleOfTopic('orders')).toEqual(['*', '*']);
   expect(await ratesOf(3)).toEqual(['1000', '1000']);
   await ask('partitions.move', { moves: [{ ...move, replicas: null }], bytesPerSecond: null });

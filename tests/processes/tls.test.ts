@@ -71,6 +71,7 @@ describe('client certificates requested', () => {
       ],
     });
     await admin.disconnect();
+    await cluster.untilInformed();
     const kafka = tlsKafka(cluster, withCertificate(cluster));
     const producer = await durableProducer(kafka);
     const values = Array.from({ length: 50 }, (_, index) => `value ${index}`);

@@ -9,7 +9,9 @@ import { fileURLToPath } from 'node:url';
 import { statusOf } from '../../app/cli/commands/status.ts';
 import { askRunning } from '../../app/cli/running.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
+import { present } from '../../main/core/assert.ts';
 import { isRunning } from '../../main/runtime/node/lock-file.ts';
+import { parsePrometheusText } from './prometheus-text.ts';
 
 export { isRunning as isAlive };
 
@@ -113,6 +115,18 @@ export class TestCluster {
     }
   }
 
+  /**
+   * Until these brokers, or all that run, know what any broker knows now. As in Kafka, the controller answers for a change, and
+   * the others hear of it a moment later.
+   */
+  async untilInformed(...ids: number[]): Promise<void> {
+    const running = (await this.status()).brokers.filter(({ process }) => process === 'running');
+    const newest = Math.max(...(await Promise.all(running.map(appliedOffsetOf))));
+    for (const broker of running.filter(({ id }) => ids.length === 0 || ids.includes(id))) {
+      await eventually(`broker ${broker.id} has the metadata`, async () => (await appliedOffsetOf(broker)) >= newest);
+    }
+  }
+
   /** Controlled shutdown; resolves with the exit code. */
   down(): Promise<number | null> {
     return this.end('SIGTERM');
@@ -126,6 +140,12 @@ export class TestCluster {
       this.supervisor.kill(signal);
     });
   }
+}
+
+async function appliedOffsetOf({ metricsUrl }: Status['brokers'][number]): Promise<number> {
+  const text = await (await fetch(present(metricsUrl, 'the address of the metrics'))).text();
+  const metric = parsePrometheusText(text).get('kafka_controller_kafkacontroller_lastappliedrecordoffset');
+  return present(metric?.samples[0], 'the last applied offset').value;
 }
 
 /** A directory that is removed by `remove`. */
