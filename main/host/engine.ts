@@ -34,7 +34,8 @@ import { createFirstTopics, type FirstTopics } from '../cluster/topics/first-top
 import { inTurn } from './in-turn.ts';
 import { ScreenServices } from './screen-services.ts';
 import { ShownCluster } from './shown-cluster.ts';
-import { chooseDemoNames } from '../rehearsal/clients/demo-names.ts';
+import type { NodeEndpoint } from '../wire/net/node-connections.ts';
+import { chooseDemoNames, untilDemoTopicIsKnown } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
 import { placesWith } from '../rehearsal/clients/kafkajs.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
@@ -103,11 +104,8 @@ export class Engine implements HostedCluster {
       bootstrap: bootstrapOf(topology),
       placeOf: placesWith(this.#socketDirectory),
       replicationFactor: Math.min(3, topology.brokers.length),
-      names: () => {
-        const { host, brokers } = this.supervisor.topology;
-        const bootstrap = brokers.map(({ port }) => ({ host, port }));
-        return chooseDemoNames(runtime, bootstrap, this.supervisor.view.view().groups);
-      },
+      names: () => chooseDemoNames(runtime, this.#endpoints, this.supervisor.view.view().groups),
+      untilKnown: (topic) => untilDemoTopicIsKnown(runtime, this.#endpoints, topic),
       onChange: (workload) => {
         this.supervisor.view.setFacts({ workload });
         this.#shown.changed();
@@ -148,7 +146,7 @@ export class Engine implements HostedCluster {
     });
     this.#keyLab = new KeyLab({
       runtime,
-      bootstrap: topology.brokers.map(({ port }) => ({ host: topology.host, port })),
+      bootstrap: this.#endpoints,
       onView: (view) => this.#pushes.push('labs.keys', view),
     });
   }
@@ -193,13 +191,8 @@ export class Engine implements HostedCluster {
     this.#writeRunning();
     this.#screens.start();
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
-    const { host, brokers } = this.supervisor.topology;
     await provideScramUsers(this.#runtime, this.supervisor.topology, this.#renewedUsers);
-    await createFirstTopics(
-      this.#runtime,
-      brokers.map(({ port }) => ({ host, port })),
-      this.#firstTopics,
-    );
+    await createFirstTopics(this.#runtime, this.#endpoints, this.#firstTopics);
     await this.#takeBackLeft();
     return started;
   }
@@ -254,14 +247,18 @@ export class Engine implements HostedCluster {
     return this.#shown.figures();
   }
 
+  get #endpoints(): readonly NodeEndpoint[] {
+    const { host, brokers } = this.supervisor.topology;
+    return brokers.map(({ port }) => ({ host, port }));
+  }
+
   /** This cluster for a drill; `prefix` keeps its topics and groups apart from others. */
   drillWorld(prefix: string): DrillWorld {
     const { supervisor } = this;
-    const { host, brokers } = supervisor.topology;
     return {
       runtime: this.#runtime,
       control: supervisor,
-      bootstrap: brokers.map(({ port }) => ({ host, port })),
+      bootstrap: this.#endpoints,
       programs: nodePrograms(),
       requests: {
         follow: (receive) => this.#subscribe('requests.clients', receive),

@@ -149,8 +149,8 @@ test('two users that log in have what their entries give them, and no more', asy
         },
       ],
     });
-    const addresses = (secured.ready.securedBootstrap ?? '').split(',');
-    const as = (username: string, password: string, brokers = addresses): Kafka =>
+    const brokers = (secured.ready.securedBootstrap ?? '').split(',');
+    const as = (username: string, password: string): Kafka =>
       new Kafka({
         clientId: username,
         brokers,
@@ -158,13 +158,7 @@ test('two users that log in have what their entries give them, and no more', asy
         logLevel: logLevel.NOTHING,
         retry: { retries: 3, initialRetryTime: 50 },
       });
-    // The controller answers for the entries; each broker learns of them a moment later.
-    for (const address of addresses) {
-      const view = as('alice', 'a', [address]).admin();
-      await view.connect();
-      await eventually(`alice sees the topic at ${address}`, async () => (await view.listTopics()).includes('orders'));
-      await view.disconnect();
-    }
+    await secured.untilInformed();
     const alice = as('alice', 'a').producer({ allowAutoTopicCreation: false });
     await alice.connect();
     await alice.send({ topic: 'orders', acks: -1, messages: [{ value: 'one' }] });

@@ -24,6 +24,7 @@ beforeAll(async () => {
     timeoutMs: 5000,
   });
   client.close();
+  await cluster.untilInformed();
 });
 
 afterAll(async () => {

@@ -26,6 +26,7 @@ async function up(brokers: number): Promise<TestCluster> {
   await admin.ask(createTopicsApi, 7, { topics, timeoutMs: 5000 });
   admin.close();
   await cluster.until('all in sync', (status) => isr(status).length === brokers);
+  await cluster.untilInformed();
   return cluster;
 }
 

@@ -25,6 +25,7 @@ beforeAll(async () => {
   const status = await cluster.until('the topic has a leader', (each) =>
     each.partitions.some((one) => one.topic === 'target' && one.leader > 0),
   );
+  await cluster.untilInformed();
   const id = status.partitions.find((each) => each.topic === 'target')?.leader;
   const broker = cluster.ready.brokers.find((each) => each.id === id);
   leader = `${broker?.host}:${broker?.port}`;
@@ -141,6 +142,7 @@ test('acks=all with too few in-sync replicas is NOT_ENOUGH_REPLICAS, and nothing
   await cluster.until('broker 1 leads with all in sync', (status) =>
     status.partitions.some((each) => each.topic === 'strict' && each.leader === 1 && each.isr.length === 3),
   );
+  await cluster.untilInformed();
   expect((await produce(one, buildBatch({}, [value('kept')]), 'strict'))?.errorCode).toBe(0);
   await cluster.broker('stop', 3);
   await cluster.until('the ISR shrank', (status) =>

@@ -45,9 +45,11 @@ export type ReadRecord = {
   readonly value: string;
 };
 
+const passing = ['LEADER_NOT_AVAILABLE', 'NOT_LEADER_FOR_PARTITION'];
+
 /**
- * A leader that was elected just now does not know how far its log is committed before its followers have fetched. Kafka's own
- * clients then ask again, this one does not.
+ * A leader that was elected just now may not have heard of it, and does not know how far its log is committed before its
+ * followers have fetched. Kafka's own clients then ask again, this one does not.
  */
 async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>> {
   let ends = new Map<number, number>();
@@ -56,7 +58,7 @@ async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>>
       ends = new Map((await admin.fetchTopicOffsets(topic)).map((each) => [each.partition, Number(each.high)]));
       return true;
     } catch (error) {
-      if ((error as { type?: string }).type === 'LEADER_NOT_AVAILABLE') return false;
+      if (passing.includes((error as { type?: string }).type ?? '')) return false;
       throw error;
     }
   });

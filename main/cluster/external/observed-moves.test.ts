@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { present } from '../../core/assert.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -35,8 +36,8 @@ async function observed() {
       vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);
     },
     async look() {
-      const topic = (await settle(observer.look())).topics.get('orders')!;
-      const { replicas, move } = topic.partitions[0]!;
+      const topic = present((await settle(observer.look())).topics.get('orders'), 'the topic');
+      const { replicas, move } = present(topic.partitions[0], 'its partition');
       return { factor: topicView(topic).replicationFactor, replicas, move };
     },
   };

@@ -4,6 +4,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
+import { untilAllKnow } from '../client/until-all-know.ts';
 import { untilSeen } from '../client/until-seen.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { FirstTopic } from './first-topic.ts';
@@ -20,7 +21,7 @@ const timeoutMs = 30_000;
 const byBrokers = -1;
 const anyGroup = 'highwater';
 
-/** Resolves when every partition has a leader. Throws ClusterError with Kafka's reason when a topic can't be created. */
+/** Resolves when every partition has a leader, and every broker knows it. Throws ClusterError with Kafka's reason when a topic can't be created. */
 export async function createFirstTopics(
   runtime: Runtime,
   bootstrap: Bootstrap,
@@ -33,6 +34,7 @@ export async function createFirstTopics(
     if (offsetsTopic) await untilSeen(runtime.clock, () => hasCoordinator(client), timeoutMs);
     const names = [...topics.map(({ name }) => name), ...(offsetsTopic ? ['__consumer_offsets'] : [])];
     await untilSeen(runtime.clock, () => haveLeaders(client, names), timeoutMs);
+    await untilAllKnow(client, runtime.clock, names);
   } finally {
     client.close();
   }

@@ -2,6 +2,7 @@
 // such a topic, nor a demo consumer into such a group and past records that nobody has read.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { untilAllKnow } from '../../cluster/client/until-all-know.ts';
 import { firstMessages } from '../../cluster/messages/first-messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
@@ -29,6 +30,19 @@ export async function chooseDemoNames(
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-demo' });
   try {
     return (await isFreeOrOwn(client, runtime.clock)) ? usualNames : otherNames;
+  } finally {
+    client.close();
+  }
+}
+
+export async function untilDemoTopicIsKnown(
+  runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,
+  bootstrap: readonly NodeEndpoint[],
+  topic: string,
+): Promise<void> {
+  const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-demo' });
+  try {
+    await untilAllKnow(client, runtime.clock, [topic]);
   } finally {
     client.close();
   }

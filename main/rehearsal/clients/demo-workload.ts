@@ -17,6 +17,8 @@ export type DemoWorkloadOptions = {
   readonly replicationFactor: number;
   /** Asked for at the first start; absent: the usual names. */
   readonly names?: () => Promise<DemoNames>;
+  /** Resolves when every broker knows the topic: kafkajs gives up on one that does not. */
+  readonly untilKnown?: (topic: string) => Promise<void>;
   onChange(view: WorkloadView): void;
   record(entry: JournalEntry): void;
 };
@@ -61,6 +63,7 @@ export class DemoWorkload {
       const kafka = await loadKafka('highwater-demo', this.#options.bootstrap, this.#options.placeOf);
       this.#names ??= (await this.#options.names?.()) ?? usualNames;
       await createTopic(kafka, this.#topic, this.#options.replicationFactor);
+      await this.#options.untilKnown?.(this.#topic);
       await this.#connectProducer(kafka);
       this.#isSending = false;
       this.#lastBatchMs = this.#options.clock.monotonicMs();

@@ -3,6 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets, type ListedOffset, type TopicPartition } from '../../cluster/client/partition-leaders.ts';
+import { untilAllKnow } from '../../cluster/client/until-all-know.ts';
 import { untilSeen } from '../../cluster/client/until-seen.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -47,6 +48,7 @@ export async function makeProbeTopics(
       const plan = { name, partitions, replicationFactor, leadBy: null, without: null, configs };
       await createTopic(client, name, plan, null);
     }
+    await untilAllKnow(client, runtime.clock, names);
   } finally {
     client.close();
   }

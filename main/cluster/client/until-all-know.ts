@@ -1,0 +1,25 @@
+// Brokers hear of a new topic one after another. Clients such as kafkajs give up when the one that they ask does not know it, so
+// whoever makes a topic for them waits for all.
+
+import { NetworkError, type Clock } from '../../runtime/runtime.ts';
+import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
+import type { ClusterClient } from './cluster-client.ts';
+import { untilSeen } from './until-seen.ts';
+
+const answerWithinMs = 2000;
+
+/** A broker that does not answer is not waited for, nor one that takes longer than {@link untilSeen} waits. */
+export async function untilAllKnow(client: ClusterClient, clock: Clock, names: readonly string[]): Promise<void> {
+  const question = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
+  const knows = async (brokerId: number): Promise<boolean> => {
+    try {
+      const { topics } = await client.send(brokerId, metadataApi, question, { timeoutMs: answerWithinMs });
+      return topics.every(({ partitions }) => partitions.length > 0);
+    } catch (error) {
+      if (error instanceof NetworkError) return true;
+      throw error;
+    }
+  };
+  await client.refresh([]);
+  await Promise.all(client.nodeIds.map((brokerId) => untilSeen(clock, () => knows(brokerId))));
+}
