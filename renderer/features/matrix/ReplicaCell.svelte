@@ -103,7 +103,6 @@
     border-left: 2px solid transparent;
     overflow: hidden;
     white-space: nowrap;
-    contain: content;
   }
   .cell:hover {
     box-shadow: inset 0 0 0 1px var(--line-strong);
