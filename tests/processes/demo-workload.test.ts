@@ -7,6 +7,7 @@ import { Engine, type EngineOptions } from '../../main/host/engine.ts';
 import { chooseDemoNames } from '../../main/rehearsal/clients/demo-names.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { eventually, temporaryDirectory } from '../support/cluster.ts';
+import { kafkaFor } from '../support/kafkajs.ts';
 
 const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {
@@ -48,6 +49,17 @@ test('without one it is called so, and an earlier demo’s is gone on with; a gr
   };
   expect(await namesWith(['orders'])).toEqual({ topic: 'orders', groupId: 'billing' });
   expect(await namesWith(['invoices'])).toEqual({ topic: 'demo-orders', groupId: 'demo-billing' });
+});
+
+test('one that is stopped while it starts joins no group', async () => {
+  const engine = await start();
+  const starting = engine.startWorkload(100);
+  await engine.api().handlers['workload.stop']({});
+  await starting;
+  const admin = kafkaFor(engine.view().bootstrap).admin();
+  await admin.connect();
+  cleanUps.push(() => admin.disconnect());
+  expect((await admin.listGroups()).groups).toEqual([]);
 });
 
 function endOf(engine: Engine, topic: string): number {

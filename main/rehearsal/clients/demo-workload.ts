@@ -38,6 +38,8 @@ export class DemoWorkload {
   #timers: Timer[] = [];
   #names: DemoNames | null = null;
   #running = false;
+  /** A start that is overtaken by a stop goes no further. */
+  #stops = 0;
   #perSecond = 0;
   #sent = 0;
   #acknowledged = 0;
@@ -59,12 +61,15 @@ export class DemoWorkload {
     this.#perSecond = messagesPerSecond;
     if (this.#running) return;
     this.#running = true;
+    const stops = this.#stops;
     try {
       const kafka = await loadKafka('highwater-demo', this.#options.bootstrap, this.#options.placeOf);
       this.#names ??= (await this.#options.names?.()) ?? usualNames;
       await createTopic(kafka, this.#topic, this.#options.replicationFactor);
       await this.#options.untilKnown?.(this.#topic);
+      if (stops !== this.#stops) return;
       await this.#connectProducer(kafka);
+      if (stops !== this.#stops) return;
       this.#isSending = false;
       this.#lastBatchMs = this.#options.clock.monotonicMs();
       this.#every(1000 / batchesPerSecond, () => this.#sendBatch(kafka));
@@ -83,6 +88,7 @@ export class DemoWorkload {
 
   async stop(): Promise<void> {
     this.#running = false;
+    this.#stops += 1;
     for (const timer of this.#timers) timer.cancel();
     this.#timers = [];
     await this.#disconnect();
