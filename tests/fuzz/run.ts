@@ -53,4 +53,5 @@ for (let seed = first; seed <= last && performance.now() < endsMs; seed++) {
 
 for (const [name, count] of counts) console.log(`${name}: ${count} cases`);
 console.log(`${total()} cases, ${findings.length} findings${findings.length > 0 ? `: ${findings.join(', ')}` : ''}`);
-process.exitCode = findings.length === 0 ? 0 : 1;
+// A kafkajs client that was left behind goes on asking a broker that is gone, and would keep the process alive.
+process.exit(findings.length === 0 ? 0 : 1);
