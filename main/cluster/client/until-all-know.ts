@@ -8,7 +8,7 @@ import { untilSeen } from './until-seen.ts';
 
 const answerWithinMs = 2000;
 
-/** A broker that does not answer is not waited for, nor one that takes longer than {@link untilSeen} waits. */
+/** Gives up on a broker that is down, or that does not know the topics after about two seconds. */
 export async function untilAllKnow(client: ClusterClient, clock: Clock, names: readonly string[]): Promise<void> {
   const question = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
   const knows = async (brokerId: number): Promise<boolean> => {

@@ -2,8 +2,6 @@
 // so a move can begin or end between the two answers. A partition is given only a move that fits its replicas.
 
 import { partitionName } from '../../core/ids.ts';
-import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
-import type { Api } from '../../wire/protocol/schema.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { movesUnderWay } from '../topics/reassignments.ts';
@@ -30,7 +28,6 @@ export class MoveObserver {
 
   /** Null: the controller did not tell. */
   async look(gaps: Gaps): Promise<Moves | null> {
-    if (!this.#client.serves(listPartitionReassignmentsApi as Api)) return new Map();
     try {
       const topics = await movesUnderWay(this.#client, null);
       return new Map(
@@ -65,7 +62,7 @@ export class MoveObserver {
 }
 
 function withMove(partition: Partition, told: Move | undefined, earlier: Move | undefined): Partition {
-  // A move that only adds replicas has the same ones when it is over. By then they are in sync.
+  // The broker may still show a move that the controller has ended. It counts as under way while an added replica is not in sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [told, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };

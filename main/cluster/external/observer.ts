@@ -14,6 +14,7 @@ import { describeClusterApi } from '../../wire/protocol/messages/describe-cluste
 import { describeLogDirsApi } from '../../wire/protocol/messages/describe-log-dirs.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
+import { listPartitionReassignmentsApi } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { Gaps } from './gaps.ts';
@@ -72,6 +73,7 @@ export class Observer {
     this.#topics = new Set(topics.keys());
     const isSlowRound = this.#rounds++ % slowRounds === 0 || hasNewTopic;
     const quorum = this.#quorum(metadata, gaps);
+    const tellsMoves = this.#client.serves(listPartitionReassignmentsApi as Api);
     const [brokers, ends, minima, groups, { isControllerSilent, ...view }, moves, hiddenTopics] = await Promise.all([
       this.#brokers(metadata),
       this.#ends(topics, isSlowRound, gaps),
@@ -79,7 +81,7 @@ export class Observer {
       this.#groups.look(this.#client, gaps),
       quorum,
       // The controller tells them, too: one question is enough to wait for it in vain.
-      quorum.then((told) => (told.isControllerSilent ? null : this.#moves.look(gaps))),
+      quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.look(gaps))),
       this.#hidden.look(this.#topics),
       // How far a move is shows in the sizes alone.
       isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#lookAtSizes(gaps) : null,

@@ -21,7 +21,10 @@ const timeoutMs = 30_000;
 const byBrokers = -1;
 const anyGroup = 'highwater';
 
-/** Resolves when every partition has a leader, and every broker knows it. Throws ClusterError with Kafka's reason when a topic can't be created. */
+/**
+ * Resolves when every partition has a leader and every broker knows the topics. Throws ClusterError with Kafka's reason when a
+ * topic can't be created.
+ */
 export async function createFirstTopics(
   runtime: Runtime,
   bootstrap: Bootstrap,

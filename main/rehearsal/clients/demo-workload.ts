@@ -38,7 +38,7 @@ export class DemoWorkload {
   #timers: Timer[] = [];
   #names: DemoNames | null = null;
   #running = false;
-  /** A start that is overtaken by a stop goes no further. */
+  /** Counts stops, so that a start notices one that came while it waited. */
   #stops = 0;
   #perSecond = 0;
   #sent = 0;

@@ -26,7 +26,7 @@ export class OwnChanges {
   /** Whoever gives a run up does not wait for the step at hand: a broker may still be ending. */
   readonly #underWay: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
-  /** From then on all that is noted is this run's: what an earlier one left is taken back first. */
+  /** Before its first quota a run takes back what an earlier run left, so that all notes are its own. */
   #hasSetQuota = false;
   #isOver = false;
 

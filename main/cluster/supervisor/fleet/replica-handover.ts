@@ -97,15 +97,15 @@ export class ReplicaHandover {
   }
 
   /**
-   * Gives moves under way another target. They are cancelled first: else the controller goes on waiting for a replica that the
-   * first target added. The new target has as many replicas as the first, which may be more or fewer than the partition had.
+   * Gives moves under way another target. They are cancelled first, or the controller would go on waiting for the replica on the
+   * leaving broker. The factor may change here, because the user's move may have changed it.
    */
   async #redirect(moves: readonly PlacedPartition[]): Promise<readonly PlacedPartition[]> {
     await this.#reassign(moves.map(cancelling));
     return this.#reassign(moves, { allowReplicationFactorChange: true });
   }
 
-  /** Gives those that the controller has taken. */
+  /** Returns the requests that the controller accepted. */
   async #reassign<Wanted extends WantedReplicas>(
     wanted: readonly Wanted[],
     terms = { allowReplicationFactorChange: false },
