@@ -1,98 +1,34 @@
-// The types of the embeddable API as one file without imports, so that they resolve in every module system.
-import { readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import ts from 'typescript';
+// Writes the package's type declarations. The compiler emits one declaration file per module, and those that the
+// embeddable API refers to are copied to dist/types.
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
 
-const entry = 'main/host/embed.ts';
-/** `Symbol.asyncDispose` is not in the library of every target. */
-const header = '/// <reference lib="esnext.disposable" />\n';
-/** @type {ts.CompilerOptions} */
-const options = {
-  target: ts.ScriptTarget.ES2023,
-  module: ts.ModuleKind.ESNext,
-  moduleResolution: ts.ModuleResolutionKind.Bundler,
-  allowImportingTsExtensions: true,
-  strict: true,
-  declaration: true,
-  emitDeclarationOnly: true,
-  types: ['node'],
-};
+const entry = 'main/host/embed';
 
-/** Writes `dist/embed.d.ts`, and the same for `require`. */
+/** Writes dist/types and its two entry points: embed.d.ts for `import` and embed.d.cts for `require`. */
 export function writeDeclarations(/** @type {string} */ root) {
-  const text = header + declarations(root);
+  const compiler = join(root, 'node_modules/@typescript/native/bin/tsc');
+  const tsc = (/** @type {string[]} */ ...args) =>
+    execFileSync(process.execPath, [compiler, '--ignoreConfig', '--target', 'es2023', ...args], {
+      cwd: root,
+      encoding: 'utf8',
+    });
+  const types = join(root, 'dist/types');
+  rmSync(types, { recursive: true, force: true });
+  const emitted = realpathSync.native(mkdtempSync(join(tmpdir(), 'highwater-types-')));
+  try {
+    const emitOptions = ['--declaration', '--emitDeclarationOnly', '--noCheck', '--types', 'node'];
+    tsc(`${entry}.ts`, ...emitOptions, '--rootDir', '.', '--outDir', emitted);
+    const referenced = tsc(join(emitted, `${entry}.d.ts`), '--listFilesOnly', '--noLib');
+    for (const file of referenced.trim().split(/\r?\n/)) cpSync(file, join(types, relative(emitted, file)));
+  } finally {
+    rmSync(emitted, { recursive: true, force: true });
+  }
+  // ES modules can import CommonJS declarations but not the reverse, so one CommonJS copy serves both entry points.
+  writeFileSync(join(types, 'package.json'), '{ "type": "commonjs" }\n');
+  // The API uses `Symbol.asyncDispose`, which the default library of a consumer's target may lack.
+  const text = `/// <reference lib="esnext.disposable" />\nexport * from './types/${entry}.js';\n`;
   for (const name of ['embed.d.ts', 'embed.d.cts']) writeFileSync(join(root, 'dist', name), text);
-}
-
-/** Throws when two modules declare the same name: in one file only one of them could have it. */
-function declarations(/** @type {string} */ root) {
-  // The entry names all its types, so that the engine behind it need not be read.
-  const path = join(root, entry);
-  const { outputText } = ts.transpileDeclaration(readFileSync(path, 'utf8'), {
-    fileName: path,
-    compilerOptions: options,
-  });
-  const api = parse(path, outputText);
-  const program = ts.createProgram(importsOf(api), options);
-  /** @type {Map<string, string>} */
-  const owners = new Map();
-  const texts = [api, ...modulesBehind(program, importsOf(api), new Set())].flatMap((source) =>
-    source.statements
-      .filter((each) => source === api || isForTypes(each))
-      .flatMap((statement) => {
-        if (ts.isImportDeclaration(statement) || ts.isExportDeclaration(statement)) return [];
-        for (const name of namesOf(statement)) {
-          const owner = owners.get(name);
-          if (owner !== undefined) throw new Error(`${owner} and ${source.fileName} both declare ${name}: rename one`);
-          owners.set(name, source.fileName);
-        }
-        const text = statement.getFullText(source).trim();
-        return source === api ? text : text.replace('export declare const', 'declare const');
-      }),
-  );
-  // Without the last line all names would count as exported.
-  return `${texts.join('\n')}\nexport {};\n`;
-}
-
-/** Types, and the constants that `typeof` may mean. What else other modules have at run time is not in the package. */
-function isForTypes(/** @type {ts.Statement} */ statement) {
-  return ts.isTypeAliasDeclaration(statement) || ts.isVariableStatement(statement);
-}
-
-/** @returns {ts.SourceFile[]} */
-function modulesBehind(
-  /** @type {ts.Program} */ program,
-  /** @type {string[]} */ paths,
-  /** @type {Set<string>} */ seen,
-) {
-  return paths.flatMap((path) => {
-    if (seen.has(path)) return [];
-    seen.add(path);
-    let text = '';
-    program.emit(program.getSourceFile(path), (_name, written) => (text = written), undefined, true);
-    const source = parse(path, text);
-    return [source, ...modulesBehind(program, importsOf(source), seen)];
-  });
-}
-
-function parse(/** @type {string} */ path, /** @type {string} */ text) {
-  return ts.createSourceFile(path, text, ts.ScriptTarget.ES2023, true);
-}
-
-function importsOf(/** @type {ts.SourceFile} */ source) {
-  return source.statements.flatMap((statement) => {
-    if (!ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement)) return [];
-    if (statement.moduleSpecifier === undefined) return [];
-    const name = /** @type {ts.StringLiteral} */ (statement.moduleSpecifier).text;
-    if (name.startsWith('.')) return join(dirname(source.fileName), name);
-    throw new Error(`${source.fileName}: the package's types need ${name}, which its users may not have`);
-  });
-}
-
-/** @returns {string[]} */
-function namesOf(/** @type {ts.Statement} */ statement) {
-  if (ts.isVariableStatement(statement))
-    return statement.declarationList.declarations.map(({ name }) => name.getText());
-  const { name } = /** @type {{ name?: ts.Identifier }} */ (/** @type {unknown} */ (statement));
-  return name === undefined ? [] : [name.text];
 }

@@ -18,6 +18,8 @@ import { runDrillOnFreshCluster } from './run-drill.ts';
 import { runProbeOnFreshCluster, runProbeOnUsedCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 
+export type * from './public-types.ts';
+
 export type StartClusterOptions = {
   /** Default 3. */
   readonly brokers?: number;

@@ -1,0 +1,104 @@
+// The types that users of the package can import from 'highwater'. These names are public: when one is renamed in its
+// module, keep the old name here with `as`.
+
+export type { ClientAuth, SecuredAccess, TlsFiles } from '../cluster/security/secured-access.ts';
+export type { ProfileName } from '../cluster/supervisor/profiles.ts';
+export type { FirstTopic } from '../cluster/topics/first-topic.ts';
+export type { ClientLogin } from '../contract/client-logins.ts';
+export type {
+  ConnectionFix,
+  ConnectionProgress,
+  ConnectionReport,
+  ConnectionSecrets,
+  ConnectionStage,
+  ConnectionStep,
+  Environment,
+  ExternalSettings,
+  LoginSource,
+  SecurityProtocol,
+  TokenSettings,
+} from '../contract/connection-views.ts';
+export type {
+  AnsweredQuestion,
+  ClientMark,
+  DrillProgress,
+  DrillQuestion,
+  DrillRunRecord,
+  DrillRunSummary,
+  DrillRunView,
+  DrillSample,
+  DrillStepKind,
+  DrillStepRecord,
+  DrillSummary,
+  DrillVerdict,
+  ElectionRecord,
+  ExpectationResult,
+  Gap,
+  GroupSample,
+  GroupVerdict,
+  Ledger,
+  LedgerBucket,
+  LedgerCounts,
+  LedgerRecord,
+  LostRecord,
+  ProducerSample,
+  ProducerVerdict,
+  RunState,
+  ShortTimeout,
+  TopicSample,
+} from '../contract/drill-views.ts';
+export type {
+  CauseKind,
+  Diagnosis,
+  IncidentReport,
+  OnCallView,
+  PlaceKind,
+  Places,
+  RepairDone,
+  RepairKind,
+  SignalReport,
+} from '../contract/incident-views.ts';
+export type {
+  ConversationStep,
+  DeliveryPromise,
+  Disturbance,
+  Finding,
+  Moment,
+  MomentResult,
+  ProbeProgress,
+  ProbeReport,
+  ProbeSummary,
+  ProbeView,
+  RecordFate,
+} from '../contract/probe-views.ts';
+export type { RegistrySettings } from '../contract/registry-settings.ts';
+export type {
+  BrokerView,
+  ClusterDelta,
+  ClusterView,
+  ExternalFacts,
+  FleetChange,
+  GroupView,
+  PartitionFigures,
+  PartitionMove,
+  PartitionView,
+  QuorumView,
+  ReplicaView,
+  SecuredView,
+  TopicFigures,
+  TopicView,
+  WorkloadView,
+} from '../contract/views.ts';
+export type {
+  ActiveFault,
+  DiskOperation,
+  Fault,
+  FaultDirection,
+  FaultKind,
+  FaultPeer,
+  HeldMessage,
+  MessageHold,
+  MessagePart,
+  PowerLoss,
+} from '../core/faults.ts';
+export type { EventId, EventSource, Journal, JournalEntry, JournalEvent, JournalKind } from '../core/journal.ts';
