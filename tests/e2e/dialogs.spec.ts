@@ -1,8 +1,9 @@
 // Dialogs against the fixture cluster: what was typed is kept, what may be lost is named first, and no refusal goes unheard.
 
-import { expect, type Page, test as base } from '@playwright/test';
+import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { FixtureRefusal } from '../../renderer/dev/fixture-world.ts';
+import { countFrames } from '../support/count-frames.ts';
 
 const test = base.extend<{ server: FixtureServer; open: (place: string) => Promise<void> }>({
   server: async ({}, use) => {
@@ -17,16 +18,6 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
     });
   },
 });
-
-/** How often the page sends a request with this text in it, and how many deltas it gets. */
-function count(page: Page, text: string): { sent: number; deltas: number } {
-  const seen = { sent: 0, deltas: 0 };
-  page.on('websocket', (socket) => {
-    socket.on('framesent', ({ payload }) => (seen.sent += String(payload).includes(text) ? 1 : 0));
-    socket.on('framereceived', ({ payload }) => (seen.deltas += String(payload).includes('"cluster.delta"') ? 1 : 0));
-  });
-  return seen;
-}
 
 test('a click beside a dialog closes it, unless something was typed there', async ({ page, open }) => {
   await open('#/topics');
@@ -94,7 +85,7 @@ test('a cluster that was made but did not start is changed by the next try, not 
 });
 
 test('how many records are older than a time is asked once, however often the figures move', async ({ page, open }) => {
-  const seen = count(page, '"topic.offsetsAt"');
+  const seen = countFrames(page, '"topic.offsetsAt"');
   await open('#/topics/orders');
   await page.getByRole('button', { name: 'Actions for topic orders' }).click();
   await page.getByRole('menuitem', { name: 'Delete records…' }).click();
@@ -110,7 +101,7 @@ test('a partition’s page names what an unclean election may lose before it ask
   open,
   server,
 }) => {
-  const seen = count(page, '"topic.electLeaders"');
+  const seen = countFrames(page, '"topic.electLeaders"');
   for (const brokerId of [1, 2, 3]) await server.cluster.request('broker.kill', { brokerId });
   await open('#/topics/orders/0');
   await page.getByRole('button', { name: 'Actions for orders-0' }).click();

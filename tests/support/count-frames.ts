@@ -1,0 +1,13 @@
+// Counts the WebSocket frames of a page, to show that a request is not repeated while the cluster view updates.
+
+import type { Page } from '@playwright/test';
+
+/** Live counts of the sent frames that contain `text`, and of the received cluster deltas. Call it before navigating. */
+export function countFrames(page: Page, text: string): { readonly sent: number; readonly deltas: number } {
+  const seen = { sent: 0, deltas: 0 };
+  page.on('websocket', (socket) => {
+    socket.on('framesent', ({ payload }) => (seen.sent += String(payload).includes(text) ? 1 : 0));
+    socket.on('framereceived', ({ payload }) => (seen.deltas += String(payload).includes('"cluster.delta"') ? 1 : 0));
+  });
+  return seen;
+}
