@@ -77,8 +77,13 @@
   const committed = $derived(router.query('isolation') === 'committed');
   const control = $derived(router.query('control') === 'shown');
   const registered = new RegistrySchemas(cluster.bridge);
+  // The model is a new object after every cluster update, and the route after every selection. The decoders depend on
+  // primitives only, or each of those would rebuild them and decode all rows again.
+  const hasRegistry = $derived(Boolean(model.current.facts.schemaRegistryUrl));
+  const keyDecoderId = $derived(router.query('key'));
+  const valueDecoderId = $derived(router.query('value'));
   const byId = (decoder: Decoder): Decoder =>
-    model.current.facts.schemaRegistryUrl
+    hasRegistry
       ? readingById(
           decoder,
           (id) => registered.find(id),
@@ -86,8 +91,8 @@
         )
       : decoder;
   const choices = $derived(allDecoders(schemas.list).map(byId));
-  const keyDecoder = $derived(byId(decoderNamed(router.query('key'), schemas.list)));
-  const valueDecoder = $derived(byId(decoderNamed(router.query('value'), schemas.list)));
+  const keyDecoder = $derived(byId(decoderNamed(keyDecoderId, schemas.list)));
+  const valueDecoder = $derived(byId(decoderNamed(valueDecoderId, schemas.list)));
   const decoders = $derived({ key: keyDecoder, value: valueDecoder });
   let schemasFor = $state<'key' | 'value'>('value');
   let schemasOpen = $state(false);
@@ -138,9 +143,11 @@
     };
   });
   untrack(() => feed.recall(question));
+  /** Compared by value: a restart drops the live rows, ends a pause and begins a search again. */
+  const serializedQuestion = $derived(JSON.stringify(question));
   $effect(() => {
-    const asked = question;
-    void again;
+    void [serializedQuestion, again];
+    const asked = untrack(() => question);
     // Typing is awaited; whoever chose something else gets it at once.
     const typing = untrack(() => feed.question !== null && feed.question.text !== asked.text);
     const timer = setTimeout(() => void feed.ask(asked), typing ? askAfterMs : 0);

@@ -1,0 +1,32 @@
+// A query of the Messages screen restarts only when the query changes, also on a cluster with a schema registry.
+
+import { expect, test } from '@playwright/test';
+import { TestCluster } from '../support/cluster.ts';
+import { countFrames } from '../support/count-frames.ts';
+import { createTopic, durableProducer, kafkaFor } from '../support/kafkajs.ts';
+
+test('a live query keeps its rows and stays paused across cluster updates and a selection', async ({ page }) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  const kafka = kafkaFor(cluster.ready.bootstrap);
+  try {
+    await createTopic(kafka, 'orders', 1, 1);
+    const starts = countFrames(page, '"messages.positions"');
+    const reads = countFrames(page, '"messages.read"');
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/messages/orders?from=live`);
+    await expect.poll(() => reads.sent).toBeGreaterThan(0);
+    const producer = await durableProducer(kafka);
+    await producer.send({ topic: 'orders', messages: [{ value: 'first order' }] });
+    await producer.disconnect();
+
+    const row = page.getByRole('row', { name: 'first order' });
+    await row.click();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    const before = starts.deltas;
+    await expect.poll(() => starts.deltas).toBeGreaterThan(before + 2);
+    expect(starts.sent).toBe(1);
+    await expect(row).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeHidden();
+  } finally {
+    await cluster.down();
+  }
+});
