@@ -19,4 +19,4 @@ runs:
       shell: bash
       env:
         HIGHWATER_OPTIONS: ${{ inputs.options }}
-      run: node "$GITHUB_ACTION_PATH/build/action.mjs"
+      run: node "$GITHUB_ACTION_PATH/build/action/action.mjs"

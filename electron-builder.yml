@@ -1,4 +1,4 @@
-# Packages for each platform. What depends on who builds them, build/package.mjs adds: keys, homepage, where updates are.
+# Packages for each platform. What depends on who builds them, build/releasing/package.mjs adds: keys, homepage, where updates are.
 appId: io.highwater.app
 productName: Highwater
 copyright: Copyright 2026 The Highwater authors

@@ -3,13 +3,13 @@
 
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
-import { electronBinary } from './build/electron-binary.mjs';
+import { electronBinary } from './build/starting/electron-binary.mjs';
 import { chromiumArguments, chromiumPath } from './tests/e2e/chromium.ts';
 
 // What the specs import of the app is translated as for vitest, and mostly has been: Playwright's own way takes a core for
 // half a minute.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
-register('./build/typescript-hooks.mjs', { parentURL: import.meta.url, data: { folders } });
+register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
 
 const executablePath = chromiumPath();
 /** Against a made-up cluster: they start no processes, and may run side by side. */

@@ -1,6 +1,6 @@
 // Unit, data-driven, simulation and process tests. Browser tests live in playwright.config.ts.
 import { defineConfig } from 'vitest/config';
-import { LongestFirst } from './build/longest-first.ts';
+import { LongestFirst } from './build/testing/longest-first.ts';
 
 /**
  * Node loads the engine's modules by itself, which takes a third of the time that Vite needs. A worker keeps them for all its
@@ -8,7 +8,7 @@ import { LongestFirst } from './build/longest-first.ts';
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  execArgv: ['--import', new URL('./build/typescript.mjs', import.meta.url).href],
+  execArgv: ['--import', new URL('./build/typescript/register.mjs', import.meta.url).href],
   isolate: false,
 };
 

@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
-      - run: node build/release-notes.mjs "$GITHUB_REF_NAME" > notes.md
+      - run: node build/releasing/release-notes.mjs "$GITHUB_REF_NAME" > notes.md
       - uses: actions/upload-artifact@v4
         with: { name: notes, path: notes.md, if-no-files-found: error }
 

@@ -1,4 +1,4 @@
-// Command line of the fixture server: bundle with esbuild and run on Node, see ../README.md.
+// Command line of the fixture server, which `npm run dev -- --fixture NAME` starts.
 
 import { startFixtureServer } from './fixture-server.ts';
 import type { Scenario } from './fixture-world.ts';

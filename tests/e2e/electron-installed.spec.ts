@@ -4,7 +4,7 @@
 import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { chromium, expect, test } from '@playwright/test';
-import { electronBinary } from '../../build/electron-binary.mjs';
+import { electronBinary } from '../../build/starting/electron-binary.mjs';
 import { temporaryDirectory } from '../support/cluster.ts';
 import { electronArguments } from '../support/electron-double/launch.ts';
 import { packExecutable } from '../support/packaged-app.ts';

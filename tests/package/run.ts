@@ -172,7 +172,7 @@ try {
     }
   }
   await check('npm run binary: a drill without Node on the path', () => {
-    run(clone, process.execPath, ['build/binary.mjs', '--built']);
+    run(clone, process.execPath, ['build/releasing/binary.mjs', '--built']);
     const binary = join(clone, 'release', `highwater-${process.platform}-${process.arch}`);
     const env = { PATH: join(folder, 'nothing'), HOME: folder };
     const output = execFileSync(binary, ['drill', 'run', 'leader-crash', '--json'], { env, encoding: 'utf8' });

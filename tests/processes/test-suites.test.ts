@@ -122,7 +122,7 @@ test('a start that fails answers in JSON, too, and leaves nothing behind', async
 test('the step of action.yml leaves a cluster running and hands its address on', async () => {
   const { path, remove } = temporaryDirectory();
   cleanUps.push(remove);
-  const step = spawn(process.execPath, [join(cliPath, '../../../build/action.mjs')], {
+  const step = spawn(process.execPath, [join(cliPath, '../../../build/action/action.mjs')], {
     stdio: 'ignore',
     env: {
       ...process.env,

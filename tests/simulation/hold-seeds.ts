@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';
 
-/** Seconds a seed on an idle machine; what waits for real time goes first (build/test.mjs). */
+/** Seconds a seed on an idle machine; what waits for real time goes first (build/testing/test.mjs). */
 export const seedsTimeoutMs = 600_000;
 
 /** A test for each. */

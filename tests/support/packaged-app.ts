@@ -99,7 +99,7 @@ function writeDebianStub(directory: string): { told: string; env: Readonly<Recor
 }
 
 function runBuilder(options: readonly string[], env: Readonly<Record<string, string>>): Promise<string> {
-  const args = [join(root, 'build/package.mjs'), '--built', ...options];
+  const args = [join(root, 'build/releasing/package.mjs'), '--built', ...options];
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, args, {
       ...{ cwd: root, env: { ...process.env, ...env } },

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { _electron, chromium, type Browser, type ElectronApplication, type Page } from '@playwright/test';
-import { electronBinary } from '../../../build/electron-binary.mjs';
+import { electronBinary } from '../../../build/starting/electron-binary.mjs';
 import type * as Electron from 'electron';
 import type { createElectron } from './electron-module.ts';
 

@@ -1,11 +1,10 @@
 // Draws the app's icon and the tray's pictures from SVG with Chromium, into build/resources. Run by hand when a
-// drawing changes: `node build/icons.mjs`. The PNGs are kept in the tree, so that a build needs no browser.
+// drawing changes: `node build/releasing/icons.mjs`. The PNGs are kept in the tree, so that a build needs no browser.
 import { chromium } from '@playwright/test';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const resources = join(root, 'build/resources');
 mkdirSync(join(resources, 'tray'), { recursive: true });
 

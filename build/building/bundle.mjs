@@ -2,11 +2,11 @@
 // Packages with native or wasm parts stay outside; the rest is bundled, because resolving it costs start time.
 import { build } from 'esbuild';
 import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { embedModule } from './embed-module.mjs';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const external = [
   'electron',
@@ -80,7 +80,7 @@ export async function bundle({ isPackage = false } = {}) {
   const api = readFileSync(join(root, 'main/host/embed.ts'), 'utf8');
   writeFileSync(join(root, 'dist/embed.js'), embedModule(api));
   for (const entry of ['cli/main.js', 'broker/process.js'])
-    cpSync(join(root, 'build/loader.mjs'), join(root, 'dist', entry));
+    cpSync(join(root, 'build/building/launcher.mjs'), join(root, 'dist', entry));
   rmSync(join(root, 'dist/drills'), { recursive: true, force: true });
   cpSync(join(root, 'main/rehearsal/drills/catalog'), join(root, 'dist/drills'), { recursive: true });
   chmodSync(join(root, 'dist/cli/main.js'), 0o755);

@@ -1,9 +1,10 @@
-// `node build/lint-svelte.mjs`: the house rules that .oxlintrc.json has for TypeScript, in Svelte files, whose markup oxlint
+// `node build/testing/lint-svelte.mjs`: the house rules that .oxlintrc.json has for TypeScript, in Svelte files, whose markup oxlint
 // does not read. Svelte's own parser does.
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'svelte/compiler';
+import { root } from '../root.mjs';
 
 /** What is wrong with a part of the syntax tree; null: nothing. */
 function faultOf({ type, operator }) {
@@ -30,7 +31,6 @@ export function lint(source) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const root = join(dirname(fileURLToPath(import.meta.url)), '..');
   const files = readdirSync(join(root, 'renderer'), { recursive: true }).filter((file) => file.endsWith('.svelte'));
   for (const file of files) {
     const path = join(root, 'renderer', file);

@@ -1,13 +1,12 @@
 // `npm start`: installs if needed, builds, starts a cluster and opens the desktop app; where Electron can't run, the same
 // page in the browser. Uses nothing but Node until node_modules exists.
 import { spawn } from 'node:child_process';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { electronBinary } from './electron-binary.mjs';
 import { downloadElectron } from './electron-download.mjs';
 import { installIfNeeded } from './install.mjs';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /** Chromium ends within this time when it can't have its sandbox, its libraries or a screen. */
 const brokenStartMs = 10_000;
 /** A switch of Chromium's, and not one of ours. */
@@ -76,7 +75,7 @@ async function openDesktop() {
 
 installIfNeeded(root);
 const [build, reason] = await Promise.all([
-  run(process.execPath, [join(root, 'build/build.mjs')]),
+  run(process.execPath, [join(root, 'build/building/build.mjs')]),
   isBrowserWanted ? '' : whyBrowser(),
 ]);
 isOpen = true;

@@ -1,10 +1,10 @@
 // Where Electron's own binary is, or null: `require('electron')` itself would try to download it. Uses nothing but
 // Node, since `npm start` asks before node_modules exists.
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { root } from '../root.mjs';
 
-const modules = join(dirname(fileURLToPath(import.meta.url)), '../node_modules/electron');
+const modules = join(root, 'node_modules/electron');
 const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 
 export function electronBinary() {

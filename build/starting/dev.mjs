@@ -3,14 +3,13 @@
 // the names), other options go to `highwater app`.
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { installIfNeeded } from './install.mjs';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 installIfNeeded(root);
 const { createServer } = await import('vite');
-const { bundle } = await import('./bundle.mjs');
+const { bundle } = await import('../building/bundle.mjs');
 
 const args = process.argv.slice(2);
 const fixtureAt = args.indexOf('--fixture');
@@ -38,7 +37,7 @@ async function start() {
           ...clusterPort,
           ...args,
         ]
-      : [join(root, 'build/run-ts.mjs'), 'renderer/dev/serve.ts', scenario, String(enginePort)];
+      : ['--import', './build/typescript/register.mjs', 'renderer/dev/serve.ts', scenario, String(enginePort)];
   const child = spawn(process.execPath, command, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
   engine = child;
   return new Promise((resolve, reject) => {

@@ -1,10 +1,10 @@
 // `npm run drills [NAME…]`: runs the library (or some of it) from the command line, one drill after another on real
 // processes, and prints a table. Ends with an error when a drill does not pass. Needs `npm run build`.
 import { spawnSync } from 'node:child_process';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { root } from '../root.mjs';
 
-const cli = join(dirname(fileURLToPath(import.meta.url)), '..', 'dist', 'cli', 'main.js');
+const cli = join(root, 'dist/cli/main.js');
 const seed = '7';
 const drill = (...args) => spawnSync(process.execPath, [cli, 'drill', ...args], { encoding: 'utf8' });
 

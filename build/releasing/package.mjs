@@ -4,10 +4,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
+import { root } from '../root.mjs';
 
 /**
  * Options that depend on who builds it, and where.
@@ -69,7 +68,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   };
   const given = process.argv.slice(2);
   // `--built`: of dist/ as it is.
-  if (!given.includes('--built')) run('build/build.mjs');
+  if (!given.includes('--built')) run('build/building/build.mjs');
   for (const cpu of ['arm64', 'x64']) {
     if (process.platform === 'darwin' && given.includes(`--${cpu}`)) addNativePackages(root, 'darwin', cpu);
   }

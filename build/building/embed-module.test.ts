@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import * as api from '../main/host/embed.ts';
+import * as api from '../../main/host/embed.ts';
 import { embedModule } from './embed-module.mjs';
 
 test('`import` gives every function that `require` does', () => {
-  const source = readFileSync(fileURLToPath(new URL('../main/host/embed.ts', import.meta.url)), 'utf8');
+  const source = readFileSync(fileURLToPath(new URL('../../main/host/embed.ts', import.meta.url)), 'utf8');
   const names = /\{ (.*) \}/.exec(embedModule(source))?.[1]?.split(', ');
   expect(names?.toSorted()).toEqual(Object.keys(api).toSorted());
   expect(names).toContain('probe');

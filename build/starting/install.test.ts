@@ -84,7 +84,7 @@ test('without a network an update that fails leaves what was installed, and says
 });
 
 test('a Node.js that is too old is told at once, with the one that package.json asks for', () => {
-  const { engines } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
+  const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
     engines: { node: string };
   };
   const wanted = engines.node.replace('>=', '');

@@ -10,9 +10,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { storedZip } from '../tests/support/stored-zip.ts';
+import { storedZip } from '../../tests/support/stored-zip.ts';
 
-const checkout = join(dirname(fileURLToPath(import.meta.url)), '..');
+const checkout = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const binaryName = process.platform === 'darwin' ? 'Electron.app/Contents/MacOS/Electron' : 'electron';
 const script = '#!/bin/sh\nshift\necho "desktop app: $@"\n';
 
@@ -57,7 +57,7 @@ function offer(text: string): void {
   ]);
   const name = `electron-v${version}-${process.platform}-${process.arch}.zip`;
   cpSync(join(checkout, 'build'), join(root, 'build'), { recursive: true });
-  write('build/build.mjs', '');
+  write('build/building/build.mjs', '');
   for (const lock of ['package-lock.json', 'node_modules/.package-lock.json']) write(lock, '{"packages":{}}');
   write('dist/cli/main.js', "console.log('browser:', process.argv.slice(3).join(' '));");
   write('node_modules/electron/checksums.json', JSON.stringify({ [name]: sha256(archive) }));
@@ -75,7 +75,7 @@ const sha256 = (bytes: Buffer) => createHash('sha256').update(bytes).digest('hex
 /** What `npm start -- --no-sandbox ARGS` prints: as root Electron runs only so. */
 async function start(args: readonly string[] = [], environment: NodeJS.ProcessEnv = {}): Promise<string> {
   const { port } = (server.address() ?? { port: 0 }) as AddressInfo;
-  const child = spawn(process.execPath, [join(root, 'build/start.mjs'), '--no-sandbox', ...args], {
+  const child = spawn(process.execPath, [join(root, 'build/starting/start.mjs'), '--no-sandbox', ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       ...process.env,

@@ -1,8 +1,9 @@
-// `node build/release-notes.mjs v0.2.0`: what the changelog says of a version, for its release. The tag must be the version of
+// `node build/releasing/release-notes.mjs v0.2.0`: what the changelog says of a version, for its release. The tag must be the version of
 // package.json, and the changelog must have a section of that name.
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { root } from '../root.mjs';
 
 /**
  * Throws when there is nothing to say.
@@ -18,7 +19,6 @@ export function notesOf(changelog, version) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const root = join(dirname(fileURLToPath(import.meta.url)), '..');
   const read = (/** @type {string} */ name) => readFileSync(join(root, name), 'utf8');
   const { version } = JSON.parse(read('package.json'));
   const tag = process.argv[2];

@@ -15,12 +15,11 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { serialize } from 'node:v8';
 import { gzipSync } from 'node:zlib';
 import { inject } from 'postject';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 const isWindows = process.platform === 'win32';
 const isMac = process.platform === 'darwin';
@@ -44,7 +43,9 @@ function filesBelow(/** @type {string} */ folder) {
 
 // `--built`: of dist/ as it is.
 if (!process.argv.includes('--built')) {
-  const build = spawnSync(process.execPath, [join(root, 'build/build.mjs'), '--package'], { stdio: 'inherit' });
+  const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {
+    stdio: 'inherit',
+  });
   if (build.status !== 0) process.exit(build.status ?? 1);
 }
 
@@ -67,7 +68,7 @@ try {
   writeFileSync(assets.id, id);
   writeFileSync(assets.files, files);
   const config = {
-    main: join(root, 'build/binary-main.cjs'),
+    main: join(root, 'build/releasing/binary-main.cjs'),
     output: join(work, 'blob'),
     disableExperimentalSEAWarning: true,
     assets,

@@ -3,12 +3,11 @@
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
 import { constants, freemem, setPriority, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { installIfNeeded } from './install.mjs';
+import { join } from 'node:path';
+import { installIfNeeded } from '../starting/install.mjs';
 import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 installIfNeeded(root);
 const results = join(root, 'test-results');
 rmSync(results, { recursive: true, force: true });
@@ -128,18 +127,18 @@ const stages = {
     ]),
   lint: async () => {
     await check('lint (oxlint)', bin('oxlint'), []);
-    await check('lint of Svelte files', process.execPath, ['build/lint-svelte.mjs']);
+    await check('lint of Svelte files', process.execPath, ['build/testing/lint-svelte.mjs']);
   },
   imports: () =>
     check('who may import whom (dependency-cruiser)', bin('depcruise'), [
       '--config',
-      'build/dependency-rules.cjs',
+      'build/testing/dependency-rules.cjs',
       'main',
       'app',
       'renderer',
     ]),
   unused: () => check('dead code (knip)', bin('knip'), []),
-  build: () => check('build', process.execPath, ['build/build.mjs']),
+  build: () => check('build', process.execPath, ['build/building/build.mjs']),
   // By itself vitest leaves one core to others.
   unit: () =>
     vitest('unit and data-driven tests', 'unit', [

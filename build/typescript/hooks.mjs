@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-const cache = fileURLToPath(new URL('../node_modules/.cache/typescript', import.meta.url));
+const cache = fileURLToPath(new URL('../../node_modules/.cache/typescript', import.meta.url));
 mkdirSync(cache, { recursive: true });
 /** Where the files lie that are translated here; null: anywhere. */
 let folders = null;

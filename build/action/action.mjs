@@ -3,17 +3,19 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { optionsIn } from './action-options.mjs';
+import { root } from '../root.mjs';
 
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const cli = join(root, 'dist/cli/main.js');
 const lookEveryMs = 50;
 
 if (!existsSync(cli)) {
   const env = { ...process.env, npm_lifecycle_event: 'prepack' };
-  const build = spawnSync(process.execPath, [join(root, 'build/prepare-package.mjs')], { stdio: 'inherit', env });
+  const build = spawnSync(process.execPath, [join(root, 'build/releasing/prepare-package.mjs')], {
+    stdio: 'inherit',
+    env,
+  });
   if (build.status !== 0) process.exit(build.status ?? 1);
 }
 

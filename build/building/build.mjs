@@ -1,14 +1,13 @@
 // `npm run build`: everything into dist/ — the Node bundles and the renderer. With --package, what goes into the npm package:
 // types in place of source maps and of bytecode, which fits one version of Node.
-import { join, dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { bundle } from './bundle.mjs';
 import { writeBytecode } from './bytecode.mjs';
 import { notingModules, writeLicences } from './third-party.mjs';
+import { root } from '../root.mjs';
 
 const isPackage = process.argv.includes('--package');
-const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /** @type {Set<string>} */
 const inPage = new Set();
 const [inBundles] = await Promise.all([

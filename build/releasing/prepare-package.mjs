@@ -5,9 +5,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { installIfNeeded } from './install.mjs';
+import { installIfNeeded } from '../starting/install.mjs';
 
-const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '..'));
+const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
 /** npm runs `prepare` after each installation here, and once more after `prepack`. */
 function isForOthers() {
@@ -19,7 +19,7 @@ function isForOthers() {
 
 if (isForOthers()) {
   installIfNeeded(root, { isQuiet: true });
-  const build = spawnSync(process.execPath, [join(root, 'build/build.mjs'), '--package'], {
+  const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {
     cwd: root,
     stdio: ['ignore', 2, 2],
   });

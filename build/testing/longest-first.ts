@@ -33,7 +33,7 @@ const longest = [
   'simulated/transactions',
   'raft/raft-chaos',
   'replication/replication-faults',
-  'build/start',
+  'starting/start',
 ];
 
 function rankOf({ moduleId }: TestSpecification): number {
