@@ -114,7 +114,7 @@ const halves = { page: ['--project=page'], browser: ['--project=browser', '--pro
 const isWanted = (name) =>
   only.length === 0 || only.includes(name) || (name === 'pages' && only.some((each) => each in halves));
 const stages = {
-  format: () => check('formatting (prettier)', process.execPath, ['build/format.mjs', '--check']),
+  format: () => check('formatting (prettier)', bin('prettier'), ['--check', '--cache', '--log-level=warn', '.']),
   // TypeScript 7: the same rules in a tenth of the time. What reads its API (lint) has TypeScript 6.
   types: () => check('types (tsc)', process.execPath, ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
   // It writes what it makes of Svelte files to .svelte-check, for TypeScript 7 to read.
