@@ -1,4 +1,4 @@
-// CreateAcls and DeleteAcls: what is written, what is refused and in whose words, which entries a filter means.
+// Tests CreateAcls and DeleteAcls: the records written, validation errors and their messages, and filter matching.
 
 import { describe, expect, it } from 'vitest';
 import { AclOperation, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
@@ -78,18 +78,18 @@ const anything: Filter = {
 };
 
 const success = { errorCode: ErrorCode.NONE, errorMessage: null };
-/** In Kafka's answer to CreateAcls the message of an entry that was made is empty. */
+/** Kafka's CreateAcls response has an empty error message, not null, for a successful creation. */
 const made = { errorCode: ErrorCode.NONE, errorMessage: '' };
 
 describe('CreateAcls', () => {
-  it('writes an entry once, however often it is asked for', () => {
+  it('stores a duplicate ACL only once', () => {
     const controller = new Controller();
     expect(controller.create({}, {}, { host: '10.0.0.1' })).toEqual([made, made, made]);
     expect(controller.create({})).toEqual([made]);
     expect([...controller.image.acls.values()].map(({ host }) => host)).toEqual(['*', '10.0.0.1']);
   });
 
-  it('a snapshot holds what was created', () => {
+  it('created ACLs survive a snapshot round trip', () => {
     const controller = new Controller();
     controller.create({}, { operation: AclOperation.WRITE });
     const loaded = new MetadataDelta(emptyMetadataImage, { isSnapshot: true })
@@ -112,7 +112,7 @@ describe('CreateAcls', () => {
       { principal: 'alice' },
       'Could not parse principal from `alice` (no colon is present separating the principal type from the principal name)',
     ],
-  ])('%j is refused, the entry beside it is not', (creation, errorMessage) => {
+  ])('rejects %j but creates the valid ACL in the same request', (creation, errorMessage) => {
     const controller = new Controller();
     const refused = { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
     expect(controller.create(creation, {})).toEqual([refused, made]);
@@ -155,7 +155,7 @@ describe('DeleteAcls', () => {
     ['an operation', { operation: AclOperation.WRITE }, ['foo write']],
     ['a permission', { permissionType: PermissionType.DENY }, ['foo denied']],
     ['nothing there', { principalFilter: 'User:carol' }, []],
-  ])('by %s', (_name, filter, expected) => {
+  ])('filters by %s', (_name, filter, expected) => {
     const controller = new Controller();
     controller.create(...created.map(([, creation]) => creation));
     const nameById = new Map([...controller.image.acls.keys()].map((id, index) => [id, created[index]?.[0]]));
@@ -165,7 +165,7 @@ describe('DeleteAcls', () => {
     expect(created.map(([name]) => name).filter((name) => !left.includes(name))).toEqual(expected);
   });
 
-  it('tells what it deleted, also where two filters mean the same entry', () => {
+  it('reports a deleted ACL under every filter that matches it', () => {
     const controller = new Controller();
     controller.create({});
     const { resourcePatternType: patternType, ...rest } = readFoo;
@@ -179,7 +179,7 @@ describe('DeleteAcls', () => {
     [{ patternTypeFilter: 99 }, 'Unknown patternFilter.'],
     [{ operation: 99 }, 'Unknown entryFilter.'],
     [{ permissionType: 99 }, 'Unknown entryFilter.'],
-  ])('%j is refused', (filter, errorMessage) => {
+  ])('rejects the filter %j', (filter, errorMessage) => {
     const controller = new Controller();
     controller.create({});
     const refused = { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, matchingAcls: [] };
@@ -188,7 +188,7 @@ describe('DeleteAcls', () => {
   });
 });
 
-it('without an authorizer there is nothing to administer', () => {
+it('returns SECURITY_DISABLED when no authorizer is configured', () => {
   const controller = new Controller('');
   const refused = { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };
   expect(controller.create({})).toEqual([refused]);

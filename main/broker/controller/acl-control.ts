@@ -1,5 +1,5 @@
-// CreateAcls and DeleteAcls: entries of access control lists (KIP-11, KIP-290). Pure. Each entry and each filter
-// succeeds or fails by itself, with Kafka's messages. main/broker/access decides what the entries allow.
+// Pure decision functions for CreateAcls and DeleteAcls (KIP-11, KIP-290). Each creation and each filter succeeds or
+// fails independently, with Kafka's error messages. The ACLs are enforced in main/broker/access.
 
 import {
   aclKey,
@@ -45,7 +45,7 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): De
       checkNewAcl(creation);
       const acl = aclOf(creation);
       const key = aclKey(acl);
-      // Creating what is there already succeeds.
+      // Creating an ACL that already exists succeeds without writing a record.
       if (existing.has(key)) return;
       existing.add(key);
       records.push({ name: 'AccessControlEntryRecord', version: 0, value: { id: newAclId(view), ...acl } });
@@ -87,7 +87,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): De
   return { records, response: { throttleTimeMs: 0, filterResults } };
 }
 
-/** Without an authorizer there is nothing to administer. */
+/** Returns a SECURITY_DISABLED error if no authorizer is configured, otherwise null. */
 function securityDisabled({ settings }: ControllerView): PartError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };

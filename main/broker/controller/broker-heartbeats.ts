@@ -1,13 +1,18 @@
-// When the active controller last received a heartbeat from each broker, and how far each has read the metadata log.
-// Kept in memory only: a new controller first gives every broker a full session.
+// Tracks each broker's last heartbeat time and metadata offset on the active controller. This state is kept in memory
+// only, so a newly active controller starts by giving every unfenced broker a full session.
 
 export type BrokerContact = {
-  /** Monotonic time of the last heartbeat; null for a broker that never sent one to this controller. */
+  /**
+   * Monotonic time at which the session was last renewed, or null if the broker has no session with this controller.
+   */
   lastContactMs: number | null;
   isFenced: boolean;
-  /** Last metadata offset that the broker said it has. */
+  /** The metadata offset that the broker last reported. */
   metadataOffset: number;
-  /** What others must have read before the broker may stop; null when it is not shutting down. */
+  /**
+   * The metadata offset that all active brokers must reach before this broker may stop. Null unless the broker is in
+   * controlled shutdown.
+   */
   controlledShutdownOffset: number | null;
 };
 
@@ -27,7 +32,10 @@ export class BrokerHeartbeats {
     return this.#brokers.get(brokerId) ?? null;
   }
 
-  /** A broker that is known from the log or registers now. An unfenced one has a session from now on. */
+  /**
+   * Starts tracking a broker that was found in the metadata log or has just registered. An unfenced broker's session
+   * starts now.
+   */
   register(brokerId: number, isFenced: boolean, nowMs: number): void {
     const known = this.#brokers.get(brokerId);
     const lastContactMs = isFenced ? (known?.lastContactMs ?? null) : nowMs;
@@ -49,13 +57,15 @@ export class BrokerHeartbeats {
     this.#brokers.set(brokerId, { lastContactMs: nowMs, isFenced, metadataOffset, controlledShutdownOffset });
   }
 
-  /** Its next heartbeat begins a new one. */
+  /** Ends the broker's session. Its next heartbeat starts a new one. */
   endSession(brokerId: number): void {
     const contact = this.#brokers.get(brokerId);
     if (contact !== undefined) contact.lastContactMs = null;
   }
 
-  /** For a broker that could not be fenced: its end is looked for once more. */
+  /**
+   * Restarts the ended session of a broker that could not be fenced, so that it expires again and fencing is retried.
+   */
   renewUnlessFenced(brokerId: number, nowMs: number): void {
     const contact = this.#brokers.get(brokerId);
     if (contact !== undefined && !contact.isFenced) contact.lastContactMs ??= nowMs;
@@ -79,7 +89,9 @@ export class BrokerHeartbeats {
     return lastContactMs !== null && nowMs < lastContactMs + this.#sessionTimeoutMs;
   }
 
-  /** The lowest metadata offset that a broker which is alive and staying has read; null when there is none. */
+  /**
+   * Returns the lowest metadata offset among unfenced brokers that are not shutting down, or null if there are none.
+   */
   lowestActiveOffset(): number | null {
     let lowest: number | null = null;
     for (const contact of this.#brokers.values()) {
@@ -89,7 +101,7 @@ export class BrokerHeartbeats {
     return lowest;
   }
 
-  /** Unfenced brokers whose session is over. */
+  /** Returns the unfenced brokers whose session has expired. */
   stale(nowMs: number): number[] {
     const ids: number[] = [];
     for (const [id, contact] of this.#brokers) {
@@ -103,7 +115,10 @@ export class BrokerHeartbeats {
     return ids;
   }
 
-  /** When the next session ends if nothing is heard; null when no broker is unfenced. */
+  /**
+   * The earliest time at which a session expires without a further heartbeat, or null if no unfenced broker has a
+   * session.
+   */
   get deadlineMs(): number | null {
     let deadline: number | null = null;
     for (const contact of this.#brokers.values()) {
@@ -114,7 +129,10 @@ export class BrokerHeartbeats {
     return deadline;
   }
 
-  /** After this process itself stood still, silence says nothing about the brokers: every session starts anew. */
+  /**
+   * Restarts every running session. Used after this process has stalled, when missing heartbeats are no evidence that a
+   * broker has failed.
+   */
   renewAll(nowMs: number): void {
     for (const contact of this.#brokers.values()) {
       if (!contact.isFenced && contact.lastContactMs !== null) contact.lastContactMs = nowMs;

@@ -1,4 +1,4 @@
-// AlterClientQuotas: which values, keys and entities are refused, in Kafka's words.
+// Tests the validation of values, keys and entities in AlterClientQuotas, including Kafka's error messages.
 
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -17,20 +17,20 @@ function alter(op: Op, entity: AlterClientQuotasRequest['entries'][number]['enti
   return [entry?.errorCode ?? 0, entry?.errorMessage ?? null, records.length];
 }
 
-test('a whole number is a rate of bytes, a fraction is not', () => {
+test('accepts an integer byte rate and rejects a fractional one', () => {
   expect(alter({ key: 'producer_byte_rate', value: 1024, remove: false })).toEqual([0, null, 1]);
   const refused = [ErrorCode.INVALID_REQUEST, 'producer_byte_rate cannot be a fractional value.', 0];
   expect(alter({ key: 'producer_byte_rate', value: 0.5, remove: false })).toEqual(refused);
   expect(alter({ key: 'producer_byte_rate', value: 5.9999999, remove: false })).toEqual(refused);
 });
 
-test('an unknown key can be removed, not set', () => {
+test('rejects setting an unknown key but allows removing it', () => {
   const refused = [ErrorCode.INVALID_REQUEST, 'Invalid configuration key speed', 0];
   expect(alter({ key: 'speed', value: 1, remove: false })).toEqual(refused);
   expect(alter({ key: 'speed', value: 0, remove: true })).toEqual([0, null, 0]);
 });
 
-test('an entity names a type once', () => {
+test('rejects an entity that lists the same type twice', () => {
   const refused = [ErrorCode.INVALID_REQUEST, 'Invalid client quota entity, duplicate entity entry user', 0];
   expect(alter({ key: 'producer_byte_rate', value: 1, remove: false }, [...alice, ...alice])).toEqual(refused);
 });

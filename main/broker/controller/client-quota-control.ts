@@ -1,5 +1,5 @@
-// AlterClientQuotas: quotas of users, client ids and addresses (KIP-13, 546, 612). Pure; each entity succeeds or
-// fails as a whole, with Kafka's messages.
+// Pure decision function for AlterClientQuotas, which sets quotas for users, client ids and IP addresses (KIP-13,
+// KIP-546, KIP-612). Each entity succeeds or fails as a whole, with Kafka's error messages.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -22,7 +22,7 @@ const clientKeys: Readonly<Record<string, QuotaType>> = {
 };
 const addressKeys: Readonly<Record<string, QuotaType>> = { connection_creation_rate: 'INT' };
 
-/** What exceeds a whole number by no more is taken for one; as in Kafka. */
+/** As in Kafka, a value counts as an integer if its fractional part is at most this. */
 const fractionMax = 1e-6;
 const intMax = 2_147_483_647;
 const longMax = 2 ** 63;
@@ -49,7 +49,7 @@ export function alterClientQuotas(
 function changes({ entity, ops }: Entry, before: ReadonlyMap<string, number>): MetadataRecord[] {
   const types = typesFor(entity);
   return ops.flatMap(({ key, value, remove }): MetadataRecord[] => {
-    // What isn't there is removed without a word, whatever its name.
+    // Removing a key that is not set is a no-op, even if the key is unknown.
     if (remove) return before.has(key) ? [quotaRecord(entity, key, 0, true)] : [];
     const type = types[key];
     if (type === undefined) throw invalid(`Invalid configuration key ${key}`);

@@ -1,5 +1,5 @@
-// Brokers and controllers of the cluster: registration, heartbeats, fencing, controlled shutdown. Pure but for the
-// heartbeat times, which are soft state.
+// Decisions about brokers and controllers: registration, heartbeats, fencing and controlled shutdown. The functions are
+// pure, except that they read heartbeat times, which are soft state.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -37,7 +37,9 @@ type RegistrationChange = {
   readonly cordonedLogDirs?: readonly string[];
 };
 
-/** The oldest record version that can say it, as Kafka writes it. */
+/**
+ * Builds a BrokerRegistrationChangeRecord. Like Kafka, it uses the lowest record version that can express the change.
+ */
 function registrationChange(broker: BrokerRegistration, change: RegistrationChange): MetadataRecord {
   const version =
     change.cordonedLogDirs !== undefined
@@ -61,7 +63,10 @@ function registrationChange(broker: BrokerRegistration, change: RegistrationChan
   };
 }
 
-/** The registration of the broker that sent a request; refuses requests of an earlier incarnation. */
+/**
+ * Returns the registration of the broker that sent a request. Throws STALE_BROKER_EPOCH if the broker is not registered
+ * under this epoch.
+ */
 export function checkBrokerEpoch(view: ControllerView, brokerId: number, brokerEpoch: number): BrokerRegistration {
   const broker = view.image.cluster.brokers.get(brokerId);
   if (broker === undefined) {
@@ -96,7 +101,7 @@ export function registerBroker(
   checkFeatures(view, brokerId, request.features);
   const records: MetadataRecord[] = [];
   if (isNewIncarnation && existing !== null) {
-    // A clean stop leaves the old epoch behind as proof that nothing was lost.
+    // A broker can report its previous epoch only after a clean shutdown, so a match proves that it lost no data.
     const wasClean = request.previousBrokerEpoch === existing.epoch;
     records.push(...leadershipChanges(view, wasClean ? { removed: brokerId } : { uncleanShutdown: brokerId }));
   }
@@ -189,7 +194,7 @@ export function fenceBroker(view: ControllerView, broker: BrokerRegistration): M
   return [...leadershipChanges(view, { removed: broker.id }), registrationChange(broker, { fenced: fence })];
 }
 
-/** fenced → unfenced → controlled shutdown → may stop; any → fenced. */
+/** The normal sequence is fenced → unfenced → controlledShutdown → shutdownNow. A broker can be fenced in any state. */
 export type BrokerState = 'fenced' | 'unfenced' | 'controlledShutdown' | 'shutdownNow';
 
 function presentState(broker: BrokerRegistration): BrokerState {
@@ -217,7 +222,7 @@ function nextState(view: ControllerView, broker: BrokerRegistration, request: Br
       return hasLeaderships(view, broker.id) ? 'controlledShutdown' : 'shutdownNow';
     case 'controlledShutdown': {
       if (hasLeaderships(view, broker.id)) return 'controlledShutdown';
-      // It may go once all others have read that it leads nothing any more.
+      // The broker may stop once all active brokers have read the records that moved its leaderships away.
       const offset = view.heartbeats.contact(broker.id)?.controlledShutdownOffset ?? null;
       const lowest = view.heartbeats.lowestActiveOffset();
       return offset === null || lowest === null || offset <= lowest ? 'shutdownNow' : 'controlledShutdown';
@@ -257,7 +262,7 @@ function stateChange(view: ControllerView, broker: BrokerRegistration, next: Bro
   }
 }
 
-/** Directories that went offline take their replicas out of the ISRs; cordoned ones are only noted. */
+/** Removes replicas in newly offline log directories from their ISRs. Cordoned directories are only recorded. */
 function directoryChanges(
   view: ControllerView,
   broker: BrokerRegistration,
@@ -317,7 +322,7 @@ export function assignReplicasToDirs(
       })),
     })),
   }));
-  // Its directory has failed meanwhile: it neither leads nor counts as in sync.
+  // A replica assigned to a directory that is already offline must not lead or stay in the ISR.
   if (toOffline.size > 0) {
     const offline = partitionsWhere(view, (partition) => toOffline.has(partition));
     records.push(...leadershipChanges(view, { removed: request.brokerId }, offline));

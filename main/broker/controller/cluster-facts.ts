@@ -1,5 +1,5 @@
-// Questions about the metadata that several decisions share: which replicas can lead, where a new replica goes, which
-// settings apply.
+// Metadata queries shared by several decisions: which replicas can lead, which log directory a new replica gets, and
+// which topic settings apply.
 
 import { configValues, ConfigResourceType, elrFeature, featureLevel } from '../metadata/settings-image.ts';
 import { isActive } from '../metadata/cluster-image.ts';
@@ -18,8 +18,8 @@ export function isActiveBroker(view: ControllerView, brokerId: number): boolean 
 }
 
 /**
- * Whether a broker may lead the partition: it is alive (by `isAlive`, where a decision is about to change that) and
- * the log directory that holds its replica is online.
+ * Returns a predicate for whether a broker may lead the partition: the broker must be alive, and the log directory of
+ * its replica must be online. Pass `isAlive` when the current decision is about to change which brokers are alive.
  */
 export function leaderAcceptor(
   view: ControllerView,
@@ -34,7 +34,9 @@ export function leaderAcceptor(
   };
 }
 
-/** The directory of a new replica: known when the broker has only one, chosen by the broker otherwise. */
+/**
+ * Returns the log directory for a new replica. If the broker has several, it is left unassigned and the broker chooses.
+ */
 export function defaultDirectory(view: ControllerView, brokerId: number): string {
   const directories = view.image.cluster.brokers.get(brokerId)?.directories ?? [];
   return (directories.length === 1 ? directories[0] : undefined) ?? directoryUnassigned;
@@ -49,7 +51,7 @@ function topicSetting(view: ControllerView, topic: string, name: string): string
   return set ?? brokerConfigValue(name, view.settings.layers(view.image)) ?? '';
 }
 
-/** `min.insync.replicas` in force, no more than the topic has replicas. */
+/** Returns the topic's `min.insync.replicas`, capped at its replication factor. */
 export function effectiveMinInSyncReplicas(view: ControllerView, topic: TopicImage): number {
   const replicas = topic.partitions.get(0)?.replicas.length ?? 1;
   return Math.min(Number(topicSetting(view, topic.name, 'min.insync.replicas')), replicas);

@@ -1,5 +1,5 @@
-// Changes of settings: topics, brokers, groups and client metrics subscriptions. Pure; each resource succeeds or
-// fails as a whole, with Kafka's messages.
+// Pure decision functions for config changes to topics, brokers, groups and client metrics subscriptions. Each resource
+// succeeds or fails as a whole, with Kafka's error messages.
 
 import { compileTopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -54,10 +54,10 @@ function configRecord(resource: ConfigResource, name: string, value: string | nu
   };
 }
 
-/** The changes of one resource: setting → new value, or null to remove it. */
+/** Config changes for one resource, keyed by config name. A null value removes the config. */
 type Changes = ReadonlyMap<string, string | null>;
 
-/** The records of settings for something that is being made in the same request. */
+/** Returns the config records for a resource that the same request creates, so the resource need not exist yet. */
 export function newResourceConfigs(
   view: ControllerView,
   resource: ConfigResource,
@@ -83,19 +83,24 @@ function changeRecords(
   const records: MetadataRecord[] = [];
   let changesMinInSync = false;
   for (const [name, value] of changes) {
-    // Broker settings are written even when they stay: files that they name may have changed.
+    // Broker configs are written even if the value is unchanged, because a file that the value refers to may have
+    // changed.
     if ((before.get(name) ?? null) === value && resource.type !== ConfigResourceType.BROKER) continue;
     records.push(configRecord(resource, name, value));
     if (name === minInSync) changesMinInSync = true;
   }
-  // Another min.insync.replicas changes what "eligible" meant: whoever was noted under the old one is forgotten.
+  // Eligible leader replicas (ELR) are only valid under the min.insync.replicas they were recorded with, so changing it
+  // clears them.
   const clearsElr =
     changesMinInSync && isElrEnabled(view) && (resource.type === ConfigResourceType.TOPIC || resource.name === '');
   if (clearsElr) records.push(...clearedElr(view, resource.name));
   return records;
 }
 
-/** `topicName`: empty for all. Kafka forgets them also where nobody else can lead. */
+/**
+ * Clears the ELR of one topic, or of all topics if `topicName` is empty. Kafka also clears it where no other replica
+ * can lead; here `keptEligible` restores it for those partitions.
+ */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
   for (const topic of image.topics.byName.values()) {
@@ -173,7 +178,10 @@ const groupFamilies = ['consumer', 'share', 'streams'] as const;
 const sessionTimeout = 'session.timeout.ms';
 const heartbeatInterval = 'heartbeat.interval.ms';
 
-/** Settings that the broker keeps within bounds: `group.consumer.min.session.timeout.ms` and the like. */
+/**
+ * Checks group configs against the broker's bounds, such as `group.consumer.min.session.timeout.ms`, and checks that
+ * each session timeout exceeds its heartbeat interval.
+ */
 function validateGroup(view: ControllerView, values: ReadonlyMap<string, string>): void {
   for (const [name, value] of values) {
     const [, family, rest] = /^(consumer|share|streams)\.(.+)$/.exec(name) ?? [];
@@ -239,7 +247,8 @@ function isClientPattern(pattern: string): boolean {
   if (matcher === undefined || expression === undefined || rest.length > 0) return false;
   if (!clientMatchers.has(matcher.trim())) return false;
   try {
-    // Clients name themselves: an expression that backtracks could be made to hold up a broker. So no look-around here.
+    // Clients choose the strings that this pattern is matched against, so a backtracking regex could be used to stall a
+    // broker. The linear-time engine avoids that, but does not support lookaround.
     compileTopicRegex(expression.trim());
     return true;
   } catch {
@@ -306,7 +315,10 @@ const threadCounts: ReadonlySet<string> = new Set([
   'background.threads',
 ]);
 
-/** Kafka lets a running broker's threads be doubled or halved at most; ours have none, and say the same. */
+/**
+ * Kafka allows a dynamic update to at most double or halve a thread count. Highwater's brokers have no such thread
+ * pools, but return the same errors.
+ */
 function threadCountError(name: string, wanted: number, present: number): string | null {
   const invalid = (why: string): string =>
     `Invalid value org.apache.kafka.common.config.ConfigException: ${why} for configuration Invalid dynamic configuration`;
@@ -323,7 +335,7 @@ function threadCountError(name: string, wanted: number, present: number): string
   );
 }
 
-/** Eligible leaders are sound only under one min.insync.replicas that all brokers agree on. */
+/** ELR is only safe if all brokers use the same min.insync.replicas, so it must be set at the cluster level. */
 function checkMinInSync(resource: ConfigResource, value: string | null): void {
   if (resource.name !== '') {
     throw invalidConfig(`Broker-level ${minInSync} cannot be altered while ELR is enabled.`);
@@ -355,7 +367,7 @@ type ChangedResource = {
   }[];
 };
 
-/** Runs `change` for every resource that is well formed; one that is named twice fails. */
+/** Runs `change` for every well-formed resource. A resource that appears more than once in the request fails. */
 function changeResources<Resource extends ChangedResource>(
   resources: readonly Resource[],
   change: (resource: Resource) => MetadataRecord[],
@@ -391,7 +403,7 @@ export function incrementalAlterConfigs(
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };
 }
 
-/** Whatever the settings are; in the order in which Kafka looks. */
+/** Rejects structural errors that do not depend on specific configs, checking in the same order as Kafka. */
 function refuseMalformed({ resourceType, configs }: ChangedResource): void {
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
     throw invalidRequest('Error due to duplicate config keys');
@@ -434,7 +446,10 @@ function operated(
   }
 }
 
-/** What a list is added to: what is set, else what holds without it. */
+/**
+ * Returns the value that APPEND and SUBTRACT start from: the explicit value if set, otherwise the inherited or default
+ * one.
+ */
 function presentValue(view: ControllerView, resource: ConfigResource, definition: ConfigDefinition): string {
   const set = configValues(view.image.configs, resource.type, resource.name).get(definition.name);
   if (set !== undefined) return set;
@@ -442,7 +457,7 @@ function presentValue(view: ControllerView, resource: ConfigResource, definition
   return inheritedValue(definition, view.settings.layers(view.image)) ?? '';
 }
 
-/** The old form: what is not named is removed. */
+/** Handles the legacy AlterConfigs API, which removes every config that the request does not list. */
 export function alterConfigs(view: ControllerView, request: AlterConfigsRequest): Decision<AlterConfigsResponse> {
   const { records, responses } = changeResources(request.resources, ({ resourceType, resourceName, configs }) => {
     const resource = { type: resourceType, name: resourceName };
@@ -455,7 +470,10 @@ export function alterConfigs(view: ControllerView, request: AlterConfigsRequest)
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };
 }
 
-/** On the first activation with eligible leader replicas: the cluster needs its min.insync.replicas in the log. */
+/**
+ * ELR requires a cluster-level min.insync.replicas in the metadata log. If there is none, returns a record that sets it
+ * to this node's static value.
+ */
 export function elrSafetyRecords(view: ControllerView): MetadataRecord[] {
   const resource = { type: ConfigResourceType.BROKER, name: '' };
   if (configValues(view.image.configs, resource.type, resource.name).has(minInSync)) return [];

@@ -1,5 +1,6 @@
-// Every API that the active controller decides: the function that decides it, and the response when the whole request
-// fails. The routes of the controller listener, Envelope and the forwarding by brokers are built from this list.
+// The table of APIs that the active controller serves. Each entry has a decision function and builds the response for a
+// request that fails as a whole. The controller listener's routes, Envelope handling and broker-side forwarding are all
+// derived from this table.
 
 import type { QuotaClient } from '../metadata/client-quota-limits.ts';
 import type { ConfigResource } from '../metadata/settings-image.ts';
@@ -50,21 +51,21 @@ import {
 import { alterUserScramCredentials } from './scram-control.ts';
 import { createPartitions, createTopics, deleteTopics } from './topic-control.ts';
 
-/** Whose request it is: of a client whose request a broker passed on, that client. */
+/** The sender of a request. For a forwarded request this is the original client, not the forwarding broker. */
 export type ControllerClient = Requester & QuotaClient;
 
 export type ControllerApi<Request = unknown, Response = unknown> = {
   readonly api: Api<Request, Response>;
-  /** Brokers pass it on from their clients, in an Envelope. */
+  /** Whether brokers forward this API from their clients in an Envelope. */
   readonly isForwarded: boolean;
-  /** Resolves when committed; rejects with ApiError when the request fails as a whole. */
+  /** Resolves once the resulting records are committed. Rejects with an ApiError if the request fails as a whole. */
   serve(
     controller: QuorumController,
     request: Request,
     apiVersion: number,
     client: ControllerClient,
   ): Promise<Response>;
-  /** The response that says so. */
+  /** Builds the response for a request that failed as a whole. */
   failed(request: Request, error: PartError, apiVersion: number): Writable<Response>;
 };
 
@@ -83,7 +84,10 @@ function decided<Q, P>(
   });
 }
 
-/** Counts partitions against the client's quota; from version `strictFrom` on too many are refused (KIP-599). */
+/**
+ * Defines an API whose partition mutations count against the client's quota. From version `strictFrom` on, requests
+ * over the quota are rejected (KIP-599).
+ */
 function mutating<Q, P extends { readonly throttleTimeMs: number }>(
   api: Api<Q, P>,
   strictFrom: number,
@@ -122,7 +126,7 @@ const forTopics: readonly ControllerApi[] = [
     results: request.topics.map(({ name }) => ({ name, ...error })),
   })),
   decided(electLeadersApi, true, electLeaders, (request, error, apiVersion) => ({
-    // Version 0 has no error for the whole.
+    // Version 0 has no top-level error code.
     ...(apiVersion >= 1 ? { errorCode: error.errorCode } : {}),
     replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
       topic,
@@ -165,7 +169,7 @@ const forAccess: readonly ControllerApi[] = [
   })),
 ];
 
-/** Whose token it is depends on who asks. */
+/** Defines an API whose decision depends on the requester, as the delegation token APIs do. */
 function forClient<Q, P>(
   api: Api<Q, P>,
   decide: (view: ControllerView, request: Q, client: Requester, apiVersion: number) => Decision<P>,
@@ -192,9 +196,9 @@ const forTokens: readonly ControllerApi[] = [
   })),
 ];
 
-/** One line per API, whatever its types: the table holds them all. */
+/** Erases the request and response types so that all APIs fit in one table. */
 function served<Q, P>(described: ControllerApi<Q, P>): ControllerApi {
-  // What serves an API is only ever given what that API decoded.
+  // The cast is safe because each entry only receives requests decoded by its own API.
   return described as unknown as ControllerApi;
 }
 

@@ -1,5 +1,5 @@
-// Turns committed changes into journal events. Only the active controller records them, so that each change appears
-// once, with its cause: a fencing causes the elections of the same batch.
+// Turns committed metadata changes into journal events. Only the active controller records them, so each change appears
+// once. Events are linked to their cause: for example, a fencing is the cause of the elections in the same batch.
 
 import type { EventId, Journal, JournalEntry } from '../../core/journal.ts';
 import { hiddenValue, isSecretSetting } from '../../core/secret-settings.ts';
@@ -18,7 +18,7 @@ const resourceNames: ReadonlyMap<number, string> = new Map([
 export type CommittedChange = {
   readonly delta: MetadataDelta;
   readonly after: MetadataImage;
-  /** The request, or what else led to the change. */
+  /** The request or other trigger that caused the change. */
   readonly cause: string;
 };
 
@@ -28,7 +28,9 @@ export function journalChange(journal: Journal, change: CommittedChange): void {
   journalTopics(journal, change, brokerEvent ?? change.cause);
 }
 
-/** Returns the event that explains the partition changes of the same batch, if there is one. */
+/**
+ * Journals the broker changes. Returns the last event, if any, as the cause of the partition changes in the same batch.
+ */
 function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChange): EventId | null {
   let explaining: EventId | null = null;
   for (const brokerId of delta.changedBrokers) {
@@ -55,14 +57,14 @@ function journalBrokers(journal: Journal, { delta, after, cause }: CommittedChan
 
 function journalConfigs(journal: Journal, { delta, after, cause }: CommittedChange): void {
   for (const resource of delta.changedConfigs.values()) {
-    // A topic's configuration goes with the topic: its deletion says it all.
+    // A deleted topic's configs are removed with it, and the deletion event covers that.
     if (resource.type === ConfigResourceType.TOPIC && !after.topics.byName.has(resource.name)) continue;
     const before = configValues(delta.image.configs, resource.type, resource.name);
     const now = configValues(after.configs, resource.type, resource.name);
     for (const name of new Set([...before.keys(), ...now.keys()])) {
       const value = now.get(name) ?? null;
       if (value === (before.get(name) ?? null)) continue;
-      // Journals are shown, and sent to others with reports.
+      // Hide secrets, because journals are displayed and included in reports that users share.
       const told = value !== null && isSecretSetting(name) ? hiddenValue : value;
       journal.record({ kind: 'config.changed', resource: resourceName(resource), name, value: told }, cause);
     }

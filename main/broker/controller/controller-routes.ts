@@ -1,5 +1,6 @@
-// The controller listener's handlers for everything that the active controller decides, and for Envelope, in which
-// brokers forward requests of their clients. Versions: all that Kafka 4.3.1 serves. Not here: raft's own APIs, SASL.
+// The controller listener's handlers for all APIs that the active controller decides, and for Envelope, in which
+// brokers forward client requests. They support all versions that Kafka 4.3.1 serves. The Raft and SASL APIs are
+// handled elsewhere.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { Access } from '../access/access.ts';
@@ -22,8 +23,8 @@ import type { QuorumController } from './quorum-controller.ts';
 const principalVersionBytes = 2;
 
 /**
- * `access`: null without an authorizer. `alsoForwarded`: routes, guarded, that brokers may pass on too though the
- * controller does not decide them (DescribeQuorum).
+ * `access` is null if there is no authorizer. `alsoForwarded` lists routes that brokers may forward although the
+ * controller does not decide them, such as DescribeQuorum. Those routes must already be guarded by the authorizer.
  */
 export function controllerRoutes(
   controller: QuorumController,
@@ -41,7 +42,10 @@ export function controllerRoutes(
   return guardedRoutes([...routes, envelope], access, 'controller');
 }
 
-/** What a client reads of a failure; what is no refusal is a bug, and the process may still stop on it. */
+/**
+ * Converts an exception to the error that the client receives. Anything other than an ApiError is a bug. It is reported
+ * as UNKNOWN_SERVER_ERROR, and may also be fatal to the process.
+ */
 function errorOf(error: unknown): PartError {
   if (error instanceof ApiError) return partError(error);
   return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: errorMessage(error) };
@@ -72,7 +76,7 @@ type Opened = {
   readonly request: unknown;
 };
 
-/** Null when the bytes are no request that we know. */
+/** Decodes the request inside an Envelope. Returns null if it is malformed or its API or version is unsupported. */
 function open(envelope: EnvelopeRequest): Opened | null {
   const reader = new WireReader(envelope.requestData);
   try {
@@ -85,7 +89,7 @@ function open(envelope: EnvelopeRequest): Opened | null {
   }
 }
 
-/** The client whose request a broker passes on. */
+/** Decodes the principal of the client whose request was forwarded. */
 function requesterOf({ requestPrincipal }: EnvelopeRequest): Pick<Requester, 'principal' | 'isByToken'> {
   const bytes = requestPrincipal ?? Buffer.alloc(0);
   if (bytes.length < principalVersionBytes) return { principal: anonymousPrincipal };
@@ -104,7 +108,10 @@ type Surroundings = {
   readonly alsoForwarded: readonly Route[];
 };
 
-/** Serves the request inside, with the rights of the client that sent it. NOT_CONTROLLER is told to the broker, which looks for the right one and tries again. */
+/**
+ * Serves the enveloped request with the permissions of the original client. NOT_CONTROLLER is returned as the
+ * Envelope's own error, so that the broker finds the active controller and retries.
+ */
 async function unwrap(
   { controller, access, alsoForwarded }: Surroundings,
   context: RequestContext,
@@ -139,6 +146,6 @@ async function unwrap(
     return envelopeError(ErrorCode.INVALID_REQUEST);
   }
   const { chunks } = encodeResponse(api, apiVersion, correlationId, response as Writable<unknown>);
-  // Without the length that stands in front of a frame.
+  // Strip the frame's 4-byte length prefix.
   return { responseData: Buffer.concat(chunks).subarray(4), errorCode: ErrorCode.NONE };
 }

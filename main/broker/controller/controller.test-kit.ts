@@ -1,5 +1,5 @@
-// A quorum of real RaftNodes in a simulated world, each with a loader and a controller, and brokers that are nothing
-// but heartbeats. For tests.
+// Test kit: a single-node metadata quorum in a simulated world, with a real RaftNode, metadata loader and controller.
+// Brokers are simulated by their registrations and heartbeats alone.
 
 import { toBrokerId } from '../../core/ids.ts';
 import type { Journal, JournalEntry } from '../../core/journal.ts';
@@ -28,7 +28,7 @@ export class ControllerWorld {
   readonly loader = new MetadataLoader();
   readonly controller: QuorumController;
   readonly raft: RaftNode<MetadataRecord>;
-  /** How late the controller's timers come: what a process that stands still sees. */
+  /** Delay added to the controller's timers, to simulate a stalled process. */
   timerLagMs = 0;
   readonly #heartbeats = new Map<number, Timer>();
   readonly #directories = new Map<number, string>();
@@ -94,7 +94,9 @@ export class ControllerWorld {
     return this.world.settle(promise, 10_000);
   }
 
-  /** Registers a broker, has it unfenced and keeps its session. Resolves with its epoch. */
+  /**
+   * Registers a broker, waits until it is unfenced, and keeps sending its heartbeats. Resolves with the broker epoch.
+   */
   async startBroker(
     brokerId: number,
     options: { previousBrokerEpoch?: number; rack?: string | null } = {},
@@ -135,7 +137,7 @@ export class ControllerWorld {
     return response;
   }
 
-  /** From now on nothing is heard of the broker. */
+  /** Stops sending the broker's heartbeats. */
   silence(brokerId: number): void {
     this.#heartbeats.get(brokerId)?.cancel();
     this.#heartbeats.delete(brokerId);

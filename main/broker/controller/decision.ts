@@ -1,5 +1,5 @@
-// Input and output of every controller decision: pure functions from the newest metadata and a request to records and a
-// response. Nothing changes until the records are replayed.
+// The input and output types of controller decisions. A decision is a pure function from the latest metadata and a
+// request to records and a response. No state changes until the records are replayed.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -8,11 +8,11 @@ import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { Random } from '../../runtime/runtime.ts';
 import type { BrokerHeartbeats } from './broker-heartbeats.ts';
 
-/** A request that is refused as a whole, with the protocol's error code. */
+/** Rejects a request, or one item of it, with a Kafka error code. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: number;
-  /** Null: the code says it all, and clients have words of their own for it. */
+  /** Null to send the error code alone, in which case clients use their default message for it. */
   readonly errorMessage: string | null;
   constructor(code: number, message: string | null) {
     super(message ?? errorName(code));
@@ -21,7 +21,7 @@ export class ApiError extends Error {
   }
 }
 
-/** This node does not (or no longer) lead the metadata quorum. */
+/** Builds the error for a request that reached a node that is not the active controller. */
 export function notControllerError(activeControllerId: number | null): ApiError {
   const where =
     activeControllerId === null
@@ -31,42 +31,42 @@ export function notControllerError(activeControllerId: number | null): ApiError 
 }
 
 export type ControllerView = {
-  /** The newest image, with what is appended and not yet committed. */
+  /** The latest metadata image, including records that are appended but not yet committed. */
   readonly image: MetadataImage;
   readonly settings: BrokerSettings;
   readonly clusterId: string;
   readonly random: Random;
   readonly heartbeats: BrokerHeartbeats;
-  /** Monotonic. */
+  /** Monotonic time. */
   readonly nowMs: number;
   readonly wallMs: number;
-  /** Where the next record will stand in the metadata log. */
+  /** The offset that the next record will have in the metadata log. */
   readonly nextOffset: number;
-  /** Of the metadata quorum: it stands in raft's own records. */
+  /** The quorum's kraft.version, which is stored in Raft control records rather than in the metadata image. */
   readonly kraftVersion: number;
-  /** Why kraft.version can't be raised to this level, in Kafka's words; null: it can. */
+  /** Returns Kafka's error message if kraft.version cannot be raised to this level, or null if it can. */
   readonly kraftUpgradeRefusal: (version: number) => string | null;
-  /** Counts partitions that are about to be made or removed; refuses when the client has used up its quota. */
+  /** Charges partition creations or deletions to the client's mutation quota. Throws if the quota is exhausted. */
   readonly useMutations?: (count: number) => void;
-  /** How many a broker has memory for. */
+  /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax?: number;
 };
 
 export type Decision<Response> = {
   readonly records: readonly MetadataRecord[];
   readonly response: Response;
-  /** To be raised to, before the records are written. */
+  /** If set, kraft.version is raised to this level before the records are written. */
   readonly kraftVersion?: number | null;
 };
 
-/** One part of a response: an error code and what a person may read of it. */
+/** The error code and message for one item of a response, such as a topic or a partition. */
 export type PartError = { readonly errorCode: number; readonly errorMessage: string | null };
 
 export const noError: PartError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
 export const partError = ({ code, errorMessage }: ApiError): PartError => ({ errorCode: code, errorMessage });
 
-/** Runs one part of a request; a refusal becomes that part's error. */
+/** Runs the action for one item of a request, and returns a thrown ApiError as that item's error. */
 export function attempt(action: () => void): PartError {
   try {
     action();
@@ -77,10 +77,10 @@ export function attempt(action: () => void): PartError {
   }
 }
 
-/** Most records that one user request may make (Kafka's limit too): the batch must fit the log. */
+/** The maximum number of records that one user request may generate, as in Kafka. They must fit in a single batch. */
 export const recordsPerRequestMax = 10_000;
 
-/** Most that one run of the periodic work writes (Kafka's number): the rest follows in the next. */
+/** The maximum number of records that one run of a periodic task writes, as in Kafka. The next run writes the rest. */
 export const recordsPerRunMax = 1000;
 
 export function refuseTooManyRecords(count: number): void {
