@@ -1,4 +1,4 @@
-// An authorizer over entries and topics that are written as text. For tests.
+// Test helpers that build an authorizer from ACLs and topics given as text.
 
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { MetadataDelta } from '../metadata/metadata-delta.ts';
@@ -8,7 +8,10 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { Access, standardAuthorizer } from './access.ts';
 import { AclOperation, PatternType, PermissionType, ResourceType, type Acl } from './acl.ts';
 
-/** `ALLOW User:alice READ on TOPIC foo`, `DENY User:* ALL on GROUP g* from 10.0.0.1`; a star at the end: prefixed. */
+/**
+ * Parses an ACL such as `ALLOW User:alice READ on TOPIC foo` or `DENY User:* ALL on GROUP g* from 10.0.0.1`. A trailing
+ * star makes the pattern prefixed.
+ */
 export function acl(text: string): Acl {
   const [, permission, principal, operation, type, name = '', host = '*'] =
     /^(ALLOW|DENY) (\S+) (\S+) on (\S+) (\S+)(?: from (\S+))?$/.exec(text) ?? [];
@@ -29,7 +32,7 @@ export function aclsImage(texts: readonly string[]): AclsImage {
   return new Map(texts.map((text, index) => [String(index), { id: String(index), ...acl(text) }]));
 }
 
-/** `orders` → an id that starts with its name. */
+/** Derives a topic id that starts with the topic's name. */
 export function topicIdOf(name: string): string {
   return name.padEnd(21, '0') + 'A';
 }
@@ -52,7 +55,10 @@ export type TestAccess = {
   readonly whenReady?: Promise<void>;
 };
 
-/** `User:root` may do everything. Resolves when the access is ready, unless the test says when that is. */
+/**
+ * Creates an `Access` whose default super user is `User:root`. Waits until it is ready, unless the test passes its own
+ * `whenReady`.
+ */
 export async function testAccess(given: TestAccess = {}): Promise<Access> {
   const image = imageWith(given.topics ?? [], given.acls ?? []);
   const settings = new BrokerSettings({

@@ -1,5 +1,5 @@
-// The door to access control for whoever serves requests: whether there is an authorizer at all, whether it knows the
-// entries yet, and what it allows. A broker has one.
+// The entry point to access control for request handlers. A broker that is configured with an authorizer has one
+// `Access`, which reports whether the ACLs have been loaded and which operations they allow.
 
 import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -14,12 +14,12 @@ export type AccessOptions = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
   readonly whenReady: Promise<void>;
-  /** Who is denied what, and with lower levels also what is allowed. */
+  /** Logs denied operations at INFO (DESCRIBE at DEBUG) and allowed operations at TRACE. */
   readonly log?: Logger;
 };
 
 export class Access {
-  /** Resolves when the entries are known up to now; before, only super users can be told apart. */
+  /** Resolves once the current ACLs have been loaded. Until then, only requests from super users can be authorized. */
   readonly whenReady: Promise<void>;
   readonly #options: AccessOptions;
   readonly #authorizer: Authorizer;
@@ -38,7 +38,7 @@ export class Access {
     });
   }
 
-  /** Whether a request of this principal can be decided now. */
+  /** Whether a request from this principal can be authorized now, without waiting for the ACLs to load. */
   canDecide({ principal }: Requester): boolean {
     return this.#isReady || this.#authorizer.isSuperUser(principal);
   }
@@ -63,7 +63,7 @@ export class Access {
     return this.#decide(requester, operation, ResourceType.TRANSACTIONAL_ID, transactionalId);
   }
 
-  /** `user`: whose tokens, as `User:name`. */
+  /** Authorizes an operation on a user's delegation tokens. `user` has the form `User:name`. */
   user(requester: Requester, operation: AclOperation, user: string): boolean {
     return this.#decide(requester, operation, ResourceType.USER, user);
   }
@@ -75,7 +75,7 @@ export class Access {
   #decide(requester: Requester, operation: AclOperation, type: ResourceType, name: string): boolean {
     const isAllowed = this.#authorizer.allows(requester, operation, type, name);
     const { log } = this.#options;
-    // Lists are made by asking whether each may be described: a no means little then.
+    // Listings are filtered by checking DESCRIBE on every resource, so those denials are routine and logged at DEBUG.
     const level = isAllowed ? 'TRACE' : operation === AclOperation.DESCRIBE ? 'DEBUG' : 'INFO';
     if (log?.isOn(level) === true) log.log(level, sentence(requester, operation, type, name, isAllowed));
     return isAllowed;
@@ -85,7 +85,7 @@ export class Access {
     return this.#authorizer.allowsWithAny(requester, operation, ResourceType.TOPIC);
   }
 
-  /** What clients ask for as "authorized operations": a bit for each operation, at its number. */
+  /** Computes the "authorized operations" field of a response: a bit set indexed by operation code. */
   operations(requester: Requester, resourceType: ResourceType, name: string): number {
     const known = operationsOf[resourceType] ?? [];
     return operationBits(
@@ -93,9 +93,9 @@ export class Access {
     );
   }
 
-  // ── what of the metadata and the settings access depends on ──
+  // The metadata and settings that the guards depend on.
 
-  /** Null: no topic has the id. */
+  /** Returns null if no topic has this id. */
   topicName(topicId: string): string | null {
     return this.#options.image().topics.byId.get(topicId)?.name ?? null;
   }
@@ -108,13 +108,13 @@ export class Access {
     return this.#options.image().topics.byName.has(name);
   }
 
-  /** `auto.create.topics.enable`. */
+  /** The value of `auto.create.topics.enable`. */
   get createsTopics(): boolean {
     return this.#options.settings.boolean('auto.create.topics.enable', this.#options.image());
   }
 }
 
-/** As Kafka's authorizer logs it, for whoever looks for it there. */
+/** Formats a decision like Kafka's authorizer log, so that the same searches find it. */
 function sentence(
   { principal, clientAddress }: Requester,
   operation: AclOperation,
@@ -131,7 +131,10 @@ function nameOf(names: Readonly<Record<string, number>>, number: number): string
   return Object.entries(names).find(([, each]) => each === number)?.[0] ?? String(number);
 }
 
-/** Null: no authorizer, everything is allowed. Throws UnknownAuthorizerError. */
+/**
+ * Returns null if no authorizer is configured, in which case everything is allowed. Throws UnknownAuthorizerError for
+ * an unsupported authorizer class.
+ */
 export function createAccess(options: AccessOptions): Access | null {
   const className = options.settings.text('authorizer.class.name') ?? '';
   if (className === '') return null;
@@ -139,7 +142,7 @@ export function createAccess(options: AccessOptions): Access | null {
   return new Access(options);
 }
 
-/** `super.users`: principals with semicolons between them, because names may hold commas. */
+/** Parses `super.users`. Principals are separated by semicolons because their names may contain commas. */
 export function superUsersOf(settings: BrokerSettings): ReadonlySet<string> {
   const named = (settings.text('super.users') ?? '').split(';').map((each) => each.trim());
   return new Set(named.filter((each) => each !== ''));

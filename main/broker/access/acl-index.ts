@@ -1,5 +1,6 @@
-// The access control lists of one metadata image, found by resource: what holds for a name is its own entries, those
-// of all names, and those of each of its prefixes. Made anew when an entry comes or goes, which is rare.
+// Indexes the ACLs of one metadata image by resource. The ACLs that apply to a resource are those for its exact name,
+// for the wildcard, and for each prefix of its name. The index is rebuilt whenever an ACL is added or removed, which is
+// rare.
 
 import type { AclsImage } from '../metadata/settings-image.ts';
 import { PatternType, wildcard, type Acl } from './acl.ts';
@@ -9,7 +10,7 @@ type ByName = Map<string, Acl[]>;
 type OfType = {
   readonly literal: ByName;
   readonly prefixed: ByName;
-  /** Lengths that prefixes have, so that a name is cut only there. */
+  /** The distinct lengths of the prefixed patterns. A lookup only tries prefixes of these lengths. */
   readonly prefixLengths: Set<number>;
 };
 
@@ -22,7 +23,7 @@ export class AclIndex {
     for (const acl of acls.values()) this.#add(acl);
   }
 
-  /** Calls `visit` with every entry whose pattern holds for the resource, until it returns true. */
+  /** Calls `visit` for every ACL whose pattern matches the resource, and stops when it returns true. */
   visit(resourceType: number, resourceName: string, visit: (acl: Acl) => boolean): void {
     const ofType = this.#byType.get(resourceType);
     if (ofType === undefined) return;
@@ -34,7 +35,7 @@ export class AclIndex {
     }
   }
 
-  /** All entries for resources of a type. */
+  /** Yields all ACLs of one resource type. */
   *ofType(resourceType: number): Generator<Acl> {
     const ofType = this.#byType.get(resourceType);
     if (ofType === undefined) return;

@@ -1,5 +1,5 @@
-// The words of access control lists: kinds of resources, patterns, operations and permissions by their numbers on the
-// wire and in the metadata log, and which lists a filter means (KIP-11, KIP-290). Pure.
+// ACL types and constants: resource types, pattern types, operations and permission types, with the codes used on the
+// wire and in the metadata log. Also matches ACLs against filters (KIP-11, KIP-290).
 
 import type { AccessControlEntryRecord } from '../../wire/protocol/messages/metadata-records.ts';
 
@@ -37,7 +37,7 @@ export const AclOperation = {
 } as const;
 export type AclOperation = (typeof AclOperation)[keyof typeof AclOperation];
 
-/** The operations that a resource of a type knows. */
+/** The operations that each resource type supports. */
 export const operationsOf: Readonly<Partial<Record<ResourceType, readonly AclOperation[]>>> = {
   [ResourceType.TOPIC]: [
     AclOperation.READ,
@@ -67,23 +67,26 @@ export const operationsOf: Readonly<Partial<Record<ResourceType, readonly AclOpe
   ],
 };
 
-/** As clients are told of them: a bit for each operation, at its number. */
+/** Encodes operations as an "authorized operations" bit set, indexed by operation code. */
 export function operationBits(operations: readonly AclOperation[] = []): number {
   return operations.reduce<number>((bits, operation) => bits | (1 << operation), 0);
 }
 
 export const PermissionType = { UNKNOWN: 0, ANY: 1, DENY: 2, ALLOW: 3 } as const;
 
-/** Any host, any name. */
+/** Matches any host or any resource name. */
 export const wildcard = '*';
 export const wildcardPrincipal = 'User:*';
-/** The only name that the resource CLUSTER has. */
+/** The fixed name of the CLUSTER resource. */
 export const clusterName = 'kafka-cluster';
 
-/** One entry: this principal from this host may (or may not) do this with what the pattern names. */
+/**
+ * An ACL binding: allows or denies a principal, connecting from a host, an operation on the resources that match a
+ * pattern.
+ */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>;
 
-/** Null: any. */
+/** A null field matches any value. */
 export type AclFilter = {
   readonly resourceType: number;
   readonly resourceName: string | null;
@@ -94,7 +97,7 @@ export type AclFilter = {
   readonly permissionType: number;
 };
 
-/** What has no name here is unknown, whatever its number. */
+/** Returns the name of a code, or `UNKNOWN` if the table does not contain it. */
 export function codeName(codes: Readonly<Record<string, number>>, code: number): string {
   for (const [name, each] of Object.entries(codes)) if (each === code) return name;
   return 'UNKNOWN';
@@ -104,7 +107,7 @@ export function isKnown(codes: Readonly<Record<string, number>>, code: number): 
   return codeName(codes, code) !== 'UNKNOWN';
 }
 
-/** Two entries that say the same are one. */
+/** Returns a key that is equal for identical ACLs, used to detect duplicates. */
 export function aclKey(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType]);
@@ -120,7 +123,10 @@ export function matchesFilter(filter: AclFilter, acl: Acl): boolean {
   );
 }
 
-/** MATCH: all patterns that hold for a resource of that name. ANY, LITERAL, PREFIXED: patterns of just that name. */
+/**
+ * A MATCH filter selects every pattern that applies to a resource with the given name. ANY, LITERAL and PREFIXED
+ * filters select only patterns with exactly that name.
+ */
 function matchesPattern(filter: AclFilter, acl: Acl): boolean {
   if (filter.resourceType !== ResourceType.ANY && filter.resourceType !== acl.resourceType) return false;
   const { patternType, resourceName } = filter;

@@ -1,4 +1,4 @@
-// What the authorizer decides, as tables: the entries that there are, who asks for what, and the answer.
+// Table-driven tests of the authorizer. Each row lists the ACLs, the request and the expected decision.
 
 import { describe, expect, it } from 'vitest';
 import { AclOperation, ResourceType } from './acl.ts';
@@ -20,7 +20,7 @@ function ask(acls: readonly string[], [who, operation, topic]: Question, allowsW
 
 const readFoo = 'ALLOW User:alice READ on TOPIC foo';
 
-describe('one entry', () => {
+describe('Authorizer with a single ACL', () => {
   const table: readonly (readonly [entry: string, question: Question, answer: boolean])[] = [
     // Principals and resources.
     [readFoo, ['User:alice', 'READ', 'foo'], true],
@@ -40,7 +40,7 @@ describe('one entry', () => {
     // Hosts.
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.1', 'READ', 'foo'], true],
     [`${readFoo} from 10.0.0.1`, ['User:alice@10.0.0.2', 'READ', 'foo'], false],
-    // Operations: all, and those that another implies.
+    // ALL, and operations that imply other operations.
     ['ALLOW User:alice ALL on TOPIC foo', ['User:alice', 'ALTER_CONFIGS', 'foo'], true],
     [readFoo, ['User:alice', 'WRITE', 'foo'], false],
     ...(['READ', 'WRITE', 'DELETE', 'ALTER', 'DESCRIBE'] as const).map(
@@ -54,12 +54,12 @@ describe('one entry', () => {
     ['ALLOW User:alice DESCRIBE on TOPIC foo', ['User:alice', 'READ', 'foo'], false],
   ];
 
-  it.each(table)('%s, asked %j: %s', (entry, question, answer) => {
+  it.each(table)('%s decides request %j as %s', (entry, question, answer) => {
     expect(ask([entry], question)).toBe(answer);
   });
 });
 
-describe('an entry that denies', () => {
+describe('Authorizer with DENY ACLs', () => {
   const table: readonly (readonly [entries: readonly string[], question: Question, answer: boolean])[] = [
     [[readFoo, 'DENY User:alice READ on TOPIC foo'], ['User:alice', 'READ', 'foo'], false],
     [['DENY User:* ALL on TOPIC *', readFoo], ['User:alice', 'READ', 'foo'], false],
@@ -67,7 +67,7 @@ describe('an entry that denies', () => {
     [['DENY User:alice READ on TOPIC foo', 'ALLOW User:alice READ on TOPIC *'], ['User:alice', 'READ', 'foo'], false],
     [['DENY User:alice READ on TOPIC foo from 10.0.0.9', readFoo], ['User:alice', 'READ', 'foo'], true],
     [['DENY User:bob READ on TOPIC foo', readFoo], ['User:alice', 'READ', 'foo'], true],
-    // It implies nothing: describing goes on.
+    // A DENY implies no other operation, so DESCRIBE is still allowed.
     [
       ['DENY User:alice READ on TOPIC foo', 'ALLOW User:alice WRITE on TOPIC foo'],
       ['User:alice', 'DESCRIBE', 'foo'],
@@ -75,32 +75,32 @@ describe('an entry that denies', () => {
     ],
     [['DENY User:alice DESCRIBE on TOPIC foo', readFoo], ['User:alice', 'DESCRIBE', 'foo'], false],
     [['DENY User:alice DESCRIBE on TOPIC foo', readFoo], ['User:alice', 'READ', 'foo'], true],
-    // Not even it stops a super user.
+    // A DENY does not apply to super users.
     [['DENY User:* ALL on TOPIC *'], ['User:root', 'DELETE', 'foo'], true],
   ];
 
-  it.each(table)('%j, asked %j: %s', (entries, question, answer) => {
+  it.each(table)('%j decide request %j as %s, in either order', (entries, question, answer) => {
     expect(ask(entries, question)).toBe(answer);
     expect(ask([...entries].reverse(), question)).toBe(answer);
   });
 });
 
-describe('where no entry names the resource', () => {
+describe('Authorizer with allow.everyone.if.no.acl.found', () => {
   it.each([
     [[], 'foo', true],
-    // An entry for somebody else names it all the same.
+    // An ACL for another principal still counts as an ACL for the resource.
     [['ALLOW User:bob READ on TOPIC foo'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC fo*'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC *'], 'foo', false],
     [['ALLOW User:bob READ on TOPIC bar'], 'foo', true],
     [['ALLOW User:bob READ on GROUP foo'], 'foo', true],
-  ] as const)('%j: %s is open to everyone if so set: %s', (entries, topic, answer) => {
+  ] as const)('with ACLs %j, the setting opens topic %s to everyone: %s', (entries, topic, answer) => {
     expect(ask(entries, ['User:alice', 'READ', topic], true)).toBe(answer);
     expect(ask(entries, ['User:alice', 'READ', topic], false)).toBe(false);
   });
 });
 
-describe('any topic at all (KIP-679)', () => {
+describe('Authorizer.allowsWithAny (KIP-679)', () => {
   const alice = { principal: 'User:alice', clientAddress: '127.0.0.1' };
   it.each([
     [[], false],
@@ -116,21 +116,21 @@ describe('any topic at all (KIP-679)', () => {
     [['ALLOW User:alice WRITE on TOPIC foo', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC fo*'], false],
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foobar*'], true],
-    // Some other name with that prefix is left.
+    // Other names with that prefix are still allowed.
     [['ALLOW User:alice WRITE on TOPIC foo*', 'DENY User:alice WRITE on TOPIC foo'], true],
     [['ALLOW User:alice WRITE on TOPIC *', 'DENY User:alice WRITE on TOPIC fo*'], true],
-  ] as const)('%j: %s', (entries, answer) => {
+  ] as const)('ACLs %j allow writing to some topic: %s', (entries, answer) => {
     expect(authorizer(entries).allowsWithAny(alice, AclOperation.WRITE, ResourceType.TOPIC)).toBe(answer);
   });
 
-  it('a super user has one', () => {
+  it('always allows a super user', () => {
     const root = { ...alice, principal: 'User:root' };
     const denied = authorizer(['DENY User:* ALL on TOPIC *']);
     expect(denied.allowsWithAny(root, AclOperation.WRITE, ResourceType.TOPIC)).toBe(true);
   });
 });
 
-it('entries that come and go count from the next request on', () => {
+it('added and removed ACLs take effect with the next request', () => {
   let acls = aclsImage([]);
   const subject = new Authorizer({ superUsers: new Set(), allowsWithoutAcl: false, acls: () => acls });
   const reads = (): boolean =>

@@ -1,6 +1,6 @@
-// Who may do what, as Kafka's StandardAuthorizer decides it: super users may do everything; an entry that denies beats
-// all that allow; where no entry names the resource, a setting decides (by default: nobody may). Pure but for the
-// index of the present entries, which it keeps.
+// Authorizes requests like Kafka's StandardAuthorizer. Super users may do everything, and a matching DENY overrides
+// every ALLOW. If a resource has no ACLs, `allow.everyone.if.no.acl.found` decides (by default, access is denied). The
+// only state is a cached index of the current ACLs.
 
 import type { AclsImage } from '../metadata/settings-image.ts';
 import type { Requester } from '../../wire/net/handler.ts';
@@ -16,14 +16,14 @@ import {
 import { AclIndex } from './acl-index.ts';
 
 export type AuthorizerOptions = {
-  /** As `super.users` names them: `User:alice`. */
+  /** The principals listed in `super.users`, such as `User:alice`. */
   readonly superUsers: ReadonlySet<string>;
-  /** `allow.everyone.if.no.acl.found`. */
+  /** The value of `allow.everyone.if.no.acl.found`. */
   readonly allowsWithoutAcl: boolean;
   readonly acls: () => AclsImage;
 };
 
-/** Who is allowed one of these may also describe. An entry that denies them does not deny that. */
+/** Allowing one of these operations also allows DESCRIBE. The implication does not apply to DENY ACLs. */
 const impliesDescribe: ReadonlySet<number> = new Set([
   AclOperation.DESCRIBE,
   AclOperation.READ,
@@ -66,8 +66,9 @@ export class Authorizer {
   }
 
   /**
-   * Whether there is any resource of the type with which the operation is allowed (KIP-679). Kafka asks about a name
-   * that nobody uses first, for super users and for what holds without entries; implied operations don't count here.
+   * Whether the operation is allowed on at least one resource of the type (KIP-679). Like Kafka, this first checks a
+   * dummy resource name, which covers super users and `allow.everyone.if.no.acl.found`. The search that follows ignores
+   * implied operations.
    */
   allowsWithAny(requester: Requester, operation: AclOperation, resourceType: ResourceType): boolean {
     if (this.allows(requester, operation, resourceType, 'hardcode')) return true;

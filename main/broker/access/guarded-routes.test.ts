@@ -1,4 +1,4 @@
-// What the guards of each API let through and refuse stands beside them, in guards/.
+// The guards of the individual APIs are tested in guards/.
 
 import { describe, expect, it } from 'vitest';
 import type { ListenerKind } from '../../wire/net/handler.ts';
@@ -9,7 +9,7 @@ import { testAccess } from './access.test-kit.ts';
 import { accessRule, guarded } from './guarded-routes.ts';
 import { alice, ask, clusterDenied } from './guards/guards.test-kit.ts';
 
-describe('every API', () => {
+describe('accessRule', () => {
   const listeners: readonly (readonly [ListenerKind, 'broker' | 'controller'])[] = [
     ['client', 'broker'],
     ['controller', 'controller'],
@@ -18,12 +18,12 @@ describe('every API', () => {
     listeners.flatMap(([listener, kafka]) =>
       apis.filter((api) => api.listeners.includes(kafka)).map((api) => [api.name, listener, api] as const),
     ),
-  )('%s has a rule on the %s listener', (_name, listener, api) => {
+  )('%s has an access rule on the %s listener', (_name, listener, api) => {
     expect(accessRule(listener, api)).not.toBeNull();
   });
 });
 
-it('a request that comes before the entries are known waits for them; a super user’s does not', async () => {
+it('a request waits until the ACLs are loaded, unless it comes from a super user', async () => {
   let ready = (): void => undefined;
   const whenReady = new Promise<void>((resolve) => (ready = resolve));
   const access = await testAccess({ acls: ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'], whenReady });
@@ -36,7 +36,7 @@ it('a request that comes before the entries are known waits for them; a super us
   expect(await waiting).toEqual({ groups: [] });
 });
 
-it('nodes need the right of the cluster for what they say to each other', async () => {
+it('requests between nodes require CLUSTER_ACTION', async () => {
   const { served, answer } = await ask({}, voteApi, 1, {}, undefined, 'controller');
   expect(served).toBeNull();
   expect(answer.errorCode).toBe(clusterDenied);

@@ -1,5 +1,5 @@
-// Puts the guards in front of the handlers of a listener. Without an authorizer a route stays as it is, and nothing is
-// asked. An API that has neither a guard nor a reason to be open is not served at all.
+// Wraps a listener's handlers in authorization guards. Without an authorizer, the routes are left unchanged. With one,
+// an API that has no access rule fails an assertion, so it can never be served unchecked.
 
 import { assert } from '../../core/assert.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';
@@ -38,25 +38,28 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
   controller: table(describingGuards, topicGuards, controllerGuards, tokenCreationGuards),
 };
 
-/** Open to everybody, as in Kafka. */
+/** APIs that require no authorization, as in Kafka. */
 const openApis: ReadonlySet<string> = new Set([
   'ApiVersions',
   'SaslHandshake',
   'SaslAuthenticate',
   'GetTelemetrySubscriptions',
   'PushTelemetry',
-  // A token belongs to whoever asks; there are none on plaintext listeners.
+  // The token handlers check ownership themselves, and tokens are unavailable on plaintext listeners.
   'RenewDelegationToken',
   'ExpireDelegationToken',
   'DescribeDelegationToken',
 ]);
 
-/** On the client listener: the handler asks for each partition, which its sessions keep. */
+/**
+ * APIs that the handler authorizes itself on the client listener. Fetch checks each partition as it reads it, because a
+ * fetch session retains partitions that the request does not list.
+ */
 const askedInside: ReadonlySet<string> = new Set(['Fetch']);
 
 export type AccessRule = 'guarded' | 'open' | 'forwarded' | 'asked-inside';
 
-/** How access to an API is decided on a listener; null: nobody has thought of it. */
+/** Returns how an API is authorized on a listener, or null if no rule is defined for it. */
 export function accessRule(
   listener: ListenerKind,
   api: { readonly key: number; readonly name: string },
@@ -65,7 +68,7 @@ export function accessRule(
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
   if (askedInside.has(api.name)) return 'asked-inside';
-  // Passed on in the client's name: the controller asks.
+  // The request is forwarded with the client's principal, and the controller authorizes it.
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }
 
@@ -83,7 +86,7 @@ function guardedRoute(route: Route, access: Access, listener: ListenerKind): Rou
   };
 }
 
-/** Serves a request, or what of it is allowed. One that comes before the entries are known waits for them. */
+/** Serves the authorized part of a request. A request that arrives before the ACLs are loaded waits for them. */
 export function guarded(
   access: Access,
   listener: ListenerKind,

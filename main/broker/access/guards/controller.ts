@@ -1,5 +1,5 @@
-// What the controller listener asks for: rights on the cluster for all that nodes say to each other and for most of
-// what the active controller decides. Topics and settings have guards of their own.
+// Guards for the controller listener. All requests between nodes, and most administrative requests, require a
+// permission on the cluster resource. Topics and configs have separate guards.
 
 import { addRaftVoterApi } from '../../../wire/protocol/messages/add-raft-voter.ts';
 import { allocateProducerIdsApi } from '../../../wire/protocol/messages/allocate-producer-ids.ts';
@@ -33,7 +33,7 @@ const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 type Code = { readonly errorCode: number };
 const codeOnly = (_request: unknown, { errorCode }: Code): Code => ({ errorCode });
 
-/** Nodes among themselves. */
+/** Requests between nodes. */
 const nodeGuards: readonly GuardEntry[] = [
   clusterGuard(fetchApi, CLUSTER_ACTION, codeOnly),
   clusterGuard(fetchSnapshotApi, CLUSTER_ACTION, codeOnly),
@@ -55,7 +55,7 @@ export const controllerGuards: readonly GuardEntry[] = [
   guard(electLeadersApi, (access, asking, request, serve) => {
     if (access.cluster(asking, ALTER)) return serve(request);
     return {
-      // Version 0 has no error for the whole.
+      // Version 0 has no top-level error code.
       ...(asking.apiVersion >= 1 ? { errorCode: refusals.cluster.errorCode } : {}),
       replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
         topic,

@@ -8,8 +8,8 @@ import { listGroupsApi } from '../../../wire/protocol/messages/list-groups.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { ask, bits, groupDenied, idDenied, topicDenied } from './guards.test-kit.ts';
 
-describe('groups', () => {
-  it.each([3, 4])('FindCoordinator version %i refuses groups and transactional ids apart', async (version) => {
+describe('group guards', () => {
+  it.each([3, 4])('FindCoordinator v%i returns different errors for groups and transactional ids', async (version) => {
     const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
     const group = await ask({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
     const id = await ask({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
@@ -20,14 +20,14 @@ describe('groups', () => {
     expect(allowed.served).not.toBeNull();
   });
 
-  it.each([5, 9])('JoinGroup version %i is refused without a word on the member', async (version) => {
+  it.each([5, 9])('an unauthorized JoinGroup v%i returns no member id or protocol name', async (version) => {
     const request = { groupId: 'g', memberId: 'm', protocolType: 'consumer', protocols: [] };
     const { served, answer } = await ask({}, joinGroupApi, version, request);
     expect(served).toBeNull();
     expect(answer).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
   });
 
-  it('ListGroups shows the groups that may be described, or all to whoever may describe the cluster', async () => {
+  it('ListGroups returns only describable groups, or all groups with DESCRIBE on the cluster', async () => {
     const handler = () => ({ groups: ['a', 'b'].map((groupId) => ({ groupId })) });
     const some = await ask({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
     expect(some.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);
@@ -36,7 +36,7 @@ describe('groups', () => {
     expect(all.answer.groups).toHaveLength(2);
   });
 
-  it('DescribeGroups refuses by group and tells the operations', async () => {
+  it('DescribeGroups authorizes each group and reports its authorized operations', async () => {
     const given = { acls: ['ALLOW User:alice READ on GROUP a'] };
     const request = { groups: ['a', 'b'], includeAuthorizedOperations: true };
     const { answer } = await ask(given, describeGroupsApi, 5, request, ({ groups }) => ({
@@ -48,7 +48,7 @@ describe('groups', () => {
     ]);
   });
 
-  it('ConsumerGroupHeartbeat needs the group, and the topics that it names', async () => {
+  it('ConsumerGroupHeartbeat requires access to the group and to every subscribed topic', async () => {
     const request = { groupId: 'g', subscribedTopicNames: ['a', 'b'] };
     const codeWith = async (...acls: string[]) =>
       (await ask({ acls }, consumerGroupHeartbeatApi, 1, request)).answer.errorCode;
@@ -58,7 +58,7 @@ describe('groups', () => {
     expect(await codeWith(group, 'ALLOW User:alice READ on TOPIC *')).toBe(0);
   });
 
-  it('ConsumerGroupDescribe hides a group with a topic that may not be described', async () => {
+  it('ConsumerGroupDescribe hides a group that is assigned a topic the client cannot describe', async () => {
     const assignment = (topicName: string) => ({
       topicPartitions: [{ topicId: zeroUuid, topicName, partitions: [0] }],
     });

@@ -1,4 +1,4 @@
-// Guards of groups: FindCoordinator, membership in all protocols, committed offsets, their administration.
+// Guards for FindCoordinator and for the membership and administration APIs of classic and consumer groups.
 
 import {
   consumerGroupDescribeApi,
@@ -61,7 +61,7 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, asking, request,
     key,
     ...nowhere,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
-    // Said of what brokers alone may ask.
+    // Only brokers may look up a share coordinator, and only that denial carries a message.
     errorMessage: keyType === CoordinatorType.SHARE ? refusals.cluster.errorMessage : '',
   }));
   return afterwards(serve({ ...request, coordinatorKeys: allowed }), (response) => ({
@@ -73,7 +73,7 @@ const findCoordinatorGuard = guard(findCoordinatorApi, (access, asking, request,
 const classicGuards: readonly GuardEntry[] = [
   guard(joinGroupApi, (access, asking, request, serve) => {
     if (mayRead(access, asking, request.groupId)) return serve(request);
-    // A name is left out from version 7 on, and empty before.
+    // The protocol name is null from version 7 on, and empty in earlier versions.
     return { errorCode, protocolName: asking.apiVersion >= 7 ? null : '' };
   }),
   guard(syncGroupApi, (access, asking, request, serve) =>
@@ -157,7 +157,10 @@ type DescribedGroup = {
 
 type RefusedGroup = { readonly groupId: string; readonly errorCode: number; readonly errorMessage?: string };
 
-/** Groups of the newer protocols: one that uses a topic which may not be described is not told of. */
+/**
+ * Authorizes a describe request for consumer, share or streams groups. A group that uses a topic the client cannot
+ * describe is replaced by a TOPIC_AUTHORIZATION_FAILED entry.
+ */
 export function describedGroups<Group extends DescribedGroup>(
   access: Access,
   asking: Asking,

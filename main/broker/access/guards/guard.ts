@@ -1,5 +1,6 @@
-// What stands between a request and its handler when there is an authorizer: a guard passes the request on as it is,
-// passes on the part that is allowed and adds the refusals to the answer, or answers by itself.
+// Types and helpers for guards. When an authorizer is configured, a guard runs before the handler. It either passes the
+// request through, passes on the authorized part and merges errors for the rest into the response, or responds without
+// calling the handler.
 
 import type { Requester } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -21,7 +22,8 @@ export type Guard<Request, Response> = (
 export type GuardEntry = { readonly api: Api; readonly guard: Guard<unknown, unknown> };
 
 export function guard<Request, Response>(api: Api<Request, Response>, check: Guard<Request, Response>): GuardEntry {
-  // The table holds guards of all types; each is only ever given what its own API decoded.
+  // The cast erases the types so that one table can hold all guards. Each guard only receives requests decoded by its
+  // own API.
   return { api: api as Api, guard: check as unknown as Guard<unknown, unknown> };
 }
 
@@ -37,7 +39,7 @@ export const refusals = {
   },
 } as const;
 
-/** Guards an API that needs one right on the cluster, and is refused as a whole. */
+/** Guards an API that requires a single permission on the cluster and is denied as a whole. */
 export function clusterGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
@@ -48,7 +50,7 @@ export function clusterGuard<Request, Response>(
   );
 }
 
-/** Changes what the handler answers, once it does. */
+/** Transforms the handler's response, whether it is returned directly or as a promise. */
 export function afterwards<Response>(
   answer: Answer<Response>,
   change: (response: Writable<Response>) => Writable<Response>,
@@ -57,7 +59,10 @@ export function afterwards<Response>(
   return answer === null ? null : change(answer);
 }
 
-/** Two lists in the order of the one; when everything is allowed the first is that very list. */
+/**
+ * Splits a list into allowed and refused items, preserving order. If nothing is refused, `allowed` is the input array
+ * itself.
+ */
 export function split<T>(
   all: readonly T[],
   isAllowed: (each: T) => boolean,

@@ -1,4 +1,4 @@
-// Asks an API as User:alice: through the codecs of that version, with the entries there are.
+// Test helpers that send a request through a guard as User:alice, using the real codecs for the given version.
 
 import type { ListenerKind } from '../../../wire/net/handler.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -12,7 +12,7 @@ export const alice = { principal: 'User:alice', clientAddress: '127.0.0.1' };
 export const bits = (...operations: (keyof typeof AclOperation)[]): number =>
   operations.reduce((sum, operation) => sum | (1 << AclOperation[operation]), 0);
 
-/** Null: the handler was not called. */
+/** `served` is the request that reached the handler, or null if the handler was not called. */
 type Outcome<Q, P> = { readonly served: Q | null; readonly answer: P };
 
 export async function ask<Q, P>(

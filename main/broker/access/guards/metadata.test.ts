@@ -7,24 +7,24 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { type TestAccess, topicIdOf } from '../access.test-kit.ts';
 import { ask, bits, clusterDenied, groupDenied, topicDenied } from './guards.test-kit.ts';
 
-describe('Metadata', () => {
+describe('Metadata guard', () => {
   const topics = ['mine', 'other'];
   const acls = ['ALLOW User:alice READ on TOPIC mine'];
   const all = (names: readonly string[]) => ({ topics: names.map((name) => ({ name, topicId: topicIdOf(name) })) });
 
-  it('of all topics only those that may be described are shown', async () => {
+  it('a request for all topics returns only those the client can describe', async () => {
     const { answer } = await ask({ acls, topics }, metadataApi, 12, { topics: null }, () => all(topics));
     expect(answer.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
-  it('version 0 asks for all with an empty list, and is not given all when everything it named is refused', async () => {
+  it('v0 treats an empty list as all topics, but does not return all topics when every named topic is denied', async () => {
     const everything = await ask({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
     expect(everything.answer.topics.map(({ name }) => name)).toEqual(['mine']);
     const other = await ask({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () => all(topics));
     expect(other.answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied }]);
   });
 
-  it('a topic that may not be described looks the same whether it is there or not', async () => {
+  it('does not reveal whether an unauthorized topic exists', async () => {
     const asked = [{ name: 'other' }, { name: 'nowhere' }, { name: 'mine' }];
     const { served, answer } = await ask({ acls, topics }, metadataApi, 12, { topics: asked }, () => all(['mine']));
     expect(served?.topics?.map(({ name }) => name)).toEqual(['mine']);
@@ -34,7 +34,7 @@ describe('Metadata', () => {
     ]);
   });
 
-  it('asked by id its name is not told', async () => {
+  it('does not reveal the name of an unauthorized topic requested by id', async () => {
     const asked = [{ name: null, topicId: topicIdOf('other') }];
     const { answer } = await ask({ acls, topics }, metadataApi, 12, { topics: asked });
     expect(answer.topics).toMatchObject([{ name: null, topicId: topicIdOf('other'), errorCode: topicDenied }]);
@@ -44,7 +44,7 @@ describe('Metadata', () => {
     [[], false],
     [['ALLOW User:alice CREATE on TOPIC new'], true],
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], true],
-  ])('a missing topic is made only with the right to create it: %j', async (rights, mayCreate) => {
+  ])('auto-creates a missing topic only with CREATE permission: %j', async (rights, mayCreate) => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC *', ...rights], topics };
     const request = { topics: [{ name: 'new' }], allowAutoTopicCreation: true };
     const { served, answer } = await ask(given, metadataApi, 12, request, () => all(['new']));
@@ -52,7 +52,7 @@ describe('Metadata', () => {
     if (!mayCreate) expect(answer.topics.at(-1)).toMatchObject({ name: 'new', errorCode: topicDenied });
   });
 
-  it('operations are told as they are allowed', async () => {
+  it('reports only the operations that the client is authorized for', async () => {
     const request = { topics: null, includeTopicAuthorizedOperations: true, includeClusterAuthorizedOperations: true };
     const handler = () => ({ ...all(['mine']), clusterAuthorizedOperations: bits('ALTER') });
     const without = await ask({ acls, topics }, metadataApi, 9, request, handler);
@@ -64,47 +64,50 @@ describe('Metadata', () => {
   });
 });
 
-describe('DescribeTopicPartitions', () => {
+describe('DescribeTopicPartitions guard', () => {
   const topics = ['mine', 'other'];
   const handler = (request: { readonly topics: readonly { readonly name: string }[] }) => ({
     topics: request.topics.map(({ name }) => ({ name })),
   });
 
-  it('asked for all lists those that may be described', async () => {
+  it('a request for all topics returns only those the client can describe', async () => {
     const given = { acls: ['ALLOW User:alice READ on TOPIC mine'], topics };
     const { answer } = await ask(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(answer.topics).toMatchObject([{ name: 'mine', topicAuthorizedOperations: bits('READ', 'DESCRIBE') }]);
   });
 
-  it('asked for all lists nothing where nothing may be described', async () => {
+  it('a request for all topics returns nothing if the client can describe none', async () => {
     const { served, answer } = await ask({ topics }, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(served).toBeNull();
     expect(answer).toMatchObject({ topics: [], nextCursor: null });
   });
 
-  it('asked for one by name refuses it', async () => {
+  it('denies an unauthorized topic requested by name', async () => {
     const { answer } = await ask({ topics }, describeTopicPartitionsApi, 0, { topics: [{ name: 'other' }] }, handler);
     expect(answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied, topicId: zeroUuid }]);
   });
 });
 
-describe('settings', () => {
+describe('config guards', () => {
   it.each([
     [2, 'foo', topicDenied, 'TOPIC foo'],
     [32, 'g', groupDenied, 'GROUP g'],
     [4, '1', clusterDenied, 'CLUSTER kafka-cluster'],
     [16, 'm', clusterDenied, 'CLUSTER kafka-cluster'],
-  ])('type %i, %s: described and altered with rights of their own', async (resourceType, resourceName, code, on) => {
-    const described = { resources: [{ resourceType, resourceName }] };
-    const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
-    const { answer } = await ask({}, describeConfigsApi, 4, described);
-    expect(answer.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
-    const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
-    const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
-    const alter = async (given: TestAccess) =>
-      (await ask(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
-    expect((await ask(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
-    expect(await alter(alterer)).toEqual([]);
-    expect(await alter(describer)).toMatchObject([{ errorCode: code, resourceType, resourceName }]);
-  });
+  ])(
+    'resource type %i (%s) requires DESCRIBE_CONFIGS to describe and ALTER_CONFIGS to alter',
+    async (resourceType, resourceName, code, on) => {
+      const described = { resources: [{ resourceType, resourceName }] };
+      const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
+      const { answer } = await ask({}, describeConfigsApi, 4, described);
+      expect(answer.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
+      const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
+      const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
+      const alter = async (given: TestAccess) =>
+        (await ask(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
+      expect((await ask(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
+      expect(await alter(alterer)).toEqual([]);
+      expect(await alter(describer)).toMatchObject([{ errorCode: code, resourceType, resourceName }]);
+    },
+  );
 });

@@ -1,5 +1,5 @@
-// Guards of what describes the cluster and its topics: Metadata, DescribeTopicPartitions, DescribeCluster,
-// DescribeConfigs, DescribeAcls and the like. A topic that may not be described is not told to exist.
+// Guards for the APIs that describe the cluster and its topics: Metadata, DescribeTopicPartitions, DescribeCluster,
+// DescribeConfigs, DescribeAcls and others. They do not reveal whether an unauthorized topic exists.
 
 import { describeAclsApi } from '../../../wire/protocol/messages/describe-acls.ts';
 import { describeClientQuotasApi } from '../../../wire/protocol/messages/describe-client-quotas.ts';
@@ -38,7 +38,7 @@ const metadataGuard = guard(metadataApi, (access, asking, request, serve) => {
   const { allowed, refused } = asksForAll
     ? { allowed: null, refused: [] }
     : sortOut(access, asking, request.topics ?? [], request.allowAutoTopicCreation);
-  // In version 0 an empty list would ask for all.
+  // In version 0, an empty list means all topics.
   const isNothingLeft = asking.apiVersion === 0 && allowed?.length === 0;
   const served = serve({ ...request, topics: isNothingLeft ? null : allowed });
   return afterwards(served, (response) => {
@@ -54,7 +54,7 @@ const metadataGuard = guard(metadataApi, (access, asking, request, serve) => {
           : shown),
         ...refused,
       ],
-      // A field that only some versions have stays away in the others.
+      // Only set this field in the versions that have it.
       ...(request.includeClusterAuthorizedOperations && clusterOperationsIn(asking.apiVersion)
         ? { clusterAuthorizedOperations: clusterOperations(access, asking) }
         : {}),
@@ -76,10 +76,10 @@ function sortOut(
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
-    // Ids in versions that don't honour them, and ids that nothing has, are the handler's to refuse.
+    // The handler rejects unknown topic ids, and ids in versions that do not support them.
     if (name === null || (byId && asking.apiVersion < topicIdsFrom)) allowed.push(topic);
     else if (!access.topic(asking, AclOperation.DESCRIBE, name)) {
-      // Ids are no secret, names and what belongs to which are.
+      // Echo only what the client sent, so that the response does not reveal which name belongs to which id.
       refused.set(name, { errorCode, name: byId ? null : name, topicId: byId ? topic.topicId : zeroUuid });
     } else if (createsMissing && !access.hasTopic(name) && !access.topic(asking, AclOperation.CREATE, name)) {
       refused.set(name, { errorCode, name, topicId: zeroUuid });
@@ -95,13 +95,15 @@ function withOperations<
   return { ...topic, topicAuthorizedOperations: access.operations(asking, ResourceType.TOPIC, topic.name) };
 }
 
-/** Nothing for whoever may not describe the cluster. */
+/** Returns no operations if the client cannot describe the cluster. */
 function clusterOperations(access: Access, asking: Asking): number {
   if (!access.cluster(asking, AclOperation.DESCRIBE)) return 0;
   return access.operations(asking, ResourceType.CLUSTER, clusterName);
 }
 
-/** Which right a resource of DescribeConfigs or AlterConfigs needs, and what is said without it. */
+/**
+ * Authorizes one resource of a DescribeConfigs or AlterConfigs request. Returns the error, or null if it is allowed.
+ */
 export function configRefusal(
   access: Access,
   asking: Asking,
@@ -118,12 +120,12 @@ export function configRefusal(
     case ConfigResourceType.CLIENT_METRICS:
       return access.cluster(asking, operation) ? null : refusals.cluster;
     default:
-      // No such resource: the handler says so.
+      // The handler rejects unknown resource types.
       return null;
   }
 }
 
-/** For both listeners. */
+/** Guards that apply to both the client listener and the controller listener. */
 export const describingGuards: readonly GuardEntry[] = [
   guard(describeClusterApi, (access, asking, request, serve) =>
     afterwards(serve(request), (response) =>
@@ -151,7 +153,7 @@ export const describingGuards: readonly GuardEntry[] = [
   clusterGuard(describeAclsApi, AclOperation.DESCRIBE, (_request, refusal) => ({ ...refusal, resources: [] })),
   clusterGuard(describeUserScramCredentialsApi, AclOperation.DESCRIBE, (_request, refusal) => {
     const { errorCode: code } = refusal;
-    // Of nobody, whoever was asked for.
+    // Return a single result with an empty user name, regardless of which users were requested.
     return { errorCode: code, results: [{ user: '', errorCode: code }] };
   }),
   clusterGuard(describeQuorumApi, AclOperation.DESCRIBE, (_request, refusal) => refusal),
@@ -164,7 +166,7 @@ export const metadataGuards: readonly GuardEntry[] = [
     const asked = asksForAll ? access.topicNames().map((name) => ({ name })) : request.topics;
     const { allowed, refused } = split(asked, ({ name }) => access.topic(asking, AclOperation.DESCRIBE, name));
     const failed = asksForAll ? [] : refused.map(({ name }) => ({ errorCode, name }));
-    // An empty list would ask for all.
+    // Skip the handler, which would treat an empty list as all topics.
     if (allowed.length === 0) return { topics: failed, nextCursor: null };
     return afterwards(serve({ ...request, topics: allowed }), (response) => ({
       ...response,

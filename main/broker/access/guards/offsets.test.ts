@@ -5,12 +5,12 @@ import { txnOffsetCommitApi } from '../../../wire/protocol/messages/txn-offset-c
 import { topicIdOf } from '../access.test-kit.ts';
 import { ask, groupDenied, idDenied, topicDenied } from './guards.test-kit.ts';
 
-describe('offsets', () => {
+describe('offset guards', () => {
   const topics = ['mine', 'other'];
   const acls = ['ALLOW User:alice READ on GROUP g', 'ALLOW User:alice READ on TOPIC mine'];
   const named = (name: string, version: number) => (version >= 10 ? { topicId: topicIdOf(name) } : { name });
 
-  it.each([7, 10])('OffsetCommit version %i commits what may be read', async (version) => {
+  it.each([7, 10])('OffsetCommit v%i commits only the topics that the client can read', async (version) => {
     const asked = topics.map((name) => ({
       ...named(name, version),
       partitions: [{ partitionIndex: 0, committedOffset: 1 }],
@@ -30,37 +30,40 @@ describe('offsets', () => {
     expect(none.answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([groupDenied, groupDenied]);
   });
 
-  it.each([1, 7, 8, 10])('OffsetFetch version %i shows what may be described', async (version) => {
-    const asked = topics.map((name) => ({ ...named(name, version), partitionIndexes: [0] }));
-    const request =
-      version >= 8
-        ? {
-            groups: [
-              { groupId: 'h', topics: asked },
-              { groupId: 'g', topics: asked },
-            ],
-          }
-        : { groupId: 'g', topics: asked };
-    const rows = (list: readonly { readonly name: string; readonly topicId?: string }[] | null) =>
-      (list ?? []).map(({ name, topicId }) => ({
-        name,
-        ...(topicId === undefined ? {} : { topicId }),
-        partitions: [{ partitionIndex: 0, committedOffset: 3, metadata: '', errorCode: 0 }],
-      }));
-    const { answer } = await ask({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
-      version >= 8
-        ? { groups: allowed.groups.map(({ groupId, topics: list }) => ({ groupId, topics: rows(list) })) }
-        : { topics: rows(allowed.topics) },
-    );
-    const answered = version >= 8 ? answer.groups.find(({ groupId }) => groupId === 'g')?.topics : answer.topics;
-    expect(answered?.map(({ partitions }) => [partitions[0]?.errorCode, partitions[0]?.committedOffset])).toEqual([
-      [0, 3],
-      [topicDenied, -1],
-    ]);
-    if (version >= 8) expect(answer.groups[0]).toMatchObject({ groupId: 'h', errorCode: groupDenied, topics: [] });
-  });
+  it.each([1, 7, 8, 10])(
+    'OffsetFetch v%i returns offsets only for topics that the client can describe',
+    async (version) => {
+      const asked = topics.map((name) => ({ ...named(name, version), partitionIndexes: [0] }));
+      const request =
+        version >= 8
+          ? {
+              groups: [
+                { groupId: 'h', topics: asked },
+                { groupId: 'g', topics: asked },
+              ],
+            }
+          : { groupId: 'g', topics: asked };
+      const rows = (list: readonly { readonly name: string; readonly topicId?: string }[] | null) =>
+        (list ?? []).map(({ name, topicId }) => ({
+          name,
+          ...(topicId === undefined ? {} : { topicId }),
+          partitions: [{ partitionIndex: 0, committedOffset: 3, metadata: '', errorCode: 0 }],
+        }));
+      const { answer } = await ask({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
+        version >= 8
+          ? { groups: allowed.groups.map(({ groupId, topics: list }) => ({ groupId, topics: rows(list) })) }
+          : { topics: rows(allowed.topics) },
+      );
+      const answered = version >= 8 ? answer.groups.find(({ groupId }) => groupId === 'g')?.topics : answer.topics;
+      expect(answered?.map(({ partitions }) => [partitions[0]?.errorCode, partitions[0]?.committedOffset])).toEqual([
+        [0, 3],
+        [topicDenied, -1],
+      ]);
+      if (version >= 8) expect(answer.groups[0]).toMatchObject({ groupId: 'h', errorCode: groupDenied, topics: [] });
+    },
+  );
 
-  it('OffsetFetch of everything leaves out what may not be described', async () => {
+  it('OffsetFetch for all topics omits those that the client cannot describe', async () => {
     const rows = topics.map((name) => ({ name, partitions: [] }));
     const request = { groups: [{ groupId: 'g', topics: null }] };
     const { answer } = await ask({ acls, topics }, offsetFetchApi, 8, request, () => ({
@@ -69,7 +72,7 @@ describe('offsets', () => {
     expect(answer.groups[0]?.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
-  it('TxnOffsetCommit needs the id, the group and each topic', async () => {
+  it('TxnOffsetCommit requires access to the transactional id, the group and each topic', async () => {
     const request = {
       transactionalId: 'tx',
       groupId: 'g',
@@ -82,7 +85,7 @@ describe('offsets', () => {
     expect(await codes(acls)).toEqual([idDenied, idDenied]);
     const id = 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx';
     expect(await codes([id])).toEqual([groupDenied, groupDenied]);
-    // The stub answers nothing of what it is given.
+    // The stub handler returns no topics, so only the denied topic appears.
     expect(await codes([id, ...acls])).toEqual([topicDenied]);
   });
 });

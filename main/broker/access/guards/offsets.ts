@@ -1,4 +1,4 @@
-// Guards of committed offsets: OffsetCommit, OffsetFetch, OffsetDelete, TxnOffsetCommit.
+// Guards for committed offsets: OffsetCommit, OffsetFetch, OffsetDelete and TxnOffsetCommit.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.ts';
@@ -26,7 +26,7 @@ function failed(partitions: readonly { readonly partitionIndex: number }[], code
   return partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode: code }));
 }
 
-/** An id that is not known is not refused: the handler says what is wrong with it. */
+/** An unknown topic id passes the guard, so that the handler can report it. */
 function mayUse(
   access: Access,
   asking: Asking,
@@ -116,14 +116,17 @@ function nameOf({ name, topicId }: { readonly name: string; readonly topicId: st
   return { name, topicId };
 }
 
-// ── OffsetFetch ──
+// OffsetFetch helpers.
 
 type AskedGroup = OffsetFetchRequest['groups'][number];
 type AskedTopic = NonNullable<AskedGroup['topics']>[number];
 type GroupAnswer = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
 type TopicAnswer = NonNullable<GroupAnswer['topics']>[number];
 
-/** What of a group's question is allowed (null: nothing), and how what is not comes into the answer. */
+/**
+ * The authorized part of one group's request (null if the group is denied), and a function that applies the denials to
+ * the handler's response.
+ */
 type GroupFilter = {
   readonly groupId: string;
   readonly allowed: AskedGroup | null;
@@ -135,7 +138,7 @@ function filterOf(access: Access, asking: Asking, group: AskedGroup): GroupFilte
   const same = (answered: GroupAnswer): GroupAnswer => answered;
   if (!access.group(asking, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
-    // All that the group has: what may not be described is left out.
+    // The request covers all of the group's topics. Omit those that the client cannot describe.
     const isShown = ({ name, topicId }: TopicAnswer): boolean =>
       mayUse(access, asking, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
     const merge = (answered: GroupAnswer): GroupAnswer => ({
@@ -156,7 +159,7 @@ function filterOf(access: Access, asking: Asking, group: AskedGroup): GroupFilte
   return { groupId, allowed: { ...group, topics: allowed }, merge };
 }
 
-/** Before version 8 the group's question stands in the request itself. */
+/** Before version 8, the request holds a single group in its top-level fields. */
 function singleGroup({ groupId, topics }: OffsetFetchRequest): AskedGroup {
   const named = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
   return { groupId, memberId: null, memberEpoch: -1, topics: named };

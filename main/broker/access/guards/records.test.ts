@@ -10,7 +10,7 @@ import { fetchRefusal } from './records.ts';
 import { fetchApi, type FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
 import { alice, ask, idDenied, topicDenied } from './guards.test-kit.ts';
 
-describe('Produce', () => {
+describe('Produce guard', () => {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: 1 }]);
   const transactional = buildBatch({ isTransactional: true, producerId: 1, producerEpoch: 0, baseSequence: 0 }, [
     { key: null, value: Buffer.from('x'), timestamp: 1 },
@@ -21,7 +21,7 @@ describe('Produce', () => {
   });
   const given = { acls: ['ALLOW User:alice WRITE on TOPIC mine'], topics: ['mine', 'other'] };
 
-  it.each([7, 13])('version %i: topics that may be written go on, the others are refused', async (version) => {
+  it.each([7, 13])('v%i passes writable topics to the handler and denies the others', async (version) => {
     const topicData = [topic('other', version), topic('mine', version)];
     const { served, answer } = await ask(given, produceApi, version, { acks: -1, topicData }, (request) => ({
       responses: request.topicData.map(({ name, topicId }) => ({
@@ -37,7 +37,7 @@ describe('Produce', () => {
     ]);
   });
 
-  it('with acks=0 what is allowed is written, and the connection closes', async () => {
+  it('with acks=0, writes the authorized topics and closes the connection', async () => {
     let written: readonly string[] = [];
     const topicData = [topic('other', 7), topic('mine', 7)];
     const asked = ask(given, produceApi, 7, { acks: 0, topicData }, (request) => {
@@ -48,7 +48,7 @@ describe('Produce', () => {
     expect(written).toEqual(['mine']);
   });
 
-  it('with acks=0 a failure of what is allowed closes the connection, and no more', async () => {
+  it("with acks=0, propagates the handler's failure for the authorized topics", async () => {
     const access = await testAccess(given);
     const request = {
       transactionalId: null,
@@ -64,11 +64,11 @@ describe('Produce', () => {
     const asking = { ...alice, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
     const answer = guarded(access, 'client', produceApi.key, asking, decoded, failing);
-    // Else its failure would be nobody's, and end the process.
+    // Otherwise the failure would be an unhandled rejection and end the process.
     await expect(answer).rejects.toThrow('it can not be written');
   });
 
-  it('transactions need the right to the id, whatever the topic', async () => {
+  it('transactional batches require WRITE on the transactional id, even for an authorized topic', async () => {
     const request = { transactionalId: 'tx', acks: -1, topicData: [topic('mine', 7, transactional)] };
     const refused = await ask(given, produceApi, 7, request);
     expect(refused.served).toBeNull();
@@ -78,36 +78,36 @@ describe('Produce', () => {
   });
 });
 
-describe('Fetch', () => {
+describe('fetchRefusal', () => {
   const refusal = async (acls: string[], request: Partial<FetchRequest> = {}) => {
     const access = await testAccess({ acls, topics: ['mine', 'other'] });
     const full = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(11, request as object), 11);
     return fetchRefusal(access, { ...alice, apiVersion: 11 }, { ...full, ...request });
   };
 
-  it('a consumer reads what it may, by name and by id', async () => {
+  it('a consumer needs READ on the topic, whether it fetches by name or by id', async () => {
     const refuses = await refusal(['ALLOW User:alice READ on TOPIC mine']);
     expect(refuses?.(zeroUuid, 'mine')).toBe(false);
     expect(refuses?.(zeroUuid, 'other')).toBe(true);
     expect(refuses?.(topicIdOf('mine'), '')).toBe(false);
     expect(refuses?.(topicIdOf('other'), '')).toBe(true);
-    // Unknown: the handler says so.
+    // An unknown topic id is left for the handler to report.
     expect(refuses?.(topicIdOf('nowhere'), '')).toBe(false);
   });
 
-  it('a follower needs the right of the cluster', async () => {
+  it('a follower needs CLUSTER_ACTION', async () => {
     const readsAll = ['ALLOW User:alice READ on TOPIC *'];
     expect((await refusal(readsAll, { replicaId: 2 }))?.(zeroUuid, 'mine')).toBe(true);
     expect(await refusal(['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], { replicaId: 2 })).toBeNull();
   });
 });
 
-describe('OffsetForLeaderEpoch', () => {
+describe('OffsetForLeaderEpoch guard', () => {
   it.each([
     [[], false],
     [['ALLOW User:alice DESCRIBE on TOPIC foo'], true],
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
-  ])('%j: %s', async (acls, isServed) => {
+  ])('with ACLs %j, the topic is served: %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
     const { served, answer } = await ask({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);

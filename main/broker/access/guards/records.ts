@@ -1,5 +1,5 @@
-// Guards of the APIs for records and partitions: Produce, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
-// DescribeProducers, DescribeLogDirs, and whom Fetch refuses what. As KafkaApis checks them.
+// Guards for the record and partition APIs (Produce, ListOffsets, OffsetForLeaderEpoch, DeleteRecords,
+// DescribeProducers and the log directory APIs), plus the per-partition check for Fetch. They follow Kafka's KafkaApis.
 
 import { CloseConnection } from '../../../wire/net/router.ts';
 import { alterReplicaLogDirsApi } from '../../../wire/protocol/messages/alter-replica-log-dirs.ts';
@@ -33,7 +33,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }
     const { allowed, refused } = split(topicData, ({ name, topicId }) => {
       const topic = asking.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
-      // Whether an id that is not known is refused, the handler says.
+      // An unknown topic id passes the guard, so that the handler can report it.
       return topic === null || access.topic(asking, AclOperation.WRITE, topic);
     });
     if (refused.length === 0) return serve(request);
@@ -41,7 +41,7 @@ export const recordGuards: readonly GuardEntry[] = [
     if (allowed.length === 0) return unlessUnanswered(request, failed);
     const answer = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
-      // What is allowed may take several turns, and may fail in one of them.
+      // Writing the authorized topics may be asynchronous and may fail, so wait for it before closing the connection.
       return answer instanceof Promise
         ? answer.then(() => unlessUnanswered(request, failed))
         : unlessUnanswered(request, failed);
@@ -61,7 +61,7 @@ export const recordGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(offsetForLeaderEpochApi, (access, asking, request, serve) => {
-    // Followers ask with the right of the cluster, consumers with that of the topic (KIP-320).
+    // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
     if (access.cluster(asking, AclOperation.CLUSTER_ACTION)) return serve(request);
     const { allowed, refused } = split(request.topics, ({ topic }) =>
       access.topic(asking, AclOperation.DESCRIBE, topic),
@@ -100,7 +100,7 @@ export const recordGuards: readonly GuardEntry[] = [
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  // Versions before 3 have no error for the whole: an empty list, as from Kafka.
+  // Versions before 3 have no top-level error code, so those clients only see an empty list, as they do with Kafka.
   clusterGuard(describeLogDirsApi, AclOperation.DESCRIBE, (_request, refusal) => ({
     errorCode: refusal.errorCode,
     results: [],
@@ -115,10 +115,13 @@ export const recordGuards: readonly GuardEntry[] = [
   })),
 ];
 
-/** Which partitions of a Fetch are refused, by their topic's id (zero where it is named) and name; null: none. */
+/** Returns true if a Fetch may not read the topic. `topicId` is the zero UUID when the topic is requested by name. */
 export type FetchRefusal = (topicId: string, topic: string) => boolean;
 
-/** Fetch keeps partitions between requests: it asks for each as it reads it. Followers need the right of the cluster. */
+/**
+ * Builds the authorization check for a Fetch, or returns null if everything is allowed. A fetch session retains
+ * partitions between requests, so the handler checks each partition as it reads it. Followers need CLUSTER_ACTION.
+ */
 export function fetchRefusal(access: Access, asking: Asking, request: FetchRequest): FetchRefusal | null {
   if (access.mayAnything(asking)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
@@ -141,7 +144,7 @@ function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTop
   }));
 }
 
-/** With acks=0 an error can't be told any other way than by closing. */
+/** With acks=0 there is no response, so closing the connection is the only way to signal an error. */
 function unlessUnanswered({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
   if (acks === 0) throw new CloseConnection('a produce request with acks=0 was not allowed; the connection is closed');
   return { responses };
