@@ -1,5 +1,5 @@
-// What an answer may be, by its kind: how large, and which of its numbers must agree with what stands around them. Who
-// reads an answer may then count with them.
+// Size limits for responses, by API, and consistency checks on their contents. Code that reads a response can rely on
+// these checks having passed.
 
 import { ApiKey } from '../protocol/api-keys.ts';
 import type { MetadataResponse } from '../protocol/messages/metadata.ts';
@@ -7,11 +7,17 @@ import { ProtocolError } from '../protocol/protocol-error.ts';
 import type { Api } from '../protocol/schema.ts';
 
 const mebibyte = 1024 * 1024;
-/** Before a login, and where nothing is listed: what is larger does not speak Kafka. */
+/**
+ * Limit for responses that contain no large lists, such as those of the login. A peer that sends more is not speaking
+ * Kafka.
+ */
 const shortBytesMax = mebibyte;
-/** Lists grow with the cluster: 200,000 partitions are about 20 MiB. */
+/** Limit for responses that grow with the cluster: 200,000 partitions take about 20 MiB. */
 const listBytesMax = 128 * mebibyte;
-/** Beyond the bytes that were asked for one batch, however large; brokers take requests of 100 MiB unless told otherwise. */
+/**
+ * Limit for responses that carry records. A fetch can return one batch beyond the requested size, and brokers accept
+ * requests of up to 100 MiB by default.
+ */
 const dataBytesMax = 256 * mebibyte;
 
 const shortAnswers: ReadonlySet<number> = new Set([
@@ -25,13 +31,13 @@ const shortAnswers: ReadonlySet<number> = new Set([
 ]);
 const dataAnswers: ReadonlySet<number> = new Set([ApiKey.Fetch, ApiKey.ShareFetch, ApiKey.FetchSnapshot]);
 
-/** `api` null: none is awaited. */
+/** The maximum size of a response to `api`. Pass null when no response is expected. */
 export function answerBytesMax(api: Api | null): number {
   if (api === null || shortAnswers.has(api.key)) return shortBytesMax;
   return dataAnswers.has(api.key) ? dataBytesMax : listBytesMax;
 }
 
-/** Throws ProtocolError. */
+/** Throws ProtocolError if a Metadata response has a partition index outside its topic's partition count. */
 export function checkAnswer({ key }: Api, answer: unknown): void {
   if (key !== ApiKey.Metadata) return;
   for (const { name, partitions } of (answer as MetadataResponse).topics) {

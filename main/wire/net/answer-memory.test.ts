@@ -1,4 +1,4 @@
-// Answers that nobody takes have a bound, and whoever reads is served.
+// Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
 import { AnswerMemory, type AnswerHolder } from './answer-memory.ts';
@@ -9,21 +9,21 @@ function holderIn(lost: string[], name: string): AnswerHolder {
   return { lose: () => void lost.push(name) };
 }
 
-test('who has taken nothing for longest loses its connection when answers hold more than 128 MiB', () => {
+test('closes the connection that has gone longest without reading when unread responses exceed 128 MiB', () => {
   const memory = new AnswerMemory();
   const lost: string[] = [];
   const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [AnswerHolder, AnswerHolder, AnswerHolder];
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);
   expect(lost).toEqual([]);
-  // It has read, and asks again: now the other one waits for longest.
+  // Client a reads its response and sends another request, so b has now gone longest without reading.
   memory.hold(a, 0);
   memory.hold(a, 60 * mebibyte);
   memory.hold(c, 60 * mebibyte);
   expect(lost).toEqual(['b']);
 });
 
-test('one answer may be larger than that, and records get the less the less is left', () => {
+test('allows a single response above the limit, and shrinks the record budget as memory fills', () => {
   const memory = new AnswerMemory();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');

@@ -1,34 +1,36 @@
-// What answers hold that clients have not taken yet, of all connections of a node together: whoever asks and never reads
-// would fill the node. The less room is left, the less records one answer gets; clients ask again for the rest. Other
-// answers can't be cut: when they take too much, the client that has taken nothing for longest loses its connection.
+// Tracks the memory held by responses that clients have not read yet, across all connections of a node. Without a
+// limit, a client that sends requests and never reads would exhaust the node's memory.
+//
+// As memory fills, each fetch response gets fewer records, and clients fetch the rest later. Other responses cannot be
+// shortened, so when the limit is exceeded the connection that has gone longest without draining is closed.
 
 const answersBytesMax = 128 * 1024 * 1024;
-/** One answer gets this share of what is left. */
+/** Fraction of the remaining memory that one response may use for records. */
 const share = 1 / 4;
-/** Also when nothing is left: those who do read go on, slowly. */
+/** Minimum record budget, so that clients that do read keep making progress when memory is full. */
 const leastBytes = 64 * 1024;
 
-/** A connection whose client has answers to take. */
+/** A connection with unread responses. */
 export type AnswerHolder = { lose(): void };
 
 export class AnswerMemory {
-  /** Who took the last of its answers longest ago comes first. */
+  /** Unread bytes per connection. The connection that has gone longest without draining comes first. */
   readonly #holders = new Map<AnswerHolder, number>();
   #heldBytes = 0;
 
-  /** Bytes of records that an answer may have now; a batch that is larger goes alone. */
+  /** The number of record bytes that one response may contain now. A larger batch is sent on its own. */
   get bytesForOne(): number {
     return Math.max(leastBytes, Math.floor((answersBytesMax - this.#heldBytes) * share));
   }
 
-  /** What a connection holds from now on; 0: its client has taken all. */
+  /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */
   hold(holder: AnswerHolder, bytes: number): void {
     this.#heldBytes += bytes - (this.#holders.get(holder) ?? 0);
     if (bytes === 0) this.#holders.delete(holder);
     else this.#holders.set(holder, bytes);
     while (this.#heldBytes > answersBytesMax) {
       const [first] = this.#holders.keys();
-      // The last answer may be that large: its client has had no time to take it.
+      // Never close the current connection: its client has not had time to read the new response.
       if (first === undefined || first === holder) return;
       this.hold(first, 0);
       first.lose();

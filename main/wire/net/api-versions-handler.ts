@@ -1,5 +1,6 @@
-// ApiVersions (18), versions 0-4. KIP-35, KIP-511 (client software), KIP-584 (features). The ranges are those of the
-// router that serves the request; an ApiVersions from the future is answered by the router itself.
+// ApiVersions (18), versions 0-4: KIP-35, KIP-511 (client software) and KIP-584 (features). The version ranges come
+// from the router that serves the request. The router itself responds to ApiVersions requests of an unsupported
+// version.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import type { ApiVersionsRequest, ApiVersionsResponse } from '../protocol/messages/api-versions.ts';
@@ -14,15 +15,15 @@ export type AdvertisedFeatures = {
     readonly minVersionLevel: number;
     readonly maxVersionLevel: number;
   }[];
-  /** Offset of the metadata that the finalized levels come from; −1 before there is any. */
+  /** Metadata offset at which the finalized levels were read, or −1 before any metadata exists. */
   readonly finalizedEpoch: number;
 };
 
-/** What KIP-511 allows as a software name or version. */
+/** Valid client software names and versions (KIP-511). */
 const softwarePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
 export function createApiVersionsHandler(deps: {
-  /** `server.router.advertised`, asked per request because the router is made from the routes. */
+  /** Returns `server.router.advertised`. It is a function because the router is built after the routes. */
   readonly advertised: () => readonly AdvertisedVersions[];
   readonly features: () => AdvertisedFeatures;
 }): Handler<ApiVersionsRequest, Writable<ApiVersionsResponse>> {
@@ -34,10 +35,10 @@ export function createApiVersionsHandler(deps: {
     const { supported, finalized, finalizedEpoch } = deps.features();
     return {
       apiKeys: deps.advertised(),
-      // Older clients can't read a lowest level of 0 (KAFKA-17492): such features are left out for them.
+      // Older clients cannot parse a minimum level of 0 (KAFKA-17492), so omit those features for them.
       supportedFeatures: context.apiVersion >= 4 ? supported : supported.filter((each) => each.minVersion > 0),
       finalizedFeaturesEpoch: finalizedEpoch,
-      // Level 0 means that the feature is off: Kafka has no row for it.
+      // Level 0 means that the feature is disabled, and Kafka omits it.
       finalizedFeatures: finalized.filter((each) => each.maxVersionLevel > 0),
     };
   };

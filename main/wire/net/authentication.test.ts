@@ -1,4 +1,4 @@
-// A listener whose clients must say who they are, over connections: when refusals leave, what may be sent before.
+// Tests a SASL listener over real connections: when failures are reported, and what may be sent before the login.
 
 import { afterEach, expect, it } from 'vitest';
 import { byteClient } from '../../../tests/support/byte-client.ts';
@@ -57,14 +57,14 @@ const handshake = frame(saslHandshakeApi as Api<unknown>, 1, { mechanism: 'PLAIN
 const token = (text: string) => frame(saslAuthenticateApi as Api<unknown>, 2, { authBytes: Buffer.from(text) });
 const heartbeat = (groupId = 'g') => frame(heartbeatApi as Api<unknown>, 4, { groupId, memberId: 'm' });
 
-it('requests are served as the user who logged in, on the listener that he came by', async () => {
+it('passes the authenticated principal and the listener name to handlers', async () => {
   const { client, principals } = await start();
   client.send(Buffer.concat([handshake, token('\0alice\0secret'), heartbeat()]));
   expect(await client.frames(3)).toHaveLength(3);
   expect(principals).toEqual(['User:alice by SASL_PLAINTEXT']);
 });
 
-it('a wrong password is answered after the delay, and nothing behind it is served', async () => {
+it('rejects a wrong password after the failure delay and serves no later request', async () => {
   const { client, principals, problems, server } = await start();
   client.send(handshake);
   await client.frames(1);
@@ -78,7 +78,7 @@ it('a wrong password is answered after the delay, and nothing behind it is serve
   expect(server.counters.authenticationsFailed).toBe(1);
 });
 
-it('a frame larger than a token may be closes an unknown client, not one that is known', async () => {
+it('applies the token size limit to frames only until the client has authenticated', async () => {
   const { client, problems } = await start();
   client.send(heartbeat('g'.repeat(tokenBytesMax)));
   await client.untilClosed();

@@ -1,18 +1,18 @@
-// What stands between a connection and the routes until its client has said who it is. A connection without one serves
-// everything at once, as anonymous.
+// The interface between a connection and its authentication. A connection without an authenticator serves every request
+// immediately, as the anonymous principal.
 
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { RequestSource } from './router.ts';
 
-/** What to do with a frame. */
+/** What the connection must do with a received frame. */
 export type AuthenticationStep =
-  /** An ordinary request: for the routes. */
+  /** The frame is an ordinary request and goes to the router. */
   | { readonly kind: 'serve' }
-  /** It belonged to the authentication and is answered. */
+  /** The frame was part of the authentication exchange. Send this response. */
   | { readonly kind: 'answer'; readonly answer: EncodedChunks }
   /**
-   * The connection closes, after `answer` when there is one. `isDelayed`: only after
-   * `connection.failed.authentication.delay.ms`, so that passwords are not guessed fast.
+   * Close the connection, after sending the response if there is one. If `isDelayed` is set, first wait for
+   * `connection.failed.authentication.delay.ms`, which slows down password guessing.
    */
   | {
       readonly kind: 'refuse';
@@ -22,17 +22,17 @@ export type AuthenticationStep =
     };
 
 export type Authenticator = {
-  /** Once true it stays so: frames may have the size that requests may have. */
+  /** Once true, it stays true, and frames may be as large as any request. */
   readonly isAuthenticated: boolean;
-  /** Tells `source` who it is when that is known. */
+  /** Processes one frame, and sets the principal on `source` when authentication succeeds. */
   take(frame: Buffer, source: RequestSource): AuthenticationStep;
 };
 
 export type Authentication = {
-  /** One for each connection. */
+  /** Creates the authenticator for one connection. */
   begin(): Authenticator;
   /** `connection.failed.authentication.delay.ms`. */
   readonly failureDelayMs: number;
-  /** `sasl.server.max.receive.size`: of a frame while the client is unknown. */
+  /** `sasl.server.max.receive.size`: the maximum frame size before the client has authenticated. */
   readonly tokenBytesMax: number;
 };

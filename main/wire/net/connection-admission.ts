@@ -1,9 +1,9 @@
-// Who may connect by a listener, and when: limits of connections and of their creation, as Kafka's (KIP-308, 612). Those
-// of the whole node are in connection-quotas.ts.
+// Admission control for one listener: limits on the number of connections and on their creation rate, as in Kafka
+// (KIP-308, KIP-612). Node-wide limits are in connection-quotas.ts.
 //
-// Too many at once, or too many a second, make the next one wait, and those behind it: nothing is refused. An address
-// that has too many is refused at once; one that makes too many a second is let in and closed after the time that it
-// would have had to wait, unread.
+// When the listener or the node exceeds its count or rate, new connections wait in a queue. A connection from an
+// address that has too many connections is closed immediately. A connection from an address that exceeds its rate is
+// left unread for the throttle time and then closed.
 
 import type { Clock, Connection, Timer } from '../../runtime/runtime.ts';
 import { noConnectionLimit, type ConnectionQuotas } from './connection-quotas.ts';
@@ -11,33 +11,35 @@ import { HeldConnection } from './held-connection.ts';
 import { QuotaRate } from './quota-rate.ts';
 
 export type AdmissionLimits = {
-  /** `listener.name.<listener>.max.connections`: one more waits. */
+  /** `listener.name.<listener>.max.connections`. Further connections wait. */
   readonly listenerCountMax: number;
-  /** `listener.name.<listener>.max.connection.creation.rate`: per second; more wait. */
+  /** `listener.name.<listener>.max.connection.creation.rate`, per second. Further connections wait. */
   readonly listenerRateMax: number;
   /** `quota.window.num`, `quota.window.size.seconds`. */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
 };
 
-/** Connections that wait; Kafka leaves them in the operating system's queue, which is as long. */
+/** Maximum number of queued connections. Kafka leaves these in the operating system's accept queue instead. */
 const waitingMax = 511;
 const delayedCloseMax = 511;
 
 export type AdmissionOutcome = {
   admit(connection: Connection, address: string): void;
-  /** Closed without being served. */
+  /** Called for each connection that is closed without being served. */
   refused(): void;
-  /** How many wait to be let in. */
+  /** Reports the number of connections waiting for admission. */
   waiting(count: number): void;
 };
 
 export type AdmissionOptions = {
   readonly clock: Clock;
-  /** May change: the object is read anew each time. */
+  /** The limits can change at run time, so they are read on every use. */
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
-  /** Brokers come by this listener: others must not take the node's room from them. */
+  /**
+   * True for a listener that brokers use. It is exempt from the node-wide limits, so clients cannot lock brokers out.
+   */
   readonly isProtected: boolean;
   readonly outcome: AdmissionOutcome;
 };
@@ -67,16 +69,16 @@ export class ConnectionAdmission {
     quotas.whenRoom(() => this.#look());
   }
 
-  /** How many are open beyond `max.connections`, and may be closed here. */
+  /** The number of connections above `max.connections` that this listener may close. */
   get excessCount(): number {
     return this.#isProtected ? 0 : this.#quotas.excessCount;
   }
 
-  /** To be called within the event that opened the connection. */
+  /** Admits, queues or refuses a new connection. Call it synchronously from the event that opened the connection. */
   offer(connection: Connection): void {
     const address = canonicalAddress(connection.remoteAddress);
     if (this.#isClosed || this.#waiting.length >= waitingMax) return this.#refuse(connection);
-    // Only the first in the queue is counted: the others have not been accepted yet.
+    // Only the head of the queue counts against the rate, because the others have not been accepted yet.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasRoom()) {
       if (this.#isLetInNow(connection, address)) this.#admit(connection, address);
@@ -89,7 +91,7 @@ export class ConnectionAdmission {
     this.#arm();
   }
 
-  /** A connection that was let in has ended. */
+  /** Records that an admitted connection has closed. */
   left(address: string): void {
     this.#count--;
     this.#quotas.left(address);
@@ -106,14 +108,12 @@ export class ConnectionAdmission {
     this.#delayedCloses.clear();
   }
 
-  // ── the queue ──
-
-  /** Whoever may come in now does. */
+  /** Schedules another admission pass if connections are waiting. */
   #look(): void {
     if (this.#waiting.length > 0 && !this.#isClosed) this.#arm();
   }
 
-  /** Counts one connection; how long it must wait for that, a window at most. */
+  /** Counts one connection against the rate limits and returns how long it must wait, at most one quota window. */
   #waitMs(): number {
     const ofNode = this.#isProtected ? 0 : this.#quotas.throttleMs();
     const { listenerRateMax, rateSampleMs } = this.#limits;
@@ -140,7 +140,7 @@ export class ConnectionAdmission {
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       first.notBeforeMs ??= this.#clock.monotonicMs() + this.#waitMs();
       if (first.notBeforeMs > this.#clock.monotonicMs()) return this.#arm();
-      // Whoever leaves makes room and calls again.
+      // The next connection that closes frees a slot and triggers another pass.
       if (!this.#hasRoom()) return;
       this.#waiting.shift();
       this.#outcome.waiting(this.#waiting.length);
@@ -159,9 +159,9 @@ export class ConnectionAdmission {
     if (this.#waiting.length > 0) this.#arm();
   }
 
-  // ── one connection ──
-
-  /** False: its address has used up its rate, or has too many; the connection is dealt with. */
+  /**
+   * Checks the per-address limits. If one is exceeded, closes the connection (now or after a delay) and returns false.
+   */
   #isLetInNow(connection: Connection, address: string): boolean {
     const throttleMs = this.#quotas.addressThrottleMs(address);
     if (throttleMs > 0) {
@@ -181,7 +181,7 @@ export class ConnectionAdmission {
     this.#outcome.admit(connection, address);
   }
 
-  /** So that a client that connects again and again does so no faster than it may. */
+  /** Delays the close so that a client that reconnects in a loop cannot exceed its rate. */
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
     const held: HeldConnection =
@@ -203,7 +203,7 @@ export class ConnectionAdmission {
   }
 }
 
-/** IPv4 also where the socket speaks IPv6; `localhost` as loopback. Names are not looked up. */
+/** Normalizes an address: IPv4-mapped IPv6 becomes IPv4 and `localhost` becomes 127.0.0.1. Names are not resolved. */
 export function canonicalAddress(address: string): string {
   const text = address
     .trim()

@@ -1,26 +1,26 @@
-// What the listeners of one node have together, as Kafka's ConnectionQuotas: how many connections there are, from which
-// addresses, and how fast they came.
+// Connection counts and creation rates, in total and per address, shared by all listeners of a node. Modeled on Kafka's
+// ConnectionQuotas.
 
 import type { Clock } from '../../runtime/runtime.ts';
 import { QuotaRate } from './quota-rate.ts';
 
 export type ConnectionQuotaLimits = {
-  /** `max.connections`: one more waits. */
+  /** `max.connections`. Further connections wait. */
   readonly connectionCountMax: number;
-  /** `max.connections.per.ip`: one more is closed. */
+  /** `max.connections.per.ip`. Further connections are closed. */
   readonly connectionsPerAddressMax: number;
   /** `max.connections.per.ip.overrides`, by address. */
   readonly connectionsPerAddressOverrides: ReadonlyMap<string, number>;
-  /** `max.connection.creation.rate`: per second; more wait. */
+  /** `max.connection.creation.rate`, per second. Further connections wait. */
   readonly connectionRateMax: number;
-  /** The quota `connection_creation_rate` of an address, per second. */
+  /** Returns the `connection_creation_rate` quota of an address, per second. */
   readonly connectionRateMaxOf: (address: string) => number;
   /** `quota.window.num`, `quota.window.size.seconds`. */
   readonly rateSampleCount: number;
   readonly rateSampleMs: number;
 };
 
-/** Kafka's default where it means "no limit". */
+/** Kafka's default for these settings, which means "no limit". */
 export const noConnectionLimit = 2_147_483_647;
 const rateIdleMsMax = 3_600_000;
 const addressRatesToTidy = 1000;
@@ -30,7 +30,7 @@ export class ConnectionQuotas {
   readonly #rate: QuotaRate;
   readonly #rateOfAddress = new Map<string, QuotaRate>();
   readonly #countOfAddress = new Map<string, number>();
-  /** Of each listener: what to call when somebody may come in who could not before. */
+  /** Per-listener callbacks, run when a connection slot frees up or the limits change. */
   readonly #wakers: (() => void)[] = [];
   #limits: ConnectionQuotaLimits;
   #count = 0;
@@ -54,12 +54,12 @@ export class ConnectionQuotas {
     return this.#count < this.#limits.connectionCountMax;
   }
 
-  /** How many are open beyond `max.connections`: it was lowered. */
+  /** The number of open connections above `max.connections`, for example after the limit was lowered. */
   get excessCount(): number {
     return Math.max(0, this.#count - this.#limits.connectionCountMax);
   }
 
-  /** Counts one connection; how long it must wait for that, a window at most. */
+  /** Counts one connection against the node's rate and returns how long it must wait, at most one quota window. */
   throttleMs(): number {
     const { connectionRateMax, rateSampleMs } = this.#limits;
     if (connectionRateMax === noConnectionLimit) return 0;
@@ -68,12 +68,15 @@ export class ConnectionQuotas {
     return Math.min(this.#rate.throttleMs(connectionRateMax, nowMs), rateSampleMs);
   }
 
-  /** It was counted as accepted, and is not. */
+  /** Undoes the count made by `throttleMs` for a connection that was not accepted after all. */
   takeBack(): void {
     if (this.#limits.connectionRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());
   }
 
-  /** How long an address that comes too fast has to wait; it is not counted then. */
+  /**
+   * Counts one connection against its address's rate and returns the throttle time. A throttled connection is not
+   * counted.
+   */
   addressThrottleMs(address: string): number {
     const bound = this.#limits.connectionRateMaxOf(address);
     if (bound === noConnectionLimit) return 0;

@@ -1,4 +1,4 @@
-// A node that answers wrongly loses its connection, with a message that names the answer, and does no other harm.
+// A malformed response closes the connection with an error that names the API, and has no other effect.
 
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -16,7 +16,7 @@ function framed(...parts: Buffer[]): Buffer {
   return Buffer.concat([length, body]);
 }
 
-/** A client whose first question is answered with these bytes. */
+/** Connects a client to a server that responds to every request with `bytes`. */
 async function answered(bytes: Buffer, negotiate: boolean) {
   const world = new SimulatedWorld({ seed: 1 });
   const server = world.runtimeFor(1).network;
@@ -37,7 +37,7 @@ test.each([
   ['a correlation id and no more', framed(correlationId)],
   ['three bytes', framed(Buffer.alloc(3))],
   ['a page of the web', Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')],
-])('ApiVersions answered with %s ends the connection', async (_, bytes) => {
+])('closes the connection when the ApiVersions response is %s', async (_, bytes) => {
   const { world, connected } = await answered(bytes, true);
   await expect(world.settle(connected)).rejects.toThrow(
     /^node-1:9092 sent an answer to ApiVersions that is damaged: ./,
@@ -46,7 +46,7 @@ test.each([
   expect(world.isAlive(2)).toBe(true);
 });
 
-test('a partition beyond those of its topic is refused before anybody counts to it', async () => {
+test('rejects a Metadata response whose partition index exceeds the partition count', async () => {
   const version = 12;
   const partition = { partitionIndex: 2_147_483_646, leaderId: 1, replicaNodes: [1], isrNodes: [1] };
   const body = metadataApi.response.encodeToBuffer(version, { topics: [{ name: 'orders', partitions: [partition] }] });

@@ -1,20 +1,20 @@
-// What a request handler is given and gives back: the door between net and everything that serves an API.
+// The interface between the network layer and the request handlers.
 
 /** The two kinds of listener a node has: `client` is Kafka's broker listener, `controller` its controller listener. */
 export type ListenerKind = 'client' | 'controller';
 
 export type ClientSoftware = { readonly name: string; readonly version: string };
 
-/** Whoever has not authenticated, as on every plaintext listener. */
+/** The principal of a client that has not authenticated, as on every plaintext listener. */
 export const anonymousPrincipal = 'User:ANONYMOUS';
 
-/** Who asks, and from where: what access control looks at. */
+/** The identity and address of a client, as used by access control. */
 export type Requester = {
-  /** Type and name: `User:alice`. In a request that a broker passed on, the client's. */
+  /** Principal type and name, such as `User:alice`. In a forwarded request, this is the original client's principal. */
   readonly principal: string;
-  /** It logged in with a delegation token, and may have no other made. Absent: it did not. */
+  /** True if the client authenticated with a delegation token. Such a client may not create further tokens. */
   readonly isByToken?: boolean;
-  /** As Java prints it: without zone or zeros left out. */
+  /** The IP address as Java prints it: no zone and no abbreviated zeros. */
   readonly clientAddress: string;
 };
 
@@ -24,21 +24,21 @@ export type RequestContext = Requester & {
   readonly correlationId: number;
   readonly clientId: string | null;
   readonly listener: ListenerKind;
-  /** Its name in `listeners`: clients are told the endpoints of the listener that they came by. */
+  /** The listener's name in `listeners`. Clients receive the endpoints of the listener that they connected to. */
   readonly listenerName: string;
   readonly connectionId: string;
-  /** What the client said of itself in ApiVersions, from version 3. */
+  /** The software name and version that the client sent in ApiVersions (version 3 and later). */
   readonly clientSoftware: ClientSoftware | null;
-  /** Monotonic time at which the whole frame was there. */
+  /** Monotonic time at which the complete frame had arrived. */
   readonly receivedMs: number;
-  /** The whole request with its header, without the length prefix; for Envelope forwarding. */
+  /** The raw request including its header but not the length prefix, for forwarding in an Envelope. */
   readonly requestFrame: Buffer;
 };
 
 /**
- * Serves one API. A value that is not a promise is answered in the same tick, without one.
- * `null` means that no response is sent (Produce with acks=0); answering with Kafka's error code for what went
- * wrong is the handler's business: whatever it throws closes the connection.
+ * Serves one API. A result that is not a promise is sent in the same tick. `null` means that no response is sent
+ * (Produce with acks=0). The handler must report failures as Kafka error codes in the response, because any exception
+ * closes the connection.
  */
 export type Handler<Request, Response> = (
   context: RequestContext,

@@ -1,5 +1,5 @@
-// A connection that was accepted by the operating system and not yet by us: nothing of it is read until somebody takes
-// charge of it. What arrives nevertheless is kept.
+// A connection that the operating system has accepted but the server has not admitted yet. Reading is paused until it
+// is released, and any data that still arrives is buffered.
 
 import type { Connection } from '../../runtime/runtime.ts';
 import type { TlsPeer } from '../../runtime/tls.ts';
@@ -14,7 +14,7 @@ export class HeldConnection implements Connection {
   #early: Buffer[] = [];
   #end: { readonly reason: Error | null } | null = null;
 
-  /** `onGone`: it was closed by its peer while nobody had it. */
+  /** `onGone` is called if the connection closes before `handle` has been called. */
   constructor(connection: Connection, onGone: () => void) {
     this.#connection = connection;
     this.remoteAddress = connection.remoteAddress;
@@ -46,7 +46,7 @@ export class HeldConnection implements Connection {
     this.#receivers = receivers;
   }
 
-  /** From now on it is read. To be called once somebody handles it. */
+  /** Delivers the buffered data and resumes reading. Call it after `handle`. */
   release(): void {
     for (const chunk of this.#early) this.#receivers?.onData(chunk);
     this.#early = [];

@@ -1,4 +1,4 @@
-// One GET of a small text over HTTP/1.1, for what a broker needs from elsewhere. Follows nobody to another place.
+// A minimal HTTP/1.1 GET client for small text documents that a broker needs. It does not follow redirects.
 
 import { NetworkError, type Clock, type Connection, type Network } from '../../runtime/runtime.ts';
 import type { ClientTlsContext } from '../../runtime/tls.ts';
@@ -31,14 +31,14 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
   }
 }
 
-/** The platform says whom to trust. */
+/** Trusts the platform's default certificate authorities. */
 function tlsFor({ protocol }: URL, network: Network): ClientTlsContext | null {
   if (protocol !== 'https:') return null;
   const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3' } as const;
   return network.clientTlsContext({ identity: null, trusted: null, ciphers: null, checksHost: true, ...versions });
 }
 
-/** All bytes until the other side closes. */
+/** Collects all bytes until the peer closes the connection. */
 function received(connection: Connection, bytesMax: number): { whole: Promise<Buffer>; fail(error: Error): void } {
   const chunks: Buffer[] = [];
   let size = 0;
@@ -68,7 +68,7 @@ function bodyOf(answer: Buffer, url: URL): string {
   return (isChunked ? joined(body) : body).toString('utf8');
 }
 
-/** Each chunk has its length before it, in hex. */
+/** Decodes a chunked body, in which each chunk is preceded by its length in hexadecimal. */
 function joined(body: Buffer): Buffer {
   const parts: Buffer[] = [];
   for (let at = 0; at < body.length;) {

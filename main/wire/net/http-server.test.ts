@@ -27,8 +27,8 @@ afterEach(async () => {
   for (const server of running.splice(0)) await server.close();
 });
 
-describe('the HTTP server of a broker', () => {
-  it('serves its pages to an HTTP client, anew each time', async () => {
+describe('HttpServer', () => {
+  it('renders a page again for every GET and HEAD request', async () => {
     const { server } = await start();
     const url = `http://127.0.0.1:${server.port}/page?from=test`;
     const response = await fetch(url);
@@ -40,7 +40,7 @@ describe('the HTTP server of a broker', () => {
     expect(head.headers.get('content-length')).toBe(String(Buffer.byteLength('page 3, ä')));
   });
 
-  it('answers 404 to other paths, 405 to other methods and 400 to what is no request', async () => {
+  it('returns 404 for unknown paths, 405 for other methods and 400 for malformed requests', async () => {
     const { server } = await start();
     const host = `Host: localhost:${server.port}`;
     expect(statusOf(await exchange(server.port, `GET /toString HTTP/1.1\r\n${host}\r\n\r\n`))).toBe('404');
@@ -49,7 +49,7 @@ describe('the HTTP server of a broker', () => {
     expect(statusOf(await exchange(server.port, `GET /page HTTP/1.1\r\nX: ${'x'.repeat(20_000)}`))).toBe('400');
   });
 
-  it('reads nothing for a page of another host, for none, and for two', async () => {
+  it('returns 403 without rendering the page for a foreign, missing or duplicate Host header', async () => {
     const { server, asked } = await start();
     for (const hosts of [
       'Host: evil.example',

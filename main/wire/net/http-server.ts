@@ -1,6 +1,8 @@
-// A small HTTP/1.1 server over the Network seam, for pages that a broker shows of itself: GET and HEAD, one request a
-// connection, loopback only. Answers 403 to a Host that is not loopback's: a foreign page may point its own name at
-// 127.0.0.1 (DNS rebinding), but it can't change that header. No bodies, no keep-alive, no TLS.
+// A small HTTP/1.1 server on top of the runtime's Network, for a broker's own status pages. It supports GET and HEAD
+// with one request per connection, on loopback only: no request bodies, keep-alive or TLS.
+//
+// A Host header that does not name loopback gets 403. A foreign web page can point its own name at 127.0.0.1 (DNS
+// rebinding), but it cannot change that header.
 
 import {
   NetworkError,
@@ -17,14 +19,14 @@ export type HttpServerOptions = {
   readonly clock: Clock;
   readonly network: Network;
   readonly port: number;
-  /** By path. Called when the page is asked for, never otherwise. */
+  /** Page renderers by path. Each is called only when its page is requested. */
   readonly pages: Readonly<Record<string, () => HttpAnswer | Promise<HttpAnswer>>>;
 };
 
 const host = '127.0.0.1';
 const headBytesMax = 16 * 1024;
 const connectionsMax = 32;
-/** From the connection to the end of the request's head, and again until the answer is taken. */
+/** Timeout for receiving the request headers, and again for sending the response. */
 const patienceMs = 10_000;
 
 export class HttpServer {
@@ -36,7 +38,7 @@ export class HttpServer {
     this.#options = options;
   }
 
-  /** Opens the port; NetworkError when it can't be had. */
+  /** Opens the port. Throws NetworkError if it cannot be bound. */
   async listen(): Promise<void> {
     const { network, port } = this.#options;
     this.#listener = await network.listen({ host, port }, (connection) => this.#accept(connection));
@@ -107,7 +109,7 @@ export class HttpServer {
 
 type RequestHead = { readonly method: string; readonly path: string; readonly host: string | null };
 
-/** Null: no HTTP/1 request. */
+/** Returns null if `head` is not an HTTP/1 request. */
 function parseHead(head: string): RequestHead | null {
   const [requestLine = '', ...lines] = head.slice(0, head.indexOf('\r\n\r\n')).split('\r\n');
   const match = /^([A-Z]+) (\/[^ ?#]*)(?:\?[^ ]*)? HTTP\/1\.[01]$/.exec(requestLine);

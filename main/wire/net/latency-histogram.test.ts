@@ -3,8 +3,8 @@ import { LatencyHistogram, quantilesOf } from './latency-histogram.ts';
 
 const minuteMs = 60_000;
 
-describe('latencies', () => {
-  it('gives quantiles within six per cent, from microseconds to minutes', () => {
+describe('LatencyHistogram', () => {
+  it('reports quantiles within 6 percent, from microseconds to minutes', () => {
     const histogram = new LatencyHistogram();
     for (let each = 1; each <= 1000; each++) histogram.record(each);
     const [half = 0, most = 0] = quantilesOf([histogram.counts(0)], [0.5, 0.999]);
@@ -17,7 +17,7 @@ describe('latencies', () => {
     expect(quantilesOf([small.counts(0)], [1])[0]).toBeGreaterThan(1_000_000);
   });
 
-  it('is zero while nothing was answered, and adds up histograms', () => {
+  it('reports zero when empty, and merges several histograms', () => {
     const [one, other] = [new LatencyHistogram(), new LatencyHistogram()];
     expect(quantilesOf([one.counts(0), other.counts(0)], [0.5, 0.99])).toEqual([0, 0]);
     for (let each = 0; each < 9; each++) one.record(1);
@@ -26,7 +26,7 @@ describe('latencies', () => {
     expect([Math.round(half), Math.round(most / 10)]).toEqual([1, 10]);
   });
 
-  it('forgets what is older than ten minutes for a reader that comes by', () => {
+  it('drops old samples as reads advance the window', () => {
     const histogram = new LatencyHistogram();
     histogram.record(1000);
     const worst = (nowMs: number): number => Math.round((quantilesOf([histogram.counts(nowMs)], [1])[0] ?? 0) / 100);

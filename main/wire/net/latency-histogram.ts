@@ -1,10 +1,10 @@
-// How long answers took, for quantiles: buckets that grow by a twelfth of a doubling, so that counting costs one
-// logarithm and one increment and a quantile is right within 6 %. Two windows, so that old times are forgotten.
+// A histogram of response latencies. There are twelve buckets per doubling, so recording costs one logarithm and one
+// increment, and quantiles are accurate to 6 %. It keeps two windows so that old samples expire.
 
 const bucketsPerDoubling = 12;
-/** From one microsecond to 36 minutes; longer ones count in the last. */
+/** Covers one microsecond to 36 minutes. Longer latencies go into the last bucket. */
 const bucketCount = 31 * bucketsPerDoubling + 1;
-/** Kafka's reservoirs weigh what is older than five minutes next to nothing. */
+/** Kafka's reservoirs give almost no weight to samples older than five minutes. */
 const windowMs = 300_000;
 
 export class LatencyHistogram {
@@ -19,8 +19,8 @@ export class LatencyHistogram {
   }
 
   /**
-   * How many answers fell into each bucket over the last five to ten minutes, or since the last question where that is
-   * longer ago. Windows move on when somebody asks: nobody pays for them otherwise.
+   * Returns the count per bucket for the last five to ten minutes, or since the previous call if that was longer ago.
+   * The windows rotate only in this method, so they cost nothing while they are not read.
    */
   counts(nowMs: number): number[] {
     if (nowMs - this.#recentSinceMs > windowMs) {
@@ -32,7 +32,7 @@ export class LatencyHistogram {
   }
 }
 
-/** Quantiles (each 0..1) in milliseconds of several histograms' counts together; zeros when all are empty. */
+/** Returns the `wanted` quantiles (each 0..1) of the merged histograms in milliseconds, or zeros if all are empty. */
 export function quantilesOf(histograms: readonly (readonly number[])[], wanted: readonly number[]): number[] {
   const counts = Array.from({ length: bucketCount }, (_, index) =>
     histograms.reduce((sum, histogram) => sum + (histogram[index] ?? 0), 0),

@@ -1,6 +1,6 @@
-// Connections to the other nodes, by node id: opened when first needed, shared, reopened after a failure no sooner
-// than the backoff allows. A node that is waiting for a long poll answers nothing else on that connection, so
-// fetchers and control requests each have an object of this class of their own.
+// A pool of connections to other nodes, one per node id. A connection is opened on first use, and reopened after a
+// failure once the backoff has passed. A long poll blocks all other responses on its connection, so fetchers and
+// control requests use separate pools.
 
 import type { Api, Writable } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Network, type Random } from '../../runtime/runtime.ts';
@@ -15,19 +15,26 @@ export type NodeConnectionsOptions = {
   readonly network: Network;
   readonly random: Random;
   readonly clientId: string;
-  /** Where a node listens now; null while nobody knows. Asked at each request, so a moved node is found again. */
+  /**
+   * Returns a node's current endpoint, or null if it is unknown. Called for every request, in case the node has moved.
+   */
   readonly endpointOf: (nodeId: number) => NodeEndpoint | null;
   readonly connectTimeoutMs?: number;
   readonly requestTimeoutMs?: number;
-  /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`: doubles with each failure, ±20 %. */
+  /**
+   * `reconnect.backoff.ms` and `reconnect.backoff.max.ms`. The backoff doubles with each failure, with ±20 % jitter.
+   */
   readonly reconnectBackoffMs?: number;
   readonly reconnectBackoffMsMax?: number;
   readonly negotiate?: boolean;
-  /** Absent: plaintext, as nobody. */
+  /** If absent, connections use plaintext without authentication. */
   readonly security?: PeerSecurity;
-  /** The two could not agree on who they are: certificates, login, or only one of them encrypts. */
+  /** Called when the handshake fails: a bad certificate, a rejected login, or TLS on only one side. */
   readonly onRefused?: (nodeId: number, error: NetworkError) => void;
-  /** Present: a refused login is not tried again before, and is a LoginError to whoever asks. Some clusters lock users. */
+  /**
+   * If set, a rejected login is not retried for this long, and requests fail with LoginError in the meantime. Some
+   * clusters lock a user out after repeated failures.
+   */
   readonly refusedLoginMs?: number;
 };
 
@@ -37,9 +44,9 @@ const jitter = 0.2;
 
 type NodeState = {
   readonly endpoint: NodeEndpoint;
-  /** Being connected, or what `open` holds. */
+  /** The connection attempt in progress, or the one that produced `open`. */
   client: Promise<RpcClient> | null;
-  /** The client once connected; may have closed since. */
+  /** The connected client. It may have closed since. */
   open: RpcClient | null;
   failureCount: number;
   blockedUntilMs: number;
@@ -55,19 +62,22 @@ export class NodeConnections {
     this.#options = options;
   }
 
-  /** Sends in the order of the calls. Throws NetworkError at once while the node's backoff lasts; LoginError. */
+  /**
+   * Sends a request, preserving call order. Fails immediately with NetworkError during the node's backoff, and with
+   * LoginError after a rejected login (see `refusedLoginMs`).
+   */
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: BodyFor<Q>, options: SendOptions = {}): Promise<P> {
-    // Always through the promise, so that a request never overtakes one that waited for the connection.
+    // Always await the promise, so that a request never overtakes one that is waiting for the connection.
     const client = await this.#connected(nodeId, this.#state(nodeId));
     return client.send(api, body, options);
   }
 
-  /** Opens the connection unless it is open. Throws NetworkError at once while the node's backoff lasts. */
+  /** Opens the connection if necessary. Fails immediately with NetworkError during the node's backoff. */
   async connect(nodeId: number): Promise<void> {
     await this.#connected(nodeId, this.#state(nodeId));
   }
 
-  /** Sends a request that has no answer; false when the connection was lost meanwhile. */
+  /** Sends a request that has no response. Returns false if the connection has closed in the meantime. */
   async post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>, version?: number): Promise<boolean> {
     const client = await this.#connected(nodeId, this.#state(nodeId));
     return client.post(api, body, version);
@@ -77,17 +87,17 @@ export class NodeConnections {
     return this.#nodes.get(nodeId)?.open?.isOpen === true;
   }
 
-  /** False: connected, and the node does not serve this API at all. */
+  /** False only if the node is connected and does not support any version of this API. */
   serves(nodeId: number, api: Api): boolean {
     return this.#nodes.get(nodeId)?.open?.serves(api) ?? true;
   }
 
-  /** When the backoff after the last failure ends, on the monotonic clock; 0 when there was none. */
+  /** Monotonic time at which the node's backoff ends, or 0 if there has been no failure. */
   connectableAtMs(nodeId: number): number {
     return this.#nodes.get(nodeId)?.blockedUntilMs ?? 0;
   }
 
-  /** Closes what there is and forgets the failures: the next request connects at once. */
+  /** Closes the node's connection and resets its backoff, so that the next request connects immediately. */
   close(nodeId: number): void {
     const state = this.#nodes.get(nodeId);
     this.#nodes.delete(nodeId);
@@ -158,7 +168,10 @@ export class NodeConnections {
     }
   }
 
-  /** Null: it is something else, or will be tried again soon. */
+  /**
+   * Remembers and returns the LoginError behind `error`. Returns null for other errors, or if `refusedLoginMs` is not
+   * set.
+   */
   #refusedLoginOf(error: unknown): LoginError | null {
     const { clock, refusedLoginMs } = this.#options;
     if (refusedLoginMs === undefined || !(error instanceof NetworkError)) return null;

@@ -1,17 +1,17 @@
-// How connections to another node are secured: what encrypts them, and how this node says who it is.
+// The security of outgoing connections to another node: TLS and login.
 
 import type { Api, Writable } from '../protocol/schema.ts';
 import type { ClientTlsContext } from '../../runtime/tls.ts';
 
-/** A connection on which nobody is served yet. */
+/** Sends requests on a connection that is still logging in. */
 export type LoginLine = { send<Q, P>(api: Api<Q, P>, body: Writable<Q>): Promise<P> };
 
 export type PeerSecurity = {
-  /** Null: plaintext. Asked for with each connection, since certificates are renewed. */
+  /** Returns null for plaintext. Called for every connection, because certificates can be renewed. */
   tls(): ClientTlsContext | null;
   /**
-   * Null: the other side asks for no login. Resolves to how long the login holds in milliseconds, 0: for ever. Throws
-   * LoginError.
+   * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited), or throws LoginError. Null if the
+   * peer requires no login.
    */
   readonly logIn: ((line: LoginLine) => Promise<number>) | null;
 };

@@ -1,5 +1,5 @@
-// How much of something happened per second over the last samples, as Kafka's metrics measure it for quotas: at least
-// all samples but one count as passed, so that a burst at the start is not taken for a rate.
+// A per-second rate over the most recent samples, measured as Kafka's quota metrics do. The elapsed time is taken to be
+// at least all samples but one, so that an initial burst does not count as a high rate.
 
 export class QuotaRate {
   readonly #sampleCount: number;
@@ -12,7 +12,7 @@ export class QuotaRate {
     this.#sampleMs = sampleMs;
   }
 
-  /** Negative takes back. */
+  /** A negative value undoes an earlier call. */
   record(value: number, nowMs: number): void {
     this.lastUsedMs = nowMs;
     const current = this.#samples.at(-1);
@@ -24,7 +24,7 @@ export class QuotaRate {
     if (this.#samples.length > this.#sampleCount) this.#samples.shift();
   }
 
-  /** How long to wait so that the rate falls to `bound`; 0 when it is not above it. */
+  /** Returns how long to wait for the rate to fall to `bound`, or 0 if it does not exceed `bound`. */
   throttleMs(bound: number, nowMs: number): number {
     this.#purge(nowMs);
     let total = 0;

@@ -1,8 +1,9 @@
-// `queued.max.request.bytes`: how much the requests of all connections of a listener may hold together. As Kafka's
-// memory pool it lets a request begin as long as anything is left, whatever its size; then nobody begins another.
+// `queued.max.request.bytes`: limits the memory held by requests across all connections of a listener. As in Kafka's
+// memory pool, a request of any size may start while any memory remains. After that, no new request starts until memory
+// is released.
 
 export class RequestMemory {
-  /** −1: no bound. */
+  /** −1 means unlimited. */
   #bytesMax = -1;
   #usedBytes = 0;
   readonly #waiting = new Set<() => void>();
@@ -20,13 +21,13 @@ export class RequestMemory {
     this.#wake();
   }
 
-  /** What a connection holds changes from `before` to `after`. */
+  /** Records that a connection's usage changed from `before` to `after` bytes. */
   change(before: number, after: number): void {
     this.#usedBytes += after - before;
     if (after < before) this.#wake();
   }
 
-  /** `goOn` is called once when there is room again. */
+  /** Registers a callback that runs once, when memory is available again. */
   whenRoom(goOn: () => void): void {
     this.#waiting.add(goOn);
   }

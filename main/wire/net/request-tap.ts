@@ -1,23 +1,23 @@
-// The place from which somebody may look on while requests are served. Nobody does most of the time: then a request
-// pays for one comparison.
+// A hook for observing requests as they are served. Usually no tap is installed, and it costs one comparison per
+// request.
 
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { OpenedRequest, RequestSource } from './router.ts';
 
-/** Follows one request. Not told when its connection closes first: `RequestTap.closed` is. */
+/** Follows one request. If the connection closes first, `RequestTap.closed` is called and the trace is not notified. */
 export type RequestTrace = {
-  /** The handler gave a promise: the answer waits for something. */
+  /** The handler returned a promise, so the response is delayed. */
   waits(): void;
-  /** null: nothing is answered. */
+  /** The handler has produced its response. Null means that no response is sent. */
   decided(response: unknown): void;
-  /** The answer leaves, after those of earlier requests. */
+  /** The response is written to the connection, after the responses to earlier requests. */
   sent(answer: EncodedChunks | null): void;
 };
 
 export type RequestTap = {
-  /** Before the handler runs, which may change the request's records in place. null: this one is not looked at. */
+  /** Called before the handler, which may modify the request's records in place. Returns null to skip this request. */
   begin(request: OpenedRequest): RequestTrace | null;
-  /** A frame that is not served: its connection closes. */
+  /** Called for a frame that cannot be served. Its connection is then closed. */
   refused(frame: Buffer, source: RequestSource): void;
   closed(connectionId: string): void;
 };

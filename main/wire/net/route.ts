@@ -1,20 +1,21 @@
-// One entry of the handler table: which versions of an API are served, on which listeners, by what. ApiVersions and
-// the protocol table in the docs are computed from these.
+// An entry in the handler table: the served versions of an API, its listeners and its handler. The ApiVersions response
+// and the protocol table in the docs are computed from the routes.
 
 import { assert } from '../../core/assert.ts';
 import type { Api, Writable } from '../protocol/schema.ts';
 import type { Handler, ListenerKind } from './handler.ts';
 
 export type RouteOptions = {
-  /** Default: what the API defines (its unstable newest version left out). */
+  /** The default range is every version that the API defines, except an unstable latest version. */
   readonly minVersion?: number;
   readonly maxVersion?: number;
-  /** Default: the listeners on which Kafka serves the API. */
+  /** Defaults to the listeners on which Kafka serves the API. */
   readonly listeners?: readonly ListenerKind[];
   /**
-   * Starts before earlier pipelined requests of the same connection are answered. Only for handlers whose effect
-   * happens synchronously when they are called (Produce: the append), because order is what Kafka promises. All
-   * other requests start when everything before them is answered, as in Kafka. Answers keep their order either way.
+   * Lets a request start before earlier pipelined requests on the same connection have completed. Kafka guarantees
+   * ordering, so use this only for handlers that take effect synchronously when called, such as the append in Produce.
+   * All other requests start after every earlier request has completed, as in Kafka. Responses are sent in request
+   * order either way.
    */
   readonly isPipelined?: boolean;
 };
@@ -46,7 +47,7 @@ export function route<Request, Response>(
     maxVersion,
     listeners: options.listeners ?? api.listeners.map((listener) => (listener === 'broker' ? 'client' : listener)),
     isPipelined: options.isPipelined ?? false,
-    // The table holds handlers of all types; the router only ever gives a handler what its own API decoded.
+    // The cast is safe: the router only passes a handler requests that were decoded by the same route's API.
     handler: handler as Handler<unknown, unknown>,
   };
 }
@@ -55,13 +56,13 @@ export type AdvertisedVersions = { readonly apiKey: number; readonly minVersion:
 
 const produceKey = 0;
 
-/** What ApiVersions says of a listener, by rising key. */
+/** The version ranges that ApiVersions reports for a listener, sorted by API key. */
 export function advertisedVersions(routes: readonly Route[], listener: ListenerKind): AdvertisedVersions[] {
   return routes
     .filter((each) => each.listeners.includes(listener))
     .map((each) => ({
       apiKey: each.api.key,
-      // librdkafka takes a broker without Produce 0 for one that has no compression: advertised, never accepted.
+      // Advertise Produce version 0 without accepting it: otherwise librdkafka assumes that compression is unsupported.
       minVersion: each.api.key === produceKey ? 0 : each.minVersion,
       maxVersion: each.maxVersion,
     }))

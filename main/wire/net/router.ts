@@ -1,5 +1,5 @@
-// From a request frame to the handler that serves it, and from what the handler says to the bytes of the answer.
-// What Kafka refuses by closing the connection leaves here as RequestRefused.
+// Maps request frames to handlers and encodes their responses. Where Kafka would reject a request by closing the
+// connection, the router throws RequestRefused.
 
 import { int16At, int32At } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
@@ -15,7 +15,7 @@ import { advertisedVersions, type AdvertisedVersions, type Route } from './route
 
 export type RefusalKind = 'unknown-api' | 'unsupported-version' | 'undecodable';
 
-/** The request can't be answered: Kafka closes the connection. */
+/** The request cannot be served. Kafka closes the connection in this case. */
 export class RequestRefused extends Error {
   override readonly name = 'RequestRefused';
   readonly kind: RefusalKind;
@@ -25,18 +25,21 @@ export class RequestRefused extends Error {
   }
 }
 
-/** Thrown by a handler where Kafka answers by closing (Produce with acks=0 that failed); closes without an outcry. */
+/**
+ * Thrown by a handler to close the connection as Kafka would, for example after a failed Produce with acks=0. It is not
+ * treated as a handler failure.
+ */
 export class CloseConnection extends Error {
   override readonly name = 'CloseConnection';
 }
 
-/** Where requests come from: a connection, or an Envelope that carries one from another node. */
+/** The origin of a request: a connection, or an Envelope forwarded by another node. */
 export type RequestSource = {
   readonly connectionId: string;
   readonly clientAddress: string;
-  /** Changes when the client authenticates: holds for the requests that are opened from then on. */
+  /** Updated when the client authenticates. The new value applies to requests opened after that. */
   principal: string;
-  /** The login was that of a delegation token. */
+  /** True if the client authenticated with a delegation token. */
   isByToken?: boolean;
   clientSoftware: ClientSoftware | null;
 };
@@ -52,7 +55,7 @@ const headerBytesMin = 8;
 export class Router {
   readonly listener: ListenerKind;
   readonly listenerName: string;
-  /** What ApiVersions answers on this listener. */
+  /** The version ranges that ApiVersions reports on this listener. */
   readonly advertised: readonly AdvertisedVersions[];
   readonly #routesByKey: (Route | undefined)[] = [];
 
@@ -70,14 +73,14 @@ export class Router {
     }
   }
 
-  /** Whether the request in this frame may start before those ahead of it are answered. */
+  /** Whether the request in this frame may start before earlier requests have completed. */
   isPipelined(frame: Buffer): boolean {
     return frame.length >= headerBytesMin && this.#routesByKey[int16At(frame, 0)]?.isPipelined === true;
   }
 
   /**
-   * Finds the route and decodes the request. Gives finished bytes instead for an ApiVersions from the future, the one
-   * request that is answered in a version it did not ask for. Throws RequestRefused for all else that is not served.
+   * Finds the route and decodes the request. For an unsupported version of ApiVersions it returns an encoded version 0
+   * response instead. Throws RequestRefused for any other request that cannot be served.
    */
   open(frame: Buffer, source: RequestSource, receivedMs: number): OpenedRequest | EncodedChunks {
     if (frame.length < headerBytesMin) {
@@ -107,13 +110,13 @@ export class Router {
     }
   }
 
-  /** The whole response frame, length first. */
+  /** Encodes the complete response frame, including the length prefix. */
   encode(opened: OpenedRequest, response: unknown): EncodedChunks {
     const { context, route } = opened;
     return encodeResponse(route.api, context.apiVersion, context.correlationId, response as object);
   }
 
-  /** Serves one frame outside a connection (Envelope) and gives the response with header, without length. */
+  /** Serves a frame that arrived in an Envelope. Returns the response with its header but without the length prefix. */
   async answer(frame: Buffer, source: RequestSource, receivedMs: number): Promise<Buffer | null> {
     const opened = this.open(frame, source, receivedMs);
     let encoded: EncodedChunks;
@@ -158,7 +161,9 @@ export function isOpened(request: OpenedRequest | EncodedChunks): request is Ope
   return 'route' in request;
 }
 
-/** Version 0, error 35 and the one range that the client must know to ask again. */
+/**
+ * Builds a version 0 response with UNSUPPORTED_VERSION and the supported range of ApiVersions, so the client can retry.
+ */
 function unsupportedApiVersions(frame: Buffer, found: Route): EncodedChunks {
   return encodeResponse(apiVersionsApi, 0, int32At(frame, 4), {
     errorCode: ErrorCode.UNSUPPORTED_VERSION,

@@ -18,7 +18,7 @@ afterEach(async () => {
   for (const { server } of real.splice(0)) await server.close();
 });
 
-/** A server on node 1 of a simulated world and a client on node 2. */
+/** Starts a server on node 1 of a simulated world, and returns a function that connects a client from node 2. */
 async function simulated(
   handlers: TestHandlers = {},
   options: Partial<RpcClientOptions> = {},
@@ -42,8 +42,8 @@ async function simulated(
 
 const beat = { groupId: 'g', generationId: 1, memberId: 'm' };
 
-describe('on real sockets', () => {
-  it('asks for versions, then sends and reads answers as types', async () => {
+describe('RpcClient on real sockets', () => {
+  it('negotiates versions, then sends requests and decodes their responses', async () => {
     const started = await startTestServer();
     real.push(started);
     const client = await RpcClient.connect({
@@ -64,8 +64,8 @@ describe('on real sockets', () => {
   });
 });
 
-describe('in the simulated world', () => {
-  it('pipelines, and each answer finds its request', async () => {
+describe('RpcClient on a simulated network', () => {
+  it('pipelines requests and matches each response to its request', async () => {
     const { world, connect } = await simulated({
       heartbeat: (_context, request) => ({ throttleTimeMs: request.generationId }),
     });
@@ -76,7 +76,7 @@ describe('in the simulated world', () => {
     expect(answers.map((each) => each.throttleTimeMs)).toEqual(Array.from({ length: 50 }, (_, index) => index));
   });
 
-  it('a request that is not answered in time ends the connection and all requests on it', async () => {
+  it('closes the connection and fails all pending requests when one times out', async () => {
     let answerLate = (): void => undefined;
     const heartbeat = (): Promise<object> => new Promise((resolve) => (answerLate = () => resolve({})));
     const { world, server, connect } = await simulated({ heartbeat });
@@ -97,7 +97,7 @@ describe('in the simulated world', () => {
     expect(server.server.counters.connectionsOpen).toBe(0);
   });
 
-  it('an early deadline behind a late one is kept', async () => {
+  it('honors a short timeout queued behind a long one', async () => {
     const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
     client.send(heartbeatApi, beat, { timeoutMs: 10_000 }).catch(() => undefined);
@@ -108,7 +108,7 @@ describe('in the simulated world', () => {
     expect(world.nowMs - startMs).toBe(100);
   });
 
-  it('answered requests leave no deadline behind', async () => {
+  it('does not time out a request that has completed', async () => {
     const { world, connect } = await simulated();
     const client = await connect();
     await world.settle(client.send(heartbeatApi, beat, { timeoutMs: 100 }));
@@ -116,7 +116,7 @@ describe('in the simulated world', () => {
     expect(client.isOpen).toBe(true);
   });
 
-  it('a killed server fails what has no answer', async () => {
+  it('fails pending requests when the server is killed', async () => {
     const { world, connect } = await simulated({ heartbeat: () => new Promise(() => undefined) });
     const client = await connect();
     const pending = client.send(heartbeatApi, beat);
@@ -125,7 +125,7 @@ describe('in the simulated world', () => {
     await expect(world.settle(pending)).rejects.toMatchObject({ code: 'closed' });
   });
 
-  it('more requests than allowed are refused at once', async () => {
+  it('rejects requests beyond the in-flight limit immediately', async () => {
     const { connect } = await simulated({}, { inFlightMax: 2 });
     const client = await connect();
     client.send(heartbeatApi, beat).catch(() => undefined);
@@ -133,7 +133,7 @@ describe('in the simulated world', () => {
     await expect(client.send(heartbeatApi, beat)).rejects.toMatchObject({ code: 'overloaded' });
   });
 
-  it('a server that answers something else is left', async () => {
+  it('closes the connection on a malformed or mismatched response', async () => {
     for (const bytes of [
       Buffer.from('HTTP/1.1 400 Bad Request\r\n'),
       Buffer.from('000000080000006300000000', 'hex'),
@@ -165,7 +165,7 @@ describe('in the simulated world', () => {
     }
   });
 
-  it('negotiation falls back when the server knows no such ApiVersions', async () => {
+  it('retries ApiVersions with an older version after UNSUPPORTED_VERSION', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const listener = await world.runtimeFor(1).network.listen({ host: 'x', port: 0 }, (connection) => {
       connection.handle({
@@ -197,7 +197,7 @@ describe('in the simulated world', () => {
   });
 });
 
-describe('connections by node id', () => {
+describe('NodeConnections', () => {
   async function pool(): Promise<{
     world: SimulatedWorld;
     connections: NodeConnections;
@@ -226,7 +226,7 @@ describe('connections by node id', () => {
     return { world, connections, start, move: (to) => (port = to) };
   }
 
-  it('one connection serves all requests, in order of the calls', async () => {
+  it('sends all requests over one connection, in call order', async () => {
     const { world, connections, start } = await pool();
     const { server } = await start();
     const order: number[] = [];
@@ -241,12 +241,12 @@ describe('connections by node id', () => {
     expect(connections.isConnected(1)).toBe(true);
   });
 
-  it('a node that nobody knows is unreachable', async () => {
+  it('reports a node without a known endpoint as unreachable', async () => {
     const { connections } = await pool();
     await expect(connections.send(9, heartbeatApi, beat)).rejects.toMatchObject({ code: 'unreachable' });
   });
 
-  it('after a failure the next try waits for the backoff, and a node that is back is found', async () => {
+  it('backs off after a failure and reconnects when the node returns', async () => {
     const { world, connections, start, move } = await pool();
     move(9999);
     const attempt = (): Promise<unknown> => world.settle(connections.send(1, heartbeatApi, beat));
@@ -267,8 +267,8 @@ describe('connections by node id', () => {
   });
 });
 
-describe('the server under a virtual clock', () => {
-  it('closes connections that were idle for too long and no others', async () => {
+describe('RpcServer with a virtual clock', () => {
+  it('closes only connections that exceed the idle timeout', async () => {
     const world = new SimulatedWorld({ seed: 31 });
     const { server } = await startTestServer({}, { connectionIdleMsMax: 10_000 }, world.runtimeFor(1));
     const { clock, network } = world.runtimeFor(2);
@@ -283,7 +283,7 @@ describe('the server under a virtual clock', () => {
     expect(server.counters).toMatchObject({ connectionsIdleClosed: 1, connectionsOpen: 1 });
   });
 
-  it('closes none where connections.max.idle.ms is negative', async () => {
+  it('keeps idle connections open when connections.max.idle.ms is negative', async () => {
     const world = new SimulatedWorld({ seed: 32 });
     const { server } = await startTestServer({}, { connectionIdleMsMax: -1 }, world.runtimeFor(1));
     const { clock, network } = world.runtimeFor(2);

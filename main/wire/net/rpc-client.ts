@@ -1,5 +1,6 @@
-// One connection to a node, for requests of ours: pipelined, answered in order, each with a deadline. A request that
-// times out ends the connection, as in Kafka: the answers behind it would be late too. Whoever uses it reconnects.
+// A client connection to one node. Requests are pipelined, complete in order, and each has a deadline. As in Kafka, a
+// timeout closes the connection, because all later responses would be late too. The caller is responsible for
+// reconnecting.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../protocol/errors.ts';
@@ -21,15 +22,15 @@ export type RpcClientOptions = {
   readonly port: number;
   readonly clientId: string;
   readonly connectTimeoutMs?: number;
-  /** For requests that do not say otherwise; `request.timeout.ms`. */
+  /** The default timeout for requests (`request.timeout.ms`). */
   readonly requestTimeoutMs?: number;
-  /** Requests without an answer; one more is refused with NetworkError 'overloaded'. */
+  /** Maximum number of pending requests. Further requests fail with NetworkError 'overloaded'. */
   readonly inFlightMax?: number;
-  /** For every kind of answer; default: what fits the kind. */
+  /** Overrides the response size limit, which by default depends on the API. */
   readonly responseBytesMax?: number;
-  /** Asks the node which versions it serves before anything else. Without it the newest of ours are sent. */
+  /** Sends ApiVersions before any other request. Without it, requests use the latest stable version. */
   readonly negotiate?: boolean;
-  /** Absent: plaintext, as nobody. */
+  /** If absent, the connection uses plaintext without authentication. */
   readonly security?: PeerSecurity | null;
   readonly software?: { readonly name: string; readonly version: string };
   readonly onClose?: (reason: Error | null) => void;
@@ -37,11 +38,14 @@ export type RpcClientOptions = {
 
 export type SendOptions = {
   readonly timeoutMs?: number;
-  /** Default: the newest that both sides have. */
+  /** Defaults to the latest version that both sides support. */
   readonly version?: number;
 };
 
-/** A node that was asked is taken at its word: twice what a follower asks for at most. */
+/**
+ * Buffers for responses up to this size are allocated as soon as their length is known. It is twice the size of a
+ * follower's largest fetch.
+ */
 const trustedResponseBytesMax = 20 * 1024 * 1024;
 
 const defaults = {
@@ -51,12 +55,12 @@ const defaults = {
   software: { name: 'highwater', version: '0.1.0' },
 };
 
-/** A request, or a function that writes it for the version that both sides speak: fields come and go. */
+/** A request body, or a function that builds it for the negotiated version when its fields differ between versions. */
 export type BodyFor<Q> = Writable<Q> | ((version: number) => Writable<Q>);
 
 const correlationIdBytes = 4;
 
-/** A login is repeated after this share of the time for which it holds, as by Kafka's clients. */
+/** Re-authenticate after this fraction of the session lifetime, as Kafka's clients do. */
 const loginRenewalShare = 0.85;
 
 type PendingRequest = {
@@ -73,16 +77,16 @@ export class RpcClient {
   readonly #connection: Connection;
   readonly #splitter: FrameSplitter;
   readonly #pending: PendingRequest[] = [];
-  /** By API key, once asked for. */
+  /** The node's supported versions by API key, or null before negotiation. */
   #served: Map<number, VersionRange> | null = null;
   #apiVersions: ApiVersionsResponse | null = null;
   #nextCorrelationId = 0;
   #isOpen = true;
   #deadlineTimer: Timer | null = null;
   #armedForMs = Infinity;
-  /** Monotonic time from which the login is repeated before anything else is sent (KIP-368). */
+  /** Monotonic time after which the client re-authenticates before sending the next request (KIP-368). */
   #renewLoginAtMs = Infinity;
-  /** Set while that happens: requests wait behind it. */
+  /** The re-authentication in progress, if any. New requests wait for it. */
   #renewal: Promise<void> | null = null;
 
   private constructor(options: RpcClientOptions, connection: Connection) {
@@ -98,7 +102,7 @@ export class RpcClient {
     });
   }
 
-  /** Throws NetworkError, 'damaged' when the node does not speak Kafka. */
+  /** Throws NetworkError. Its code is 'damaged' if the node does not speak the Kafka protocol. */
   static async connect(options: RpcClientOptions): Promise<RpcClient> {
     const { host, port, network, security } = options;
     const timeoutMs = options.connectTimeoutMs ?? defaults.connectTimeoutMs;
@@ -117,12 +121,15 @@ export class RpcClient {
     return this.#pending.length;
   }
 
-  /** What the node said of itself; null without `negotiate`. A listener with a login takes the question once only. */
+  /**
+   * The node's ApiVersions response, or null without `negotiate`. It is kept because a SASL listener accepts only one
+   * ApiVersions request before the login.
+   */
   get apiVersions(): ApiVersionsResponse | null {
     return this.#apiVersions;
   }
 
-  /** The version that `send` takes for an API; throws UnsupportedVersionError where both sides have none in common. */
+  /** The version that `send` uses for an API. Throws UnsupportedVersionError if there is no common version. */
   versionOf(api: Api): number {
     const newest = latestStableVersion(api);
     if (this.#served === null) return newest;
@@ -134,12 +141,14 @@ export class RpcClient {
     return version;
   }
 
-  /** False: the node said which APIs it serves, and this is none of them. */
+  /** False only if versions were negotiated and the node did not list this API. */
   serves(api: Api): boolean {
     return this.#served?.has(api.key) ?? true;
   }
 
-  /** Sends at once and gives the decoded answer. Byte fields of `body` must not change until they are sent. */
+  /**
+   * Sends a request and resolves to its decoded response. Byte fields of `body` must not change until they are sent.
+   */
   send<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, options: SendOptions = {}): Promise<P> {
     if (this.#options.clock.monotonicMs() >= this.#renewLoginAtMs) this.#renewLogin();
     if (this.#renewal !== null) return this.#renewal.then(() => this.#transmit(api, body, options));
@@ -168,7 +177,7 @@ export class RpcClient {
     });
   }
 
-  /** Sends a request that has no answer (Produce with acks=0). False when the connection is closed. */
+  /** Sends a request that has no response (Produce with acks=0). Returns false if the connection is closed. */
   post<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = this.versionOf(api as Api)): boolean {
     if (!this.#isOpen) return false;
     const correlationId = this.#nextCorrelationId;
@@ -178,7 +187,7 @@ export class RpcClient {
     return true;
   }
 
-  /** Ends the connection; requests without an answer fail with NetworkError 'closed'. */
+  /** Closes the connection. Pending requests fail with NetworkError 'closed'. */
   close(): void {
     this.#close(new NetworkError('closed', `the connection to ${this.#where} was closed here`));
   }
@@ -187,7 +196,7 @@ export class RpcClient {
     return `${this.#options.host}:${this.#options.port}`;
   }
 
-  /** Throws NetworkError 'handshake' when the other side does not take it. */
+  /** Throws NetworkError 'handshake' if the node rejects the login. */
   async #logIn(): Promise<void> {
     const { security, clock, connectTimeoutMs } = this.#options;
     const logIn = security?.logIn ?? null;
@@ -205,11 +214,13 @@ export class RpcClient {
     }
   }
 
-  /** Answers to what was sent before may still come: the other side takes up one request after another. */
+  /**
+   * Re-authenticates without waiting for pending responses, which is safe because the node processes requests in order.
+   */
   #renewLogin(): void {
     this.#renewLoginAtMs = Infinity;
     this.#renewal = this.#logIn().catch(() => undefined);
-    // Not at once: what waits is sent first.
+    // Clear it in a later tick, so that the waiting requests are sent before any new ones.
     void this.#renewal.then(() => this.#options.clock.soon(() => (this.#renewal = null)));
   }
 
@@ -239,7 +250,7 @@ export class RpcClient {
     }
   }
 
-  /** Whatever is wrong with an answer ends this connection, and what was asked over it, and nothing else. */
+  /** A malformed response closes this connection and fails its pending requests. The error never propagates further. */
   #onData(chunk: Buffer): void {
     try {
       this.#splitter.push(chunk, (frame) => {
@@ -280,7 +291,7 @@ export class RpcClient {
     this.#deadlineTimer = this.#options.clock.at(deadlineMs, () => this.#checkDeadlines());
   }
 
-  /** One timer for all requests: answered ones leave it armed, and it looks for the next deadline when it fires. */
+  /** All requests share one timer. Completed requests leave it armed, and it finds the next deadline when it fires. */
   #checkDeadlines(): void {
     this.#deadlineTimer = null;
     this.#armedForMs = Infinity;
@@ -305,7 +316,7 @@ export class RpcClient {
   }
 }
 
-/** An ApiVersions request that the node does not know in this version is answered in version 0 with error 35. */
+/** A node that does not support the requested ApiVersions version responds in version 0, with UNSUPPORTED_VERSION. */
 function decodeResponse({ api, version }: PendingRequest, frame: Buffer): unknown {
   const reader = new WireReader(frame);
   readResponseHeader(reader, api, version);
