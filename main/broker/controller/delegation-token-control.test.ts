@@ -1,4 +1,5 @@
-// Delegation tokens at the controller: who may have one made, renewed and ended, in Kafka's errors; what is written.
+// Tests delegation tokens at the controller: who may create, renew and expire them, the error codes, and the records
+// written.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -85,8 +86,8 @@ class Controller {
   }
 }
 
-describe('a token that is made', () => {
-  it('belongs to who asks, for as long as the settings and the request allow', () => {
+describe('CreateDelegationToken', () => {
+  it('makes the requester the owner and caps the lifetime by the broker settings and the request', () => {
     const controller = new Controller();
     const { tokenId, hmac, ...made } = controller.create(alice, { renewers: renewedBy('bob'), maxLifetimeMs: hourMs });
     expect(made).toMatchObject({
@@ -99,7 +100,7 @@ describe('a token that is made', () => {
       maxTimestampMs: controller.wallMs + hourMs,
     });
     expect(hmac).toHaveLength(64);
-    // The log has the id and no secret.
+    // The metadata log stores the token id but not the HMAC.
     expect(controller.image.delegationTokens.get(tokenId)).toEqual({
       owner: 'User:alice',
       requester: 'User:alice',
@@ -115,7 +116,7 @@ describe('a token that is made', () => {
     });
   });
 
-  it('for another owner names both, in versions that can', () => {
+  it('reports owner and requester separately from version 3 on', () => {
     const forBob = { ownerPrincipalType: 'User', ownerPrincipalName: 'bob' };
     const controller = new Controller();
     expect(controller.create(alice, forBob)).toMatchObject({
@@ -126,8 +127,8 @@ describe('a token that is made', () => {
   });
 });
 
-describe('a token', () => {
-  it('is renewed by its owner and renewers, never past its end', () => {
+describe('RenewDelegationToken and ExpireDelegationToken', () => {
+  it('only the owner and renewers can renew a token, up to its maximum lifetime', () => {
     const controller = new Controller();
     const { hmac, maxTimestampMs, tokenId } = controller.create(alice, { renewers: renewedBy('bob') });
     controller.wallMs += hourMs;
@@ -145,7 +146,7 @@ describe('a token', () => {
     expect(controller.image.delegationTokens.get(tokenId)?.expirationTimestamp).toBe(maxTimestampMs);
   });
 
-  it('ends at once, or at a time that is given', () => {
+  it('expires a token immediately or after the given period', () => {
     const controller = new Controller();
     const { hmac, tokenId } = controller.create(alice);
     expect(controller.expire(carol, hmac)).toMatchObject({ errorCode: ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH });
@@ -156,7 +157,7 @@ describe('a token', () => {
     expect(controller.expire(alice, hmac)).toMatchObject({ errorCode: ErrorCode.DELEGATION_TOKEN_NOT_FOUND });
   });
 
-  it('that has expired is neither renewed nor given another end, and is swept away', () => {
+  it('an expired token cannot be renewed or extended, and is removed by the sweep', () => {
     const controller = new Controller();
     const expired = controller.create(alice);
     controller.wallMs += 2 * hourMs + 1;
@@ -170,7 +171,7 @@ describe('a token', () => {
   });
 });
 
-describe('there is no token', () => {
+describe('rejected token requests', () => {
   const codes = (controller: Controller, client: Requester): number[] => [
     controller.create(client).errorCode,
     controller.renew(client, Buffer.alloc(64)).errorCode,
@@ -187,12 +188,12 @@ describe('there is no token', () => {
       { ...alice, isByToken: true },
       ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
     ],
-  ])('%s', (_when, controller, client, code) => {
+  ])('rejects all token APIs %s', (_when, controller, client, code) => {
     expect(codes(controller, client)).toEqual([code, code, code]);
     expect(controller.image.delegationTokens.size).toBe(0);
   });
 
-  it('that something else than a user could renew', () => {
+  it('rejects a renewer whose principal type is not User', () => {
     const renewers = [{ principalType: 'Group', principalName: 'x' }];
     expect(new Controller().create(alice, { renewers }).errorCode).toBe(ErrorCode.INVALID_PRINCIPAL_TYPE);
   });

@@ -1,5 +1,5 @@
-// CreateDelegationToken, RenewDelegationToken, ExpireDelegationToken (KIP-48, KIP-373, KIP-900) as Kafka's
-// DelegationTokenControlManager decides them, and the removal of tokens that have expired.
+// Decision functions for CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken (KIP-48, KIP-373,
+// KIP-900), modeled on Kafka's DelegationTokenControlManager. Also removes expired tokens.
 
 import {
   isOwnerOrRenewer,
@@ -27,14 +27,14 @@ import type {
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import { recordsPerRunMax, type ControllerView, type Decision } from './decision.ts';
 
-/** 3.6-IV2: nodes before it don't know the records. */
+/** metadata.version 3.6-IV2, the first that supports delegation token records. */
 const metadataVersionMin = 14;
 const userType = 'User';
-/** From this version on a token may be made for somebody else, and the answer says by whom. */
+/** From this API version on, a token can be created for another owner, and the response includes the requester. */
 const requesterVersionMin = 3;
 export const noTokenTimestamp = -1;
 
-/** What is told where none was made. */
+/** The response fields for a request that created no token. */
 export const noToken: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
   principalType: '',
   principalName: '',
@@ -98,7 +98,7 @@ export function createDelegationToken(
   return { records: [tokenRecord(record)], response };
 }
 
-/** Whose token is asked for: the requester's own, unless another owner is named. */
+/** Returns the owner of the requested token: the principal named in the request, or else the requester. */
 export function ownerOf(request: CreateDelegationTokenRequest, { principal }: Requester): string {
   const { ownerPrincipalType, ownerPrincipalName } = request;
   return ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : principal;
@@ -135,13 +135,13 @@ export function expireDelegationToken(
   return changed(token, wallMs + expiryTimePeriodMs);
 }
 
-/** Those that can't be used any more. */
+/** Returns removal records for expired tokens, at most `recordsPerRunMax` per call. */
 export function removeExpiredTokens({ image, wallMs }: ControllerView): MetadataRecord[] {
   const expired = [...image.delegationTokens.values()].filter((token) => isExpired(token, wallMs));
   return expired.slice(0, recordsPerRunMax).map(removal);
 }
 
-/** The token, or why it can't be changed. */
+/** Returns the token with this HMAC, or an error code if it cannot be changed. */
 function tokenToChange(view: ControllerView, hmac: Buffer, client: Requester): DelegationTokenRecord | number {
   if (!mayUseTokenApis(client)) return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
   const access = tokenAccess(view);
@@ -165,7 +165,8 @@ type Change = { readonly errorCode: number; readonly expiryTimestampMs: number; 
 
 function unchanged(errorCode: number): Decision<Change> {
   const isAsked = errorCode !== ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
-  // Kafka's controller leaves the time at zero where it was asked at all.
+  // Kafka returns -1 if the request is not allowed at all, and leaves the timestamp at 0 for the errors that its
+  // controller produces.
   return { records: [], response: { errorCode, expiryTimestampMs: isAsked ? 0 : noTokenTimestamp, throttleTimeMs: 0 } };
 }
 

@@ -1,6 +1,9 @@
-// Brokers whose session is over leave their partitions in runs of a thousand: decided at once, those of a large cluster
-// would keep everybody else waiting. What a broker led comes first, and is committed before the rest takes the controller's
-// time. Its fencing comes last: a controller that takes over meanwhile finds it unfenced, waits for its session and begins anew.
+// Removes brokers whose session has expired from their partitions, in batches of 1,000 partitions. In a large cluster,
+// a single decision for all partitions would block every other request.
+//
+// Partitions that the broker led are handled first, and their new leaders are committed before the remaining ISR
+// changes start. The fencing record is written last. If the controller fails over midway, the new controller sees an
+// unfenced broker, waits for its session to expire, and repeats the process.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -16,23 +19,29 @@ type Places = { readonly led: Place[]; readonly followed: Place[] };
 
 export type DepartingBrokersOptions = {
   readonly clock: Clock;
-  /** Null: this node is not the active controller any more. */
+  /** Returns null once this node is no longer the active controller. */
   readonly image: () => MetadataImage | null;
-  /** The broker was heard of again. */
+  /** Whether the broker has resumed heartbeating. */
   readonly hasSession: (brokerId: number) => boolean;
-  /** `onWritten`: only when the controller could take the decision. Resolves when it is committed, or never will be. */
+  /**
+   * Runs a decision on the controller. `onWritten` is called only if its records were appended. Resolves when they are
+   * committed or have failed.
+   */
   readonly decide: (
     decision: (view: ControllerView) => readonly MetadataRecord[],
     onWritten?: () => void,
   ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
-  /** It has left, came back, or could not be fenced. */
+  /** Called when processing of a broker ends: it was fenced, resumed heartbeating, or could not be fenced. */
   readonly onOver: (brokerId: number) => void;
 };
 
 export class DepartingBrokers {
   readonly #options: DepartingBrokersOptions;
-  /** The first is under way: each sees what became of the one before. */
+  /**
+   * Queue of brokers; the first is in progress. They are processed one at a time, so that each sees the results for the
+   * previous one.
+   */
   readonly #brokers: number[] = [];
   #left: Places | null = null;
 
@@ -87,7 +96,7 @@ function placesOf(image: MetadataImage, brokerId: number): Places {
   return { led, followed };
 }
 
-/** Those that are still there, as they are now. */
+/** Looks up the current state of the given partitions, skipping any that have been deleted. */
 function* found(view: ControllerView, places: readonly Place[]): Generator<PlacedPartition> {
   for (const { topicId, index } of places) {
     const topic = view.image.topics.byId.get(topicId);

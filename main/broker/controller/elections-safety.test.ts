@@ -1,6 +1,8 @@
-// The promise behind every election: a leader that is elected cleanly has all that was acknowledged. Random histories
-// of brokers that die, lose their disk's last writes, return and fall behind, while replicas move and settings change,
-// against a model of who holds what. And when all are back, somebody leads.
+// Randomized test of the election safety property: a cleanly elected leader has every acknowledged record.
+//
+// In each history, brokers crash, lose unflushed writes, restart and fall behind, while replicas are reassigned and
+// configs change. A model tracks which replicas have all acknowledged records. At the end all brokers restart, and
+// every partition must have a leader.
 
 import { expect, it } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -95,7 +97,7 @@ class History {
       previousBrokerEpoch: how === 'clean' ? (previous?.epoch ?? -1) : -1,
     });
     if (how === 'unclean') {
-      // Power loss: what was not flushed is gone. Whoever holds less than all is no holder any more.
+      // Simulate a power loss: a replica may lose unflushed records, and then no longer counts as a holder.
       for (const model of this.#models.values()) if (this.#random.below(2) === 0) model.holders.delete(id);
     }
     this.#replay(registered.records);
@@ -111,7 +113,7 @@ class History {
     this.#replay(brokerHeartbeat(this.#view, request).records);
   }
 
-  /** One thing happens. */
+  /** Applies one random event. */
   step(): void {
     const dice = this.#random.below(13);
     const id = brokerIds[this.#random.below(brokerIds.length)] ?? 1;
@@ -130,7 +132,7 @@ class History {
     }
   }
 
-  /** A leader drops a follower, or takes one in that has caught up with it. */
+  /** Has a leader remove a follower from the ISR, or add one that has caught up. */
   #changeIsr(): void {
     const partitions = [...this.#partitions];
     const [index, partition] = partitions[this.#random.below(partitions.length)] ?? [];
@@ -153,7 +155,8 @@ class History {
     const topicId = this.image.topics.byName.get('t')?.id ?? '';
     const request = { brokerId: leader, brokerEpoch: epochOf(leader), topics: [{ topicId, partitions: [requested] }] };
     const { records } = alterPartition(this.#view, request, 3);
-    // The leader vouches for it. It may lead at once, where that ends a reassignment.
+    // The leader only adds a replica that has caught up. Update the model before the replay, because the change may
+    // complete a reassignment and elect that replica immediately.
     if (records.length > 0 && newIsr.includes(other)) this.#models.get(index)?.holders.add(other);
     this.#replay(records);
   }
@@ -191,7 +194,7 @@ class History {
       const model = this.#models.get(index);
       if (model === undefined || model.before === now) continue;
       const { before } = model;
-      // Who is no replica any more deletes its log.
+      // A broker that is removed from the replica set deletes its log.
       for (const id of model.holders) if (!now.replicas.includes(id)) model.holders.delete(id);
       expect(now.partitionEpoch).toBeGreaterThan(before.partitionEpoch);
       const leaderEpochMin = before.leaderEpoch + (now.leader === before.leader ? 0 : 1);
@@ -201,7 +204,7 @@ class History {
       expect(now.eligibleLeaderReplicas.some((id) => now.inSyncReplicas.includes(id))).toBe(false);
       const isElection = now.leaderEpoch !== before.leaderEpoch && now.leader !== noLeader;
       if (isElection && now.leaderRecoveryState === 1) {
-        // The last resort: what the others have more is given up, openly.
+        // An unclean election explicitly gives up any records that only other replicas have.
         model.holders = new Set([now.leader]);
       } else if (isElection) {
         expect(
@@ -214,17 +217,20 @@ class History {
     }
   }
 
-  /** The leader writes; with enough in sync it is acknowledged, and those outside the ISR miss it. */
+  /** Simulates a write. If the ISR is large enough, the write is acknowledged and replicas outside the ISR miss it. */
   #acknowledge(model: Model, now: PartitionRegistration): void {
-    // Who is in the ISR has what the leader has.
+    // Every ISR member has all of the leader's records.
     for (const id of now.inSyncReplicas) model.holders.add(id);
     const needed = Math.min(this.#minInSyncReplicas, now.replicas.length);
     if (now.inSyncReplicas.length >= needed) model.holders = new Set(now.inSyncReplicas);
   }
 }
 
-it.each(Array.from({ length: 100 }, (_, seed) => seed))('seed %i', (seed) => {
-  const history = new History(seed);
-  for (let count = 0; count < 150; count++) history.step();
-  history.end();
-});
+it.each(Array.from({ length: 100 }, (_, seed) => seed))(
+  'a cleanly elected leader has every acknowledged record (seed %i)',
+  (seed) => {
+    const history = new History(seed);
+    for (let count = 0; count < 150; count++) history.step();
+    history.end();
+  },
+);

@@ -1,4 +1,4 @@
-// Levels of features: UpdateFeatures, within what every registered node supports. Pure.
+// Pure decision function for UpdateFeatures. A feature level must be supported by every registered node.
 
 import { toBrokerId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -37,7 +37,7 @@ export function updateFeatures(
     }),
   }));
   const failed = results.find((result) => result.errorCode !== ErrorCode.NONE);
-  // One error for all: nothing is done unless all of it is.
+  // The request is atomic: if one update fails, none is applied, and the response has a single top-level error.
   const isFailed = failed !== undefined;
   const response = {
     throttleTimeMs: 0,
@@ -85,7 +85,8 @@ function updateFeature(view: ControllerView, update: FeatureUpdate, upgradeType:
     if (level < current) refuse("Can't downgrade the version of this feature.");
     const refusal = view.kraftUpgradeRefusal(level);
     if (refusal !== null) throw new ApiError(ErrorCode.INVALID_UPDATE_VERSION, refusal);
-    // Raft writes the level itself; the answer waits for this one, which is written behind it.
+    // Raft writes the kraft.version record itself. This no-op is appended after it, so that the response waits until
+    // both are committed.
     return [{ name: 'NoOpRecord', version: 0, value: {} }];
   }
   const records = [featureRecord(feature, level)];

@@ -1,5 +1,5 @@
-// AlterPartition: a leader proposes a new ISR. Rejected unless the leader's epochs are current and every new member is
-// alive. Pure.
+// Pure decision function for AlterPartition, in which a leader proposes a new ISR. The proposal is rejected unless the
+// leader's epochs are current and every member of the new ISR is an active broker.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
@@ -59,7 +59,8 @@ function alterOne(
   if (partition === undefined) return failed(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
   const error = refusedBecause(view, brokerId, partition, requested);
   if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
-  // Not spread: V8 takes 3 µs for each property that is added to a copy, and a request has a thousand partitions.
+  // Object.assign avoids a spread: V8 takes 3 µs for each property added to a spread copy, and a request can have a
+  // thousand partitions.
   const record = partitionChange(
     Object.assign(changeBasis(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,
@@ -72,7 +73,8 @@ function alterOne(
     records.push(record);
     after = mergePartition(partition, record.value);
     const { leader } = record.value;
-    // The change completed a reassignment that takes the leadership away: the caller must fetch metadata.
+    // The change completed a reassignment that moved leadership to another broker, so the sender must refresh its
+    // metadata.
     if (leader !== leaderUnchanged && leader !== brokerId) return failed(partitionIndex, ErrorCode.NEW_LEADER_ELECTED);
   }
   return {
@@ -92,7 +94,7 @@ function refusedBecause(
   partition: PartitionRegistration,
   requested: RequestedPartition,
 ): number {
-  // A leader that knows more than this controller: most likely this one is no longer active.
+  // If the leader has a newer epoch than this controller knows, this controller is probably no longer active.
   if (requested.leaderEpoch > partition.leaderEpoch) return ErrorCode.NOT_CONTROLLER;
   if (requested.partitionEpoch > partition.partitionEpoch) return ErrorCode.NOT_CONTROLLER;
   if (requested.leaderEpoch < partition.leaderEpoch) return ErrorCode.FENCED_LEADER_EPOCH;
@@ -114,6 +116,7 @@ function isEligible(
 ): boolean {
   const broker = view.image.cluster.brokers.get(member.brokerId);
   if (broker === undefined || broker.isFenced || broker.inControlledShutdown) return false;
-  // A restarted broker has another epoch: what its old incarnation fetched proves nothing.
+  // A broker's epoch changes when it restarts. Fetches by its previous incarnation do not prove that it still has the
+  // data.
   return member.brokerEpoch === -1 || member.brokerEpoch === broker.epoch;
 }

@@ -1,4 +1,5 @@
-// What Kafka's controller wrote when brokers came and went, against what ours decides from the same image.
+// Replays metadata logs recorded from Apache Kafka. For each broker lifecycle event, this controller must generate the
+// same records from the same image.
 
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -26,7 +27,10 @@ function viewOf(image: MetadataImage): ControllerView {
 
 const heartbeat = { wantFence: false, wantShutDown: false, offlineLogDirs: [], cordonedLogDirs: null };
 
-/** What ours decides on the event that `trigger` records; null when it records none of interest. */
+/**
+ * Returns the records that this controller generates for the event behind `trigger`, or null if the record is not a
+ * broker lifecycle event.
+ */
 function decide(image: MetadataImage, trigger: MetadataRecord): readonly MetadataRecord[] | null {
   const view = viewOf(image);
   if (trigger.name === 'RegisterBrokerRecord') {
@@ -48,7 +52,7 @@ function decide(image: MetadataImage, trigger: MetadataRecord): readonly Metadat
 
 const text = (records: readonly MetadataRecord[]): string[] => records.map((record) => JSON.stringify(record)).sort();
 
-it('brokers that register, return, are fenced or shut down lead to Kafka’s records', () => {
+it('generates the same records as Kafka when brokers register, are unfenced, are fenced or shut down', () => {
   let sameCount = 0;
   let withManyRecords = 0;
   const differences: unknown[] = [];
@@ -57,7 +61,7 @@ it('brokers that register, return, are fenced or shut down lead to Kafka’s rec
     for (const batch of readMetadata(`${directory}/${file}`).batches) {
       const records = batch.records.map(({ record }) => record);
       let { image } = loader;
-      // Kafka's batches hold several decisions one after another: take each off the front.
+      // One of Kafka's batches can contain several consecutive decisions. Match them one at a time from the front.
       for (let at = 0; at < records.length;) {
         const found = records.slice(at).flatMap((trigger) => {
           const ours = decide(image, trigger);
@@ -85,7 +89,7 @@ it('brokers that register, return, are fenced or shut down lead to Kafka’s rec
     }
   }
   expect(differences).toEqual([]);
-  // Fencings, unfencings and registrations that moved more than a hundred leaders or ISRs each.
+  // Check that enough events were compared, including some that changed more than 100 leaders or ISRs.
   expect(sameCount).toBeGreaterThan(30);
   expect(withManyRecords).toBeGreaterThanOrEqual(10);
 });

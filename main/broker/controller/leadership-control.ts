@@ -1,4 +1,5 @@
-// Changes leaders and ISRs after a broker failed or returned, and runs requested elections. Pure.
+// Pure decision functions that update leaders and ISRs when a broker fails or returns, and that run requested
+// elections.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -15,17 +16,20 @@ import {
 import { ApiError, noError, recordsPerRunMax, type ControllerView, type Decision, type PartError } from './decision.ts';
 import { partitionChange, type Election, type PartitionChangeOptions } from './partition-change.ts';
 
-/** What happened; brokers by id. */
+/** A change in broker availability. Each field is a broker id. */
 export type BrokerEvent = {
-  /** No longer in any ISR, and no leader. */
+  /** This broker is removed from every ISR and loses its leaderships. */
   readonly removed?: number;
-  /** May lead from now on, though the image still has it as fenced. */
+  /** This broker may now lead, although the image still shows it as fenced. */
   readonly added?: number;
-  /** May have lost what it had: out of every ISR and ELR. */
+  /** This broker may have lost data, so it is removed from every ISR and ELR. */
   readonly uncleanShutdown?: number;
 };
 
-/** What a topic's settings say of elections. Each look walks every layer: a decision about many partitions asks once per topic. */
+/**
+ * The topic configs that affect elections. Each config lookup walks all config layers, so a decision about many
+ * partitions resolves them once per topic.
+ */
 export type TopicRules = { readonly minInSyncReplicas: number; readonly election: Election };
 
 export function rulesOf(view: ControllerView, topic: TopicImage): TopicRules {
@@ -35,7 +39,7 @@ export function rulesOf(view: ControllerView, topic: TopicImage): TopicRules {
   };
 }
 
-/** What every change of a partition needs to know; callers add what they aim at. */
+/** Returns the options common to every partition change. Callers add the target state. */
 export function changeBasis(
   view: ControllerView,
   topic: TopicImage,
@@ -56,7 +60,7 @@ export function changeBasis(
 
 export type PlacedPartition = readonly [TopicImage, number, PartitionRegistration];
 
-/** All partitions of the cluster, topic by topic. */
+/** Iterates over all partitions of the cluster, topic by topic. */
 export function* allPartitions(view: ControllerView): Generator<PlacedPartition> {
   for (const topic of view.image.topics.byId.values()) {
     for (const [index, partition] of topic.partitions) yield [topic, index, partition];
@@ -73,7 +77,6 @@ function isAffected(partition: PartitionRegistration, event: BrokerEvent): boole
   );
 }
 
-/** Where `isWanted`. */
 export function* partitionsWhere(
   view: ControllerView,
   isWanted: (partition: PartitionRegistration) => boolean,
@@ -81,7 +84,7 @@ export function* partitionsWhere(
   for (const placed of allPartitions(view)) if (isWanted(placed[2])) yield placed;
 }
 
-/** New leaders and ISRs for those of the partitions that the event concerns. */
+/** Returns the leader and ISR changes for those partitions in `among` that the event affects. */
 export function leadershipChanges(
   view: ControllerView,
   event: BrokerEvent,
@@ -99,7 +102,8 @@ export function leadershipChanges(
     if (!isAffected(partition, event)) continue;
     const rules = known.get(topic) ?? rulesOf(view, topic);
     known.set(topic, rules);
-    // Written out instead of spread: a large cluster comes here ten thousand times in a row.
+    // The options are listed explicitly because a spread is slower, and in a large cluster this runs ten thousand times
+    // in a row.
     const record = partitionChange({
       topicId: topic.id,
       partitionId,
@@ -122,7 +126,7 @@ const uncleanElection = 1;
 
 export function electLeaders(view: ControllerView, request: ElectLeadersRequest): Decision<ElectLeadersResponse> {
   const { electionType, topicPartitions } = request;
-  // Not even the type is looked at then, by Kafka neither.
+  // Like Kafka, skip even the validation of the election type if the list is empty.
   if (topicPartitions?.length === 0) {
     return { records: [], response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, replicaElectionResults: [] } };
   }
@@ -140,7 +144,7 @@ export function electLeaders(view: ControllerView, request: ElectLeadersRequest)
     for (const topic of view.image.topics.byName.values()) {
       const partitionResult = [...topic.partitions.keys()]
         .map((partitionId) => ({ partitionId, ...elect(topic.name, partitionId) }))
-        // Asked for all: those that need none are left out.
+        // When the request covers all partitions, omit those that need no election.
         .filter((result) => result.errorCode !== ErrorCode.ELECTION_NOT_NEEDED);
       results.push({ topic: topic.name, partitionResult });
     }
@@ -178,7 +182,7 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
     : refusal(ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE, 'The preferred leader was not available.');
 }
 
-/** Gives partitions back to their preferred leader where that one is in sync (`auto.leader.rebalance.enable`). */
+/** Moves leadership back to each preferred leader that is in sync (`auto.leader.rebalance.enable`). */
 export function balanceLeaders(view: ControllerView): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const [topic, index, partition] of allPartitions(view)) {

@@ -1,4 +1,5 @@
-// The quota of controller mutations: bursts pass and are paid for, strict clients are refused, others only told.
+// Tests the controller mutation quota: a burst is allowed and throttled afterwards. Strict clients are rejected while
+// throttled; others only receive a throttle time.
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -12,11 +13,11 @@ const client = { principal: 'User:ANONYMOUS', clientId: 'app' };
 const entity = [{ entityType: 'user', entityName: 'ANONYMOUS' }];
 const image = new Map([[quotaKey(entity), { entity, quotas: new Map([['controller_mutation_rate', 2]]) }]]);
 
-it('lets a burst pass, then refuses strict clients until it is paid for', async () => {
+it('allows a burst, then rejects strict clients until the token bucket has refilled', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const quotas = new MutationQuotas(world.runtimeFor(1).clock, new BrokerSettings({ 'node.id': '1' }));
   const strict = quotas.begin(image, client, true);
-  // Eleven seconds of two partitions each.
+  // The bucket holds 11 seconds of quota at 2 partitions per second.
   strict.use(22);
   expect(strict.throttleMs()).toBe(0);
   strict.use(10);

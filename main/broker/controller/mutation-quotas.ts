@@ -1,5 +1,6 @@
-// The quota of controller mutations (KIP-599): partitions that a client's requests create and delete, per second.
-// A bucket of tokens for each limit, as large as all samples together: bursts pass, and are paid for afterwards.
+// The controller mutation quota (KIP-599) limits how many partitions per second a client may create or delete. Each
+// quota has a token bucket that holds the allowance of all quota windows combined. A burst may overdraw the bucket, and
+// the client is then throttled until the balance is back at zero.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { closestQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';
@@ -10,13 +11,16 @@ import { ApiError } from './decision.ts';
 
 type Bucket = { tokens: number; refilledMs: number };
 
-/** More are never kept: the oldest go first. */
+/** The maximum number of buckets. The oldest are evicted first. */
 const bucketCountMax = 10_000;
 
 type MutationUse = {
-  /** Before partitions are made or removed; throws THROTTLING_QUOTA_EXCEEDED when the client must wait first. */
+  /**
+   * Call before creating or deleting partitions. Throws THROTTLING_QUOTA_EXCEEDED if a strict client is still
+   * throttled.
+   */
   use(count: number): void;
-  /** How long the client has to wait after all that was used. */
+  /** Returns how long the client must wait, given all mutations charged so far. */
   throttleMs(): number;
 };
 
@@ -31,7 +35,10 @@ export class MutationQuotas {
       settings.number('controller.quota.window.num') * settings.number('controller.quota.window.size.seconds');
   }
 
-  /** `isStrict`: the client understands the error. Others are only told to wait. */
+  /**
+   * `isStrict` is true if the client's API version supports THROTTLING_QUOTA_EXCEEDED. Other clients only receive a
+   * throttle time.
+   */
   begin(image: ClientQuotasImage, client: QuotaClient, isStrict: boolean): MutationUse {
     const limit = closestQuota(image, 'controller_mutation_rate', client);
     if (limit === null) return { use: () => {}, throttleMs: () => 0 };

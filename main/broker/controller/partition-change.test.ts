@@ -1,4 +1,4 @@
-// Who leads, who is in sync and who is eligible after a change of one partition.
+// Tests the leader, ISR and ELR that result from a change to one partition.
 
 import { describe, expect, it } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -23,7 +23,7 @@ function partition(fields: Partial<PartitionRegistration> = {}): PartitionRegist
   };
 }
 
-/** The partition after the change, or null when nothing changes. */
+/** Returns the partition after the change, or null if nothing changes. */
 function after(before: PartitionRegistration, alive: readonly number[], options: Partial<PartitionChangeOptions> = {}) {
   const record = partitionChange({
     topicId: 'abcdefghijklmnopqrstug',
@@ -38,29 +38,29 @@ function after(before: PartitionRegistration, alive: readonly number[], options:
   return record?.name === 'PartitionChangeRecord' ? mergePartition(before, record.value) : null;
 }
 
-describe('an election', () => {
+describe('leader election', () => {
   it('keeps a leader that is alive and in sync', () => {
     expect(after(partition(), [1, 2, 3])).toBeNull();
   });
 
-  it('takes the first replica in order that is in sync', () => {
+  it('elects the first in-sync replica in assignment order', () => {
     const now = after(partition({ inSyncReplicas: [1, 3] }), [2, 3], { inSyncReplicas: [3] });
     expect(now).toMatchObject({ leader: 3, leaderEpoch: 6, partitionEpoch: 8, inSyncReplicas: [3] });
   });
 
-  it('goes back to the preferred leader only when asked', () => {
+  it('returns to the preferred leader only in a preferred election, and only if it is in sync', () => {
     expect(after(partition({ leader: 2 }), [1, 2, 3])).toBeNull();
     expect(after(partition({ leader: 2 }), [1, 2, 3], { election: 'preferred' })).toMatchObject({ leader: 1 });
     const lagging = partition({ leader: 2, inSyncReplicas: [2, 3] });
     expect(after(lagging, [1, 2, 3], { election: 'preferred' })).toBeNull();
   });
 
-  it('leaves the partition offline rather than lose what was acknowledged', () => {
+  it('leaves the partition offline rather than lose acknowledged records', () => {
     const now = after(partition({ inSyncReplicas: [1] }), [2, 3], { inSyncReplicas: [], isElrEnabled: false });
     expect(now).toMatchObject({ leader: -1, inSyncReplicas: [1] });
   });
 
-  it('takes whoever is alive when it may be unclean, and says that the leader has to recover', () => {
+  it('an unclean election picks a live out-of-sync replica and marks it as recovering', () => {
     const now = after(partition({ inSyncReplicas: [1] }), [2, 3], {
       inSyncReplicas: [],
       isElrEnabled: false,
@@ -71,13 +71,13 @@ describe('an election', () => {
 });
 
 describe('eligible leader replicas', () => {
-  it('are those that drop out of the ISR below min.insync.replicas', () => {
+  it('include replicas that leave the ISR when it falls below min.insync.replicas', () => {
     expect(after(partition(), [1, 2], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
     const now = after(partition({ inSyncReplicas: [1, 2] }), [1], { inSyncReplicas: [1] });
     expect(now).toMatchObject({ leader: 1, inSyncReplicas: [1], eligibleLeaderReplicas: [2] });
   });
 
-  it('lead when the ISR is empty, without loss', () => {
+  it('are elected cleanly when the ISR is empty', () => {
     const down = after(partition({ inSyncReplicas: [1], eligibleLeaderReplicas: [2] }), [], { inSyncReplicas: [] });
     expect(down).toMatchObject({
       leader: -1,
@@ -90,32 +90,32 @@ describe('eligible leader replicas', () => {
     expect(up?.lastKnownEligibleLeaders).toEqual([]);
   });
 
-  it('are no longer once the new leader alone is enough to acknowledge', () => {
+  it('are cleared when the new leader alone satisfies min.insync.replicas', () => {
     const down = partition({ leader: -1, inSyncReplicas: [], eligibleLeaderReplicas: [1, 2] });
     const up = after(down, [2], { minInSyncReplicas: 1 });
     expect(up).toMatchObject({ leader: 2, inSyncReplicas: [2], eligibleLeaderReplicas: [] });
   });
 
-  it('do not include a replica that may have lost its disk', () => {
+  it('exclude a replica that shut down uncleanly', () => {
     const options = { inSyncReplicas: [1], uncleanShutdownReplicas: [2] };
     const now = after(partition({ inSyncReplicas: [1, 2] }), [1], options);
     expect(now).toMatchObject({ inSyncReplicas: [1], eligibleLeaderReplicas: [] });
   });
 
-  it('do not include who is no replica any more', () => {
+  it('exclude a broker that was removed from the replica set', () => {
     expect(after(partition(), [1], { replicas: [1], inSyncReplicas: [1] })).toMatchObject({
       eligibleLeaderReplicas: [],
     });
   });
 
-  it('leave the last known leader as the last resort', () => {
+  it('fall back to the last known leader when none is left', () => {
     const lost = partition({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [3] });
     expect(after(lost, [1, 2])).toBeNull();
     expect(after(lost, [1, 2, 3])).toMatchObject({ leader: 3, inSyncReplicas: [3], leaderRecoveryState: 1 });
   });
 
-  it('note who was in sync last where nobody led any more', () => {
-    // Its directory is offline: it is in sync and can't lead.
+  it('record the last ISR member as last known leader if the partition was already leaderless', () => {
+    // The replica's log directory is offline, so it is in the ISR but cannot lead.
     const before = partition({ leader: -1, inSyncReplicas: [1] });
     const empty = after(before, [], { inSyncReplicas: [], uncleanShutdownReplicas: [1] });
     expect(empty).toMatchObject({ leader: -1, inSyncReplicas: [], lastKnownEligibleLeaders: [1] });
@@ -123,14 +123,14 @@ describe('eligible leader replicas', () => {
     expect(back).toMatchObject({ leader: 1, leaderRecoveryState: 1 });
   });
 
-  it('end when enough are in sync again', () => {
+  it('are cleared when the ISR reaches min.insync.replicas again', () => {
     const before = partition({ inSyncReplicas: [1], eligibleLeaderReplicas: [2] });
     expect(after(before, [1, 2, 3], { inSyncReplicas: [1, 2] })).toMatchObject({ eligibleLeaderReplicas: [] });
   });
 });
 
-describe('a reassignment', () => {
-  it('adds first, and removes when all that stay are in sync', () => {
+describe('reassignment', () => {
+  it('adds the new replicas first and removes the old ones once the new ones are in sync', () => {
     const started = after(partition(), [1, 2, 3, 4], {
       replicas: [2, 3, 4, 1],
       addingReplicas: [4],
@@ -149,7 +149,7 @@ describe('a reassignment', () => {
     expect(done?.directories).toHaveLength(3);
   });
 
-  it('does not wait for a replica that stays and is down', () => {
+  it('completes without a retained replica that is down, unless too few in-sync replicas would remain', () => {
     const moving = partition({
       replicas: [1, 2, 4, 3],
       addingReplicas: [4],
@@ -164,19 +164,19 @@ describe('a reassignment', () => {
     });
     const isLeftAlone = after(moving, [1, 3, 4], { inSyncReplicas: [1, 3, 4], minInSyncReplicas: 3 });
     expect(isLeftAlone).toMatchObject({ replicas: [1, 2, 4, 3], inSyncReplicas: [1, 3, 4] });
-    // Where the one that goes is not in sync anyway, nothing is lost.
+    // If the removed replica is out of sync anyway, completing does not shrink the ISR.
     const behind = after({ ...moving, inSyncReplicas: [1] }, [1, 4], { inSyncReplicas: [1, 4], minInSyncReplicas: 3 });
     expect(behind).toMatchObject({ replicas: [1, 2, 4], inSyncReplicas: [1, 4] });
     const fewer = partition({ removingReplicas: [3], inSyncReplicas: [1, 3] });
     expect(after(fewer, [1, 3])).toBeNull();
   });
 
-  it('that only reorders is done at once, in the same leader epoch', () => {
+  it('applies a pure reordering immediately, without bumping the leader epoch', () => {
     const now = after(partition(), [1, 2, 3], { replicas: [3, 2, 1] });
     expect(now).toMatchObject({ replicas: [3, 2, 1], leader: 1, leaderEpoch: 5 });
   });
 
-  it('that drops a replica raises the leader epoch even when the leader stays', () => {
+  it('bumps the leader epoch when a replica is removed, even if the leader is unchanged', () => {
     const now = after(partition({ removingReplicas: [3], inSyncReplicas: [1, 2] }), [1, 2, 3]);
     expect(now).toMatchObject({ replicas: [1, 2], leader: 1, leaderEpoch: 6 });
   });

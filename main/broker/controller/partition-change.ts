@@ -1,5 +1,6 @@
-// Decides what changes in one partition: elects its leader, keeps its in-sync and eligible replicas (KIP-966) and
-// completes a reassignment. Pure; the only place where leaders are chosen.
+// Computes the change to one partition: elects the leader, maintains the ISR and the eligible leader replicas (ELR,
+// KIP-966), and completes reassignments. The functions are pure, and all elections for existing partitions go through
+// them.
 
 import type { MetadataRecord, PartitionChangeRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import {
@@ -10,8 +11,11 @@ import {
 } from '../metadata/topics-image.ts';
 
 /**
- * preferred: the first replica if it is in sync, else as online. online: the present leader, else any replica that is
- * in sync. unclean: as online, and a replica that is not in sync rather than none: acknowledged records may be lost.
+ * The type of a leader election:
+ * - `online`: keep the current leader if possible, otherwise elect an in-sync replica (or an ELR member if the ISR is
+ *   empty).
+ * - `preferred`: elect the first replica if it qualifies, otherwise behave like `online`.
+ * - `unclean`: like `online`, but fall back to an out-of-sync replica, which may lose acknowledged records.
  */
 export type Election = 'preferred' | 'online' | 'unclean';
 
@@ -22,7 +26,7 @@ export type PartitionChangeOptions = {
   readonly isAcceptableLeader: (brokerId: number) => boolean;
   readonly minInSyncReplicas: number;
   readonly isElrEnabled: boolean;
-  /** The directory for a replica that is new here. */
+  /** Returns the log directory for a newly added replica. */
   readonly defaultDirectory: (brokerId: number) => string;
   readonly election?: Election;
   readonly inSyncReplicas?: readonly number[];
@@ -30,9 +34,9 @@ export type PartitionChangeOptions = {
   readonly removingReplicas?: readonly number[];
   readonly addingReplicas?: readonly number[];
   readonly recoveryState?: LeaderRecoveryState;
-  /** Replicas that may have lost what they had: no longer eligible. */
+  /** Replicas that may have lost data and are therefore removed from the ELR. */
   readonly uncleanShutdownReplicas?: readonly number[];
-  /** Directories that replicas moved to. */
+  /** New log directories of replicas, keyed by broker id. */
   readonly directories?: ReadonlyMap<number, string>;
 };
 
@@ -56,7 +60,7 @@ function containsAll(list: readonly number[], elements: readonly number[]): bool
   return elements.every((element) => list.includes(element));
 }
 
-/** The record that takes the partition to its target, or null when nothing changes. */
+/** Returns the record that moves the partition to the target state, or null if nothing changes. */
 export function partitionChange(options: PartitionChangeOptions): MetadataRecord | null {
   const { partition } = options;
   const target: Target = {
@@ -70,7 +74,8 @@ export function partitionChange(options: PartitionChangeOptions): MetadataRecord
   completeReassignment(target, options.minInSyncReplicas);
   updateEligible(options, target);
   elect(options, target, change);
-  // A replica that is gone must not be taken for a member of the old epoch.
+  // Removing a replica must bump the leader epoch, so that requests from the removed replica are fenced. Setting the
+  // leader field has that effect.
   if (change.leader === leaderUnchanged && !containsAll(target.replicas, partition.replicas)) {
     change.leader = partition.leader;
   }
@@ -86,12 +91,13 @@ export function partitionChange(options: PartitionChangeOptions): MetadataRecord
   return isNoOp(change) ? null : { name: 'PartitionChangeRecord', version: partitionChangeVersion, value: change };
 }
 
-/** That those who are eligible stay so, after they were forgotten; null: nobody has to. */
+/** Returns a record that restores the ELR after a ClearElrRecord, or null if the partition does not need it. */
 export function keptEligible(
   place: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {
-  // With nobody in sync nothing is written: they have all there is, and without them nobody could ever lead again.
+  // While the ISR is empty no records are written, so the ELR members still have all committed data. Without them, no
+  // clean election would ever be possible again.
   if (inSyncReplicas.length > 0 || eligibleLeaderReplicas.length + lastKnownElr.length === 0) return null;
   const value = { ...emptyChange(place), eligibleLeaderReplicas, lastKnownElr };
   return { name: 'PartitionChangeRecord', version: partitionChangeVersion, value };
@@ -128,8 +134,10 @@ function isNoOp(change: Change): boolean {
 }
 
 /**
- * A reassignment is done once the new replicas are in sync: then those to be removed go. One that stays may be missing, unless
- * replicas become fewer, or too few of those in sync would be left. (Kafka does not mind the last.)
+ * Completes a reassignment once all added replicas are in sync, by dropping the replicas marked for removal.
+ *
+ * A retained replica may be out of sync at that point, with two exceptions: the replication factor is being reduced, or
+ * the removal would shrink the ISR below min.insync.replicas. Kafka does not check the second condition.
  */
 function completeReassignment(target: Target, minInSyncReplicas: number): void {
   const { removing, adding } = target;
@@ -146,7 +154,11 @@ function completeReassignment(target: Target, minInSyncReplicas: number): void {
   target.adding = [];
 }
 
-/** Below min.insync.replicas nothing is committed, so who drops out of the ISR now still has all that is. */
+/**
+ * Updates the ELR. While the ISR is smaller than min.insync.replicas, the high watermark cannot advance. A replica that
+ * leaves the ISR in that state therefore still has every committed record, and can safely be elected. Once the ISR is
+ * large enough again, new records are committed without those replicas, so the ELR must be emptied.
+ */
 function updateEligible(options: PartitionChangeOptions, target: Target): void {
   if (!options.isElrEnabled) return;
   if (target.inSyncReplicas.length >= options.minInSyncReplicas) {
@@ -154,7 +166,8 @@ function updateEligible(options: PartitionChangeOptions, target: Target): void {
     return;
   }
   const { partition, uncleanShutdownReplicas: unclean = [] } = options;
-  // Who is no replica any more deletes its log: should it become one again, it begins with nothing. (Kafka keeps it.)
+  // A broker that is removed from the replica set deletes its log, and would start empty if it were added back. It must
+  // therefore leave the ELR, although Kafka keeps it there.
   const isStillReplica = (id: number): boolean => partition.replicas.includes(id) && target.replicas.includes(id);
   const candidates = [...new Set([...target.eligible, ...partition.inSyncReplicas])].sort((a, b) => a - b);
   target.eligible = candidates.filter(
@@ -171,12 +184,12 @@ function elect(options: PartitionChangeOptions, target: Target, change: Change):
   change.leader = leader;
   if (target.eligible.includes(leader)) {
     target.inSyncReplicas = [leader];
-    // Where it is enough alone, the others will soon lack what it acknowledges.
+    // If the new leader alone satisfies min.insync.replicas, it will commit records that the other ELR members lack.
     const others = target.eligible.filter((replica) => replica !== leader);
     target.eligible = options.minInSyncReplicas <= 1 ? [] : others;
   }
   if (!isUnclean) return;
-  // The others may have records that the new leader lacks: they are out of sync by definition.
+  // After an unclean election the other replicas may have diverged from the new leader, so it is the only ISR member.
   change.isr = [leader];
   if (partition.leaderRecoveryState === 0) change.leaderRecoveryState = 1;
 }
@@ -201,7 +214,9 @@ function electionResult(options: PartitionChangeOptions, target: Target): Electi
   return { leader: noLeader, isUnclean: false };
 }
 
-/** With nobody eligible left, the last leader is the best there is: it holds the most. */
+/**
+ * When both the ISR and the ELR are empty, the last known leader is the best candidate, because it had the longest log.
+ */
 function lastKnownLeader(options: PartitionChangeOptions, target: Target): number | null {
   const [lastKnown, ...others] = options.partition.lastKnownEligibleLeaders;
   if (!options.isElrEnabled || lastKnown === undefined || others.length > 0) return null;
@@ -217,14 +232,17 @@ function writeEligible(options: PartitionChangeOptions, target: Target, change: 
   }
 }
 
-/** Notes who led when the ISR became empty; forgets it once there is a leader again. */
+/**
+ * Records the leader at the time the ISR becomes empty, and clears that entry once the partition has a leader again.
+ */
 function writeLastKnownLeader(options: PartitionChangeOptions, change: Change): void {
   if (!options.isElrEnabled) return;
   const { inSyncReplicas, lastKnownEligibleLeaders: lastKnown } = options.partition;
   const { leader } = options.partition;
   const isNoted = lastKnown.length === 1 && lastKnown[0] === leader;
   const keepsLeader = leader !== noLeader && change.leader !== noLeader;
-  // Without a leader already, the last one that was in sync stands for it. (Kafka notes −1: then nobody ever leads again.)
+  // If the partition was already leaderless, record the last ISR member instead. Kafka records -1 here, after which no
+  // leader can be elected.
   const last = leader === noLeader ? (inSyncReplicas.at(-1) ?? noLeader) : leader;
   if (change.isr !== null && change.isr.length === 0 && !isNoted) change.lastKnownElr = [last];
   else if ((change.leader >= 0 || keepsLeader) && lastKnown.length > 0) change.lastKnownElr = [];

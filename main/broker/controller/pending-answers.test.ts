@@ -23,8 +23,8 @@ function setUp() {
   return { answers, told, wait, commit };
 }
 
-describe('answers that wait for the metadata log', () => {
-  it('leave once their records are committed, those that only read along with the records that they saw', () => {
+describe('pending controller responses', () => {
+  it('resolve when their records are committed, including read-only requests that saw those records', () => {
     const { answers, told, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
@@ -36,7 +36,7 @@ describe('answers that wait for the metadata log', () => {
     expect(answers.count).toBe(0);
   });
 
-  it('say NOT_CONTROLLER only when the next leader wrote something else in that place', () => {
+  it('fail with NOT_CONTROLLER only if the next leader wrote different records at their offset', () => {
     const { told, wait, commit } = setUp();
     wait(10, 3);
     wait(15, 3);
@@ -45,7 +45,7 @@ describe('answers that wait for the metadata log', () => {
     expect(told).toEqual(['10 done', '15 not done']);
   });
 
-  it('are not done when this node leads again without them, and unknown when it stops', () => {
+  it('fail with NOT_CONTROLLER if this node leads again without their records, and with an unknown outcome on shutdown', () => {
     const { answers, told, wait } = setUp();
     wait(10, 3);
     answers.replaced(notController());

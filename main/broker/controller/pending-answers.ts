@@ -1,8 +1,8 @@
-// Responses of the controller that wait until their records are committed, in log order.
+// Controller responses that are waiting for their records to be committed, in log order.
 //
-// Records that a controller appended before it was replaced can still be committed by the next one. So their senders
-// get their response only once the log shows the outcome. NOT_CONTROLLER would make them repeat a change that may have
-// succeeded.
+// Records that a controller appended before losing leadership can still be committed by its successor. The response is
+// therefore held until the log shows the outcome. Returning NOT_CONTROLLER earlier would make the client retry a change
+// that may have succeeded.
 
 import type { LeaderEpoch } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -10,7 +10,7 @@ import type { CommittedChange } from './controller-journal.ts';
 import { ApiError } from './decision.ts';
 
 export type PendingAnswer = {
-  /** Of the last record that the answer rests on. */
+  /** Offset of the last record that the response depends on. */
   readonly lastOffset: number;
   readonly epoch: LeaderEpoch;
   readonly change: CommittedChange | null;
@@ -25,7 +25,7 @@ export class PendingAnswers {
     return this.#waiting.length;
   }
 
-  /** −1: nothing waits. */
+  /** The last offset that any response is waiting for, or -1 if none is pending. */
   get lastOffset(): number {
     return this.#waiting.at(-1)?.lastOffset ?? -1;
   }
@@ -34,7 +34,10 @@ export class PendingAnswers {
     this.#waiting.push(answer);
   }
 
-  /** Answers what this batch decides; `onDone` sees what has happened before its asker does. */
+  /**
+   * Settles every response up to the end of a committed batch. `onDone` is called for each successful change before its
+   * response is resolved.
+   */
   committed(
     batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch },
     onDone: (change: CommittedChange) => void,
@@ -44,7 +47,8 @@ export class PendingAnswers {
     for (const each of this.#waiting) {
       if (each.lastOffset > batch.lastOffset) break;
       count++;
-      // Same offset and epoch, same records. Another leader's in their place: nothing was done.
+      // Records with the same offset and epoch are identical. A different epoch means that another leader overwrote
+      // them, so the request had no effect.
       if (each.epoch !== batch.epoch) {
         each.reject(replaced());
         continue;
@@ -55,12 +59,15 @@ export class PendingAnswers {
     if (count > 0) this.#waiting.splice(0, count);
   }
 
-  /** This node leads again and its whole log is committed: what still waits is not in it. */
+  /**
+   * Rejects all pending responses. Called when this node leads again and its whole log is committed: any records still
+   * pending are not in that log.
+   */
   replaced(error: ApiError): void {
     for (const each of this.#waiting.splice(0)) each.reject(error);
   }
 
-  /** Nobody will say what becomes of them. */
+  /** Rejects all pending responses with REQUEST_TIMED_OUT, for when this node cannot learn their outcome. */
   abandon(): void {
     const message = 'The controller stopped before this was committed. The request may have been carried out.';
     for (const each of this.#waiting.splice(0)) each.reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, message));

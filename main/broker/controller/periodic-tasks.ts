@@ -1,5 +1,6 @@
-// The periodic work of the active controller: it ends sessions exactly on time, balances leaders, looks for offline
-// partitions and writes no-op records, which prove that the quorum commits (KIP-835). Timers are set for deadlines.
+// The active controller's periodic tasks: expiring broker sessions, rebalancing leaders, running unclean elections for
+// offline partitions, removing expired tokens, and writing the no-op records that show the quorum is still committing
+// (KIP-835). Each timer is set for an exact deadline.
 
 import { nextBeat } from '../../core/beat.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -7,14 +8,16 @@ import { tokenSecret } from '../metadata/delegation-tokens.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const noOpLeadMs = 1;
-/** So long others have their turn, where one run could not do everything; Kafka's. */
+/**
+ * Pause between two runs of a task that has more work, so that requests are served in between. Same value as in Kafka.
+ */
 const nextRunMs = 10;
 
 export type PeriodicActions = {
-  /** `lateMs`: how much later than planned the timer came. */
+  /** `lateMs` is how long after its deadline the timer fired. */
   checkSessions(lateMs: number): void;
   writeNoOp(): void;
-  // True: one run was not enough, and the next follows at once.
+  // This and the following actions return true if work remains, in which case they run again after `nextRunMs`.
   balanceLeaders(): boolean;
   electUncleanLeaders(): boolean;
   removeExpiredTokens(): boolean;
@@ -25,9 +28,9 @@ export class PeriodicTasks {
   readonly #actions: PeriodicActions;
   readonly #balanceIntervalMs: number | null;
   readonly #uncleanIntervalMs: number;
-  /** Null: there are no delegation tokens. */
+  /** Null if delegation tokens are disabled. */
   readonly #tokenIntervalMs: number | null;
-  /** Null: no no-op records. */
+  /** Null if no-op records are disabled. */
   readonly #idleIntervalMs: number | null;
   readonly #timers = new Set<Timer>();
   #session: { readonly timer: Timer; readonly atMs: number } | null = null;
@@ -61,15 +64,16 @@ export class PeriodicTasks {
     this.#timers.clear();
   }
 
-  /** The earliest end of a session, as it is known now. */
+  /** Schedules a session check for the earliest known session expiry. */
   sessionDeadline(deadlineMs: number | null): void {
     if (deadlineMs === null || this.#isStopped) return;
-    // An earlier timer stays: heartbeats only move deadlines away, and one timer per heartbeat would be waste.
+    // Keep an earlier timer. Heartbeats only postpone deadlines, and resetting the timer for each one would be
+    // wasteful.
     if (this.#session !== null && this.#session.atMs <= deadlineMs) return;
     this.#session?.timer.cancel();
     const timer = this.#clock.at(deadlineMs, () => {
       this.#session = null;
-      // After the sockets were read: heartbeats may have come while this process was busy.
+      // Let the event loop read the sockets first, because heartbeats may have arrived while this process was busy.
       this.#soon(() => this.#actions.checkSessions(this.#clock.monotonicMs() - deadlineMs));
     });
     this.#session = { timer, atMs: deadlineMs };
@@ -100,7 +104,8 @@ export class PeriodicTasks {
 
   #beat(): void {
     if (this.#idleIntervalMs === null) return;
-    // A moment before the beat: the followers' polls that end with it take the record along.
+    // Write just before the shared clock beat, so that the followers' fetches, which complete on that beat, carry the
+    // record.
     this.#at(nextBeat(this.#clock.monotonicMs() + noOpLeadMs, this.#idleIntervalMs) - noOpLeadMs, () => {
       this.#actions.writeNoOp();
       this.#beat();

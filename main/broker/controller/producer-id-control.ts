@@ -1,4 +1,4 @@
-// Hands out blocks of producer ids to brokers. Pure.
+// Pure decision function that allocates blocks of producer ids to brokers.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -8,7 +8,6 @@ import type {
 import { checkBrokerEpoch } from './cluster-control.ts';
 import { ApiError, type ControllerView, type Decision } from './decision.ts';
 
-/** Ids in one block. */
 export const producerIdBlockSize = 1000;
 
 export function allocateProducerIds(

@@ -1,4 +1,4 @@
-// The controller over a real metadata log in a simulated world.
+// Tests the controller on a real metadata log in a simulated world.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -43,7 +43,7 @@ async function threeBrokers(seed = 1, properties: Readonly<Record<string, string
 }
 
 describe('a new cluster', () => {
-  it('begins with the features of 4.3 and its min.insync.replicas', async () => {
+  it('starts with the feature levels of Kafka 4.3 and a cluster-level min.insync.replicas', async () => {
     const cluster = new ControllerWorld(1);
     await cluster.start();
     const { features, configs } = cluster.loader.image;
@@ -58,7 +58,7 @@ describe('a new cluster', () => {
     expect(configs.get('4:')?.values.get('min.insync.replicas')).toBe('2');
   });
 
-  it('gives a broker the offset of its registration as epoch', async () => {
+  it("uses the offset of a broker's registration record as its broker epoch", async () => {
     const { cluster, epochs } = await threeBrokers();
     expect(new Set(epochs).size).toBe(3);
     for (const [index, epoch] of epochs.entries()) {
@@ -68,7 +68,7 @@ describe('a new cluster', () => {
 });
 
 describe('an idle cluster', () => {
-  it('commits a record every half second, and nothing else', async () => {
+  it('commits exactly one no-op record every 500 ms', async () => {
     const cluster = new ControllerWorld(1);
     await cluster.start();
     const before = cluster.loader.lastOffset;
@@ -77,8 +77,8 @@ describe('an idle cluster', () => {
   });
 });
 
-describe('the journal', () => {
-  it('tells that a password was changed, not to what', async () => {
+describe('controller journal', () => {
+  it('records a password change with the value hidden', async () => {
     const { cluster } = await threeBrokers(8);
     const name = 'listener.name.ssl.ssl.keystore.password';
     const set = async (value: string): Promise<void> => {
@@ -99,8 +99,8 @@ describe('the journal', () => {
   });
 });
 
-describe('the leader rebalance', () => {
-  it('goes on at once while partitions are left for which one run had no room', async () => {
+describe('leader rebalance', () => {
+  it('continues without waiting for the next interval when one run cannot move all partitions', async () => {
     const interval = { 'leader.imbalance.check.interval.seconds': '10' };
     const { cluster, create } = await threeBrokers(7, interval);
     const indexes = Array.from({ length: 2500 }, (_, partitionIndex) => partitionIndex);
@@ -125,8 +125,8 @@ describe('the leader rebalance', () => {
   });
 });
 
-describe('a broker that falls silent', () => {
-  it('is fenced when its session ends, and its leaders move in the same batch', async () => {
+describe('a broker that stops heartbeating', () => {
+  it('is fenced when its session expires, and its leaderships move in the same batch', async () => {
     const { cluster, create, partition } = await threeBrokers(2, { 'broker.session.timeout.ms': '5000' });
     await create(topicRequest('orders', 6, 3));
     const ledByTwo = [...(cluster.loader.image.topics.byName.get('orders')?.partitions ?? [])].filter(
@@ -149,7 +149,7 @@ describe('a broker that falls silent', () => {
     expect(elections.every(({ cause }) => cause === fencing?.id)).toBe(true);
   });
 
-  it('leaves thousands of partitions in several runs, those that it led first, and is fenced at the end', async () => {
+  it('is removed from thousands of partitions in several batches, leaderships first, and is fenced last', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3000, 3));
     const partitions = (): PartitionRegistration[] => [
@@ -174,7 +174,7 @@ describe('a broker that falls silent', () => {
     ]);
   });
 
-  it('has new leaders committed before it turns to the partitions that the broker only followed', async () => {
+  it('has its leaderships moved and committed before it is removed from the other ISRs', async () => {
     const { cluster, create } = await threeBrokers(5);
     await create(topicRequest('orders', 3600, 3));
     const countIn = (image: MetadataImage | null, isCounted: (partition: PartitionRegistration) => boolean) =>
@@ -184,7 +184,7 @@ describe('a broker that falls silent', () => {
     expect(countIn(cluster.controller.activeImage, ({ inSyncReplicas }) => inSyncReplicas.includes(2))).toBe(2400);
   });
 
-  it('keeps what it has not lost yet when it is heard of again', async () => {
+  it('stays unfenced and in its remaining ISRs if its heartbeats resume midway', async () => {
     const { cluster, create } = await threeBrokers(6);
     await create(topicRequest('orders', 3000, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(2)?.epoch ?? -1;
@@ -200,7 +200,7 @@ describe('a broker that falls silent', () => {
     expect(cluster.loader.image.cluster.brokers.get(2)?.isFenced).toBe(false);
   });
 
-  it('comes back as a new incarnation and leads again once it is in sync and preferred', async () => {
+  it('rejoins as a new incarnation and regains leadership in a preferred election once it is in sync', async () => {
     const { cluster, create, partition } = await threeBrokers(3);
     await create(topicRequest('orders', 3, 3));
     cluster.silence(2);
@@ -245,9 +245,9 @@ describe('a broker that falls silent', () => {
     expect(partition('orders', index).leader).toBe(2);
   });
 
-  it('is not fenced because the controller itself stood still', async () => {
+  it('is not fenced if the controller itself was stalled', async () => {
     const { cluster } = await threeBrokers(4, { 'broker.session.timeout.ms': '5000' });
-    // Every timer set from now on comes a minute late, and so does every heartbeat, as after SIGSTOP and SIGCONT.
+    // From now on, timers fire a minute late and heartbeats are not received, as between SIGSTOP and SIGCONT.
     cluster.timerLagMs = 60_000;
     await cluster.world.runFor(5000);
     for (const id of [1, 2, 3]) cluster.silence(id);
@@ -260,8 +260,8 @@ describe('a broker that falls silent', () => {
   });
 });
 
-describe('a controlled shutdown', () => {
-  it('moves all leaders away before the broker may stop, and a restart need not wait', async () => {
+describe('controlled shutdown', () => {
+  it('moves all leaderships before the broker may stop, and lets it register again immediately', async () => {
     const { cluster, create, partition } = await threeBrokers(5);
     await create(topicRequest('orders', 6, 3));
     const epoch = cluster.loader.image.cluster.brokers.get(3)?.epoch ?? -1;
@@ -284,7 +284,7 @@ describe('a controlled shutdown', () => {
 });
 
 describe('kraft.version', () => {
-  it('is raised by UpdateFeatures, tried first without effect, and never goes back', async () => {
+  it('is raised by UpdateFeatures, is unchanged by validateOnly, and cannot be downgraded', async () => {
     const cluster = new ControllerWorld(1);
     await cluster.start();
     const update = (maxVersionLevel: number, upgradeType: number, validateOnly = false) => {
@@ -298,7 +298,7 @@ describe('kraft.version', () => {
     const before = cluster.raft.logEndOffset;
     expect(await update(1, 1)).toMatchObject(fine);
     expect(cluster.raft.kraftVersion).toBe(1);
-    // kraft.version, the voters, and a record that the answer waited for.
+    // Three records: kraft.version, the voter set, and the no-op that the response waited for.
     expect(cluster.raft.logEndOffset).toBe(before + 3);
     expect(cluster.loader.image.features.finalized.has('kraft.version')).toBe(false);
     const refusal =
@@ -318,8 +318,8 @@ describe('kraft.version', () => {
   });
 });
 
-describe('requests', () => {
-  it('are answered with what became of them when the leadership is lost, and new ones with NOT_CONTROLLER', async () => {
+describe('controller requests', () => {
+  it('get their real outcome if in flight when leadership is lost, while new ones get NOT_CONTROLLER', async () => {
     const { cluster } = await threeBrokers(6);
     const request = topicRequest('in-between', 1, 1);
     const pending = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
@@ -330,7 +330,7 @@ describe('requests', () => {
     expect(cluster.loader.image.topics.byName.has('in-between')).toBe(true);
   });
 
-  it('see what was decided before them and is not committed yet', async () => {
+  it('see earlier changes that are not committed yet', async () => {
     const { cluster } = await threeBrokers(7);
     const request = topicRequest('twice', 1, 1);
     const first = cluster.controller.perform('CreateTopics', (view) => createTopics(view, request));
@@ -340,7 +340,7 @@ describe('requests', () => {
     expect(two.topics[0]?.errorCode).toBe(ErrorCode.TOPIC_ALREADY_EXISTS);
   });
 
-  it('delete a topic together with its settings', async () => {
+  it("DeleteTopics also removes the topic's configs", async () => {
     const { cluster, create } = await threeBrokers(8);
     await create(topicRequest('brief', 1, 1, { 'retention.ms': '1000' }));
     expect(cluster.loader.image.configs.has('2:brief')).toBe(true);

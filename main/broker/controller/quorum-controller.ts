@@ -1,9 +1,10 @@
-// The active controller. It takes one request at a time: a pure decision turns it into records, which are appended,
-// replayed on the controller's own image at once, and answered when they are committed. When it loses leadership, it
-// drops the image with uncommitted records. Waiting requests are answered once the log shows their outcome.
+// The KRaft controller. It handles one request at a time: a pure decision function turns the request into records,
+// which are appended to the metadata log and immediately replayed on the controller's own image. The response is sent
+// once the records are committed.
 //
-// inactive → active when this node has become the raft leader and has replayed the log; active → inactive when it no
-// longer leads.
+// The controller becomes active when this node is the Raft leader and has replayed the log. When it loses leadership,
+// it becomes inactive and discards its image, which may contain uncommitted records. Pending requests get their
+// response once the log shows whether their records were committed.
 
 import type { LeaderEpoch } from '../../core/ids.ts';
 import { AssertionFailure, assert } from '../../core/assert.ts';
@@ -36,14 +37,14 @@ import { MutationQuotas } from './mutation-quotas.ts';
 import { PendingAnswers } from './pending-answers.ts';
 import { PeriodicTasks } from './periodic-tasks.ts';
 
-/** Requests that wait for their records to be committed; one more is refused. */
+/** The maximum number of requests that may wait for a commit. Further requests are rejected. */
 const pendingRequestsMax = 10_000;
 
-/** What the controller needs of raft; a RaftNode fits. */
+/** The part of RaftNode that the controller uses. */
 export type ControllerRaft = {
   readonly logEndOffset: number;
   leaderAndEpoch(): LeaderAndEpoch;
-  /** Writes all or nothing; returns the offset of the last record. */
+  /** Appends the records atomically and returns the offset of the last one. */
   append(epoch: LeaderEpoch, records: readonly MetadataRecord[]): number;
   readonly kraftVersion: number;
   kraftUpgradeRefusal(epoch: LeaderEpoch, version: number): string | null;
@@ -57,14 +58,17 @@ export type QuorumControllerOptions = {
   readonly nodeId: number;
   readonly clusterId: string;
   readonly settings: BrokerSettings;
-  /** What the log of a new cluster begins with. */
+  /** Returns the first records of a new cluster's metadata log. */
   readonly bootstrapRecords: () => readonly MetadataRecord[];
   readonly raft: ControllerRaft;
-  /** Registered with raft before the controller, so that its image is complete when the controller becomes active. */
+  /**
+   * Must be registered with Raft before the controller, so that its image is complete when the controller becomes
+   * active.
+   */
   readonly loader: MetadataLoader;
-  /** How many replicas a broker has memory for. */
+  /** The maximum number of replicas that one broker has memory for. */
   readonly replicasMax: number;
-  /** Ends the process: a decision broke an invariant. */
+  /** Terminates the process. Called when a decision violates an invariant. */
   readonly fatal: (error: unknown) => void;
 };
 
@@ -73,18 +77,18 @@ type Active = {
   readonly heartbeats: BrokerHeartbeats;
   readonly tasks: PeriodicTasks;
   readonly departing: DepartingBrokers;
-  /** With what is appended and not yet committed. */
+  /** Includes records that are appended but not yet committed. */
   image: MetadataImage;
 };
 
-/** Offset and image right after the records were appended, before they are committed. */
+/** Callback that updates heartbeat state right after a decision's records are appended, before they are committed. */
 type AfterAppend = (heartbeats: BrokerHeartbeats, lastOffset: number) => void;
 
 export class QuorumController {
   readonly #options: QuorumControllerOptions;
   readonly #mutationQuotas: MutationQuotas;
   #active: Active | null = null;
-  /** Also of epochs in which this node led before. */
+  /** Includes responses from earlier epochs in which this node was the leader. */
   readonly #pending = new PendingAnswers();
 
   constructor(options: QuorumControllerOptions) {
@@ -96,7 +100,7 @@ export class QuorumController {
     return this.#active !== null;
   }
 
-  /** The newest metadata this node decides on; null while another node is the active controller. */
+  /** The latest metadata, including uncommitted changes, or null if this node is not the active controller. */
   get activeImage(): MetadataImage | null {
     return this.#active?.image ?? null;
   }
@@ -112,7 +116,10 @@ export class QuorumController {
     );
   }
 
-  /** The loader reads it. */
+  /**
+   * The metadata loader reads the snapshot. A snapshot does not show whether the records of pending requests were
+   * committed, so their outcome stays unknown.
+   */
   onSnapshot(): void {
     assert(this.#active === null, 'an active controller was given a snapshot of another leader');
     this.#pending.abandon();
@@ -133,8 +140,9 @@ export class QuorumController {
   // ── requests ───────────────────────────────────────────────────────────────────────────────────────────────
 
   /**
-   * Decides at once, answers when all that the answer rests on is committed. Rejects with ApiError: a refusal of the
-   * decision, or NOT_CONTROLLER. `cause` names the request in the journal.
+   * Runs the decision synchronously, and resolves once all records that the response depends on are committed. Rejects
+   * with an ApiError if the decision refuses the request or this node is not the active controller. `cause` identifies
+   * the request in the journal.
    */
   perform<Response>(
     cause: string,
@@ -155,7 +163,7 @@ export class QuorumController {
       const lastOffset = change?.after.provenance.lastContainedOffset ?? this.#pending.lastOffset;
       afterAppend?.(active.heartbeats, lastOffset);
       active.tasks.sessionDeadline(active.heartbeats.deadlineMs);
-      // Nothing was written and nothing is on its way: what was read is committed.
+      // Nothing was written and no earlier write is pending, so the decision only read committed state.
       if (change === null && this.#pending.count === 0) resolve(response);
       else this.#pending.add({ lastOffset, epoch: active.epoch, change, resolve: () => resolve(response), reject });
     });
@@ -169,14 +177,16 @@ export class QuorumController {
       return registerBroker(view, request);
     };
     return this.perform(`BrokerRegistration of broker ${brokerId}`, decide, (heartbeats) => {
-      // The session of an earlier incarnation is not this one's.
+      // A new incarnation must not inherit the session of the previous one.
       if (isNewIncarnation) heartbeats.remove(brokerId);
       const isFenced = this.#active?.image.cluster.brokers.get(brokerId)?.isFenced ?? true;
       heartbeats.register(brokerId, isFenced, this.#options.clock.monotonicMs());
     });
   }
 
-  /** A decision whose partitions count against the client's quota; the response tells how long it has to wait. */
+  /**
+   * Like `perform`, but charges partition mutations to the client's quota and sets the throttle time in the response.
+   */
   async performWithinQuota<Response extends { readonly throttleTimeMs: number }>(
     cause: string,
     client: { readonly quota: QuotaClient; readonly isStrict: boolean },
@@ -205,7 +215,8 @@ export class QuorumController {
       const isFenced = next === 'fenced' || next === 'shutdownNow';
       heartbeats.touch(brokerId, isFenced, currentMetadataOffset, this.#options.clock.monotonicMs());
       if (next === 'controlledShutdown' && !isStopping) heartbeats.beginControlledShutdown(brokerId, lastOffset);
-      // It was told to go: its next start need not wait for a session to end.
+      // The broker is shutting down. Drop its session, so that it can register again without waiting for the session to
+      // expire.
       if (next === 'shutdownNow') heartbeats.remove(brokerId);
     });
   }
@@ -261,7 +272,7 @@ export class QuorumController {
     }
   }
 
-  /** What raft does only for the leader: who no longer leads is no controller either. */
+  /** Runs a leader-only Raft operation and translates NotLeaderError to NOT_CONTROLLER. */
   #ofLeader<T>(action: () => T): T {
     try {
       return action();
@@ -314,7 +325,10 @@ export class QuorumController {
     return notControllerError(this.#options.raft.leaderAndEpoch().leaderId);
   }
 
-  /** Records that nobody asked for. Losing the leadership meanwhile is no failure. */
+  /**
+   * Runs a decision that the controller initiates itself. ApiErrors, such as lost leadership, are ignored; any other
+   * error is fatal.
+   */
   #inBackground(
     cause: string,
     decide: (view: ControllerView) => readonly MetadataRecord[],
@@ -326,7 +340,10 @@ export class QuorumController {
     });
   }
 
-  /** One run of work that may be too much for one. True: it wrote as much as a run may, so there may be more. */
+  /**
+   * Performs one run of a batched background task. Returns true if the run reached `recordsPerRunMax`, so more work may
+   * remain.
+   */
   #inRuns(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
     let count = 0;
     let isWritten = false;
@@ -341,13 +358,14 @@ export class QuorumController {
     return isWritten && count >= recordsPerRunMax;
   }
 
-  /** Fences every broker whose session is over. */
+  /** Starts fencing every broker whose session has expired. */
   #checkSessions(lateMs: number): void {
     const active = this.#active;
     if (active === null) return;
     const { heartbeats, departing } = active;
     const nowMs = this.#options.clock.monotonicMs();
-    // This process stood still itself (a laptop that slept, SIGSTOP): heartbeats wait in its sockets unread.
+    // A very late timer means that this process was stalled (laptop sleep, SIGSTOP), and heartbeats may be waiting
+    // unread in its sockets.
     if (lateMs > heartbeats.sessionTimeoutMs / 2) heartbeats.renewAll(nowMs);
     for (const brokerId of heartbeats.stale(nowMs)) {
       heartbeats.endSession(brokerId);
@@ -362,7 +380,10 @@ function heartbeatCause(request: BrokerHeartbeatRequest): string {
   return `BrokerHeartbeat of broker ${request.brokerId}${wish}`;
 }
 
-/** What a new leader writes first: a new cluster's first records, or the end of a transaction that its predecessor began. */
+/**
+ * Returns the first records that a newly active controller writes: the bootstrap records of a new cluster, or an abort
+ * of the metadata transaction that its predecessor left open.
+ */
 function activationRecords(
   view: ControllerView,
   isInTransaction: boolean,

@@ -1,5 +1,5 @@
-// Moving replicas: a reassignment adds the new replicas, waits until they are in sync, then removes the old ones
-// (the last step is partition-change's). Pure.
+// Pure decision functions for partition reassignments. A reassignment adds the new replicas, waits until they are in
+// sync, and then removes the old ones. The last step is in partition-change.ts.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -18,7 +18,7 @@ import { changeBasis } from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';
 import { checkAssignment } from './topic-control.ts';
 
-/** Kafka does not look at a request without topics: its answer has the defaults of the schema. */
+/** Kafka does not process a request without topics, so its response contains the schema's default values. */
 const nothingAsked: AlterPartitionReassignmentsResponse = {
   throttleTimeMs: 0,
   allowReplicationFactorChange: true,
@@ -121,7 +121,6 @@ function cancel(
   });
 }
 
-/** Reads only. */
 export function listPartitionReassignments(
   view: ControllerView,
   request: ListPartitionReassignmentsRequest,

@@ -1,11 +1,15 @@
-// How many replicas fit into a broker's memory: past that its process would be ended by Node.js, and the next start, too.
+// Limits the number of replicas to what fits in a broker's heap. Beyond that, Node.js would terminate the broker, and
+// would do so again on every restart.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { isActiveBroker } from './cluster-facts.ts';
 import { ApiError, type ControllerView } from './decision.ts';
 
-/** Of the heap, with its share of the metadata; measured with 50,000 partitions on three brokers it is less. */
+/**
+ * Heap usage per replica, including its share of the metadata. Usage measured with 50,000 partitions on three brokers
+ * is below this.
+ */
 const heapBytesPerReplica = 20_000;
 
 export function replicasMaxFor(heapBytesMax: number): number {
@@ -19,7 +23,10 @@ export function replicasIn(records: readonly MetadataRecord[]): number {
   );
 }
 
-/** All brokers run on this machine and are alike: their share counts, not who gets which replica. */
+/**
+ * Throws POLICY_VIOLATION if the new replicas would exceed the limit. All brokers run on this machine with the same
+ * heap size, so the check uses the average per broker rather than the actual assignment.
+ */
 export function refuseBeyondMemory(view: ControllerView, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;
   let replicas = newReplicas;

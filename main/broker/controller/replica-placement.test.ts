@@ -1,4 +1,4 @@
-// Properties of replica placement, over many clusters from seeds.
+// Property tests for replica placement on many randomly generated clusters.
 
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -14,8 +14,8 @@ function brokers(count: number, rackCount: number, fenced: readonly number[] = [
 
 const seeds = Array.from({ length: 50 }, (_, seed) => seed);
 
-describe('placement', () => {
-  it.each(seeds)('seed %i: every replica once, in as many racks as there are', (seed) => {
+describe('placeReplicas', () => {
+  it.each(seeds)('seed %i: places replicas on distinct brokers and in as many racks as possible', (seed) => {
     const random = seededRandom(seed, 'placement');
     const count = 1 + random.below(9);
     const rackCount = random.below(4);
@@ -26,12 +26,12 @@ describe('placement', () => {
     const racks = new Set(cluster.map((broker) => broker.rack)).size;
     for (const replicas of placements) {
       expect(new Set(replicas).size).toBe(factor);
-      // With racks of about the same size, replicas spread over as many as they can.
+      // When racks have about the same size, replicas are spread over as many racks as possible.
       expect(new Set(replicas.map(rackOf)).size).toBe(Math.min(factor, racks));
     }
   });
 
-  it.each(seeds)('seed %i: leaders spread evenly where racks are alike', (seed) => {
+  it.each(seeds)('seed %i: spreads leaders evenly across racks of equal size', (seed) => {
     const random = seededRandom(seed, 'leaders');
     const placements = placeReplicas(brokers(6, 3), 60, 3, random);
     const leaders = new Map<number, number>();
@@ -40,17 +40,20 @@ describe('placement', () => {
     expect(leaders.size).toBe(6);
   });
 
-  it.each(seeds)('seed %i: a fenced broker is never first, and only where the alive do not suffice', (seed) => {
-    const random = seededRandom(seed, 'fenced');
-    const placements = placeReplicas(brokers(4, 0, [2]), 20, 3, random);
-    for (const replicas of placements) expect(replicas).not.toContain(2);
-    for (const replicas of placeReplicas(brokers(3, 0, [2]), 20, 3, random)) {
-      expect(replicas[0]).not.toBe(2);
-      expect(replicas).toContain(2);
-    }
-  });
+  it.each(seeds)(
+    'seed %i: uses a fenced broker only if there are too few unfenced ones, and never as the first replica',
+    (seed) => {
+      const random = seededRandom(seed, 'fenced');
+      const placements = placeReplicas(brokers(4, 0, [2]), 20, 3, random);
+      for (const replicas of placements) expect(replicas).not.toContain(2);
+      for (const replicas of placeReplicas(brokers(3, 0, [2]), 20, 3, random)) {
+        expect(replicas[0]).not.toBe(2);
+        expect(replicas).toContain(2);
+      }
+    },
+  );
 
-  it('refuses what can not be placed, in Kafka’s words', () => {
+  it('rejects impossible placements with Kafka’s error messages', () => {
     const random = seededRandom(1, 'refusals');
     expect(() => placeReplicas(brokers(3, 0), 1, 4, random)).toThrow(
       'The target replication factor of 4 cannot be reached because only 3 broker(s) are registered or some brokers have all their log directories cordoned.',

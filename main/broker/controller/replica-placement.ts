@@ -1,6 +1,7 @@
-// Places the replicas of new partitions: round the racks, and inside each rack round its brokers, so that leaders and
-// followers spread evenly and a partition's replicas stand in as many racks as there are. Fenced brokers get
-// replicas only where the alive ones do not suffice, and never the first one. Pure but for the random it is given.
+// Places the replicas of new partitions round-robin across racks, and round-robin across the brokers of each rack. This
+// spreads leaders and followers evenly and puts each partition in as many racks as possible. A fenced broker gets a
+// replica only when its rack has no unfenced broker left, and never the first replica. The result depends only on the
+// arguments, including the random source.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Random } from '../../runtime/runtime.ts';
@@ -18,7 +19,7 @@ function shuffle<T>(list: T[], random: Random): void {
   }
 }
 
-/** Hands out its brokers in turn: each once per round, every round starting one further. */
+/** Returns brokers round-robin: each at most once per round, with every round starting one position later. */
 class BrokerRing {
   readonly #brokers: number[];
   #offset: number;
@@ -84,7 +85,7 @@ class RackRing {
 
   place(replicationFactor: number): number[] {
     const count = this.#racks.length;
-    // After as many rounds as there are brokers assignments would repeat: shuffle.
+    // Assignments would repeat after one round per unfenced broker, so shuffle.
     if (this.#round === this.#aliveCount && this.#aliveCount > 1) {
       shuffle(this.#racks, this.#random);
       for (const rack of this.#racks) {
@@ -102,7 +103,7 @@ class RackRing {
     }
     const replicas = [leader];
     let rack = start;
-    // The leader's rack is passed over once: it has its replica.
+    // Skip the leader's rack once, because it already has a replica.
     let skipped = first;
     while (replicas.length < replicationFactor) {
       if (rack === skipped) {
@@ -120,7 +121,10 @@ class RackRing {
   }
 }
 
-/** One list of broker ids per partition; the first of each is the preferred leader. Throws ApiError. */
+/**
+ * Returns one list of broker ids per partition, with the preferred leader first. Throws an ApiError if no placement is
+ * possible.
+ */
 export function placeReplicas(
   brokers: readonly UsableBroker[],
   partitionCount: number,

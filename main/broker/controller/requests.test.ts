@@ -1,4 +1,4 @@
-// What requests are answered: Kafka's error codes and messages. Pure decisions on an image of three brokers.
+// Tests that the decision functions return Kafka's error codes and messages, using a metadata image with three brokers.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -42,7 +42,7 @@ function registration(brokerId: number): MetadataRecord {
   };
 }
 
-/** A controller that commits at once. */
+/** A fake controller that commits every decision immediately. */
 class Cluster {
   image: MetadataImage = emptyMetadataImage;
   readonly #random = seededRandom(1, 'cluster');
@@ -89,7 +89,7 @@ class Cluster {
 }
 
 describe('CreateTopics', () => {
-  it('refuses what the brokers have no memory for, in words that help', () => {
+  it('rejects a topic whose replicas would exceed broker memory, and explains what to do', () => {
     const cluster = new Cluster();
     cluster.replicasMax = 10;
     expect(cluster.create({ name: 'a', numPartitions: 9 }).code).toBe(0);
@@ -99,7 +99,7 @@ describe('CreateTopics', () => {
     expect(cluster.create({ name: 'c', numPartitions: 1 }).code).toBe(0);
   });
 
-  it('uses the defaults for −1 and answers with the configuration', () => {
+  it('applies the defaults for −1 and returns the topic configs', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a', configs: [{ name: 'retention.ms', value: '5' }] });
     expect(result).toMatchObject({ errorCode: 0, numPartitions: 4, replicationFactor: 3 });
@@ -167,20 +167,20 @@ describe('CreateTopics', () => {
       39,
       'The manual partition assignment includes a partition with 2 replica(s), but this is not consistent with previous partitions, which have 1 replica(s).',
     ],
-  ])('%j → %i', (topic, code, message) => {
+  ])('rejects %j with error code %i', (topic, code, message) => {
     const cluster = new Cluster();
     const answer = cluster.create(topic);
     expect([answer.code, answer.message]).toEqual([code, message]);
     expect(cluster.image.topics.byName.size).toBe(0);
   });
 
-  it('changes nothing when it only validates', () => {
+  it('changes nothing with validateOnly', () => {
     const cluster = new Cluster();
     expect(cluster.create({ name: 'a' }, true).code).toBe(0);
     expect(cluster.image.topics.byName.size).toBe(0);
   });
 
-  it('refuses names that collide, also within one request, and the same name twice', () => {
+  it('rejects duplicate names and names that collide with an existing topic or another in the request', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a.b' });
     expect(cluster.create({ name: 'a_b' }).message).toBe("Topic 'a_b' collides with existing topic: a.b");
@@ -215,7 +215,7 @@ describe('CreatePartitions and DeleteTopics', () => {
     expect([...(cluster.image.topics.byName.get('a')?.partitions.keys() ?? [])]).toEqual([0, 1, 2, 3, 4]);
   });
 
-  it('deletes by name and by id, and says what is unknown', () => {
+  it('deletes a topic by id, and reports unknown and unspecified topics', () => {
     const cluster = new Cluster();
     const { result } = cluster.create({ name: 'a' });
     const topics = [
@@ -224,7 +224,7 @@ describe('CreatePartitions and DeleteTopics', () => {
       { name: null, topicId: zero },
     ];
     const response = cluster.run((view) => deleteTopics(view, { topics, topicNames: [], timeoutMs: 1 }, 6));
-    // In any order: Kafka shuffles them.
+    // Compare without order, because Kafka shuffles the results.
     expect(new Set(response.responses.map(({ name, errorCode }) => [name, errorCode]))).toEqual(
       new Set([
         ['a', 0],
@@ -352,13 +352,13 @@ describe('IncrementalAlterConfigs', () => {
       'consumer.heartbeat.interval.ms must be less than or equal to group.consumer.max.heartbeat.interval.ms',
     ],
     [99, 'g', [['nope', 0, '1']], 42, 'Unknown resource type 99'],
-  ] as const)('type %i, %s, %j → %i', (type, name, configs, code, message) => {
+  ] as const)('resource type %i, name %s, changes %j: returns error code %i', (type, name, configs, code, message) => {
     const cluster = new Cluster();
     cluster.create({ name: 'a' });
     expect(alter(cluster, type, name, configs)).toMatchObject({ errorCode: code, errorMessage: message });
   });
 
-  it('forgets eligible leaders when min.insync.replicas changes', () => {
+  it('clears the ELR when min.insync.replicas changes', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a' });
     const configs = [{ name: 'min.insync.replicas', configOperation: 0, value: '2' }];
@@ -367,7 +367,7 @@ describe('IncrementalAlterConfigs', () => {
     expect(records.map((record) => record.name)).toEqual(['ConfigRecord', 'ClearElrRecord']);
   });
 
-  it('in its old form removes what is not named', () => {
+  it('legacy AlterConfigs removes the configs that the request omits', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a', configs: [{ name: 'flush.ms', value: '7' }] });
     const resources = [{ resourceType: 2, resourceName: 'a', configs: [{ name: 'retention.ms', value: '8' }] }];
@@ -377,7 +377,7 @@ describe('IncrementalAlterConfigs', () => {
 });
 
 describe('other requests', () => {
-  it('ElectLeaders says where none is needed, unless it is asked for all', () => {
+  it('ElectLeaders reports ELECTION_NOT_NEEDED only for explicitly requested partitions', () => {
     const cluster = new Cluster();
     cluster.create({ name: 'a', numPartitions: 1 });
     const elect = (electionType: number, partitions: number[] | null) => {
@@ -412,7 +412,7 @@ describe('other requests', () => {
     });
   });
 
-  it('UpdateFeatures knows its limits', () => {
+  it('UpdateFeatures rejects unsupported levels, unknown features and unflagged downgrades', () => {
     const cluster = new Cluster();
     const update = (feature: string, maxVersionLevel: number, upgradeType = 1) => {
       const featureUpdates = [{ feature, maxVersionLevel, upgradeType, allowDowngrade: false }];
@@ -427,7 +427,7 @@ describe('other requests', () => {
     expect(cluster.image.features.finalized.has('share.version')).toBe(false);
   });
 
-  it('producer ids come in blocks that never overlap', () => {
+  it('AllocateProducerIds returns non-overlapping blocks and rejects a stale broker epoch', () => {
     const cluster = new Cluster();
     const allocate = () => cluster.run((view) => allocateProducerIds(view, { brokerId: 1, brokerEpoch: 11 }));
     expect([allocate().producerIdStart, allocate().producerIdStart]).toEqual([0, 1000]);
@@ -436,7 +436,7 @@ describe('other requests', () => {
     );
   });
 
-  it('a registration with another’s directory, or of another cluster, is refused', () => {
+  it('BrokerRegistration rejects another broker’s directory, a wrong cluster id and unsupported features', () => {
     const cluster = new Cluster();
     const request = {
       brokerId: 4,

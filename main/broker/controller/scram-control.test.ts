@@ -1,4 +1,4 @@
-// AlterUserScramCredentials: what is written, what is refused and in whose words, and that a snapshot keeps it.
+// Tests AlterUserScramCredentials: the records written, validation errors and their messages, and snapshots.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -19,7 +19,7 @@ type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
 
 const provenance = { lastContainedOffset: 1, lastContainedEpoch: 1, lastContainedLogTimeMs: 0 };
 const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
-/** RFC 7677's example. */
+/** The example from RFC 7677. */
 const salt = Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64');
 const alice: Upsertion = {
   name: 'alice',
@@ -62,7 +62,7 @@ const fine = (user: string) => [user, ErrorCode.NONE, null];
 const twice = 'A user credential cannot be altered twice in the same request';
 
 describe('AlterUserScramCredentials', () => {
-  it('keeps the two keys that RFC 5802 makes of a salted password, and a snapshot keeps them', () => {
+  it('stores the RFC 5802 stored key and server key, which survive a snapshot round trip', () => {
     const controller = new Controller();
     expect(controller.alter({ upsertions: [alice] })).toEqual([fine('alice')]);
     const kept = controller.image.scram.get('1:alice');
@@ -75,7 +75,7 @@ describe('AlterUserScramCredentials', () => {
     expect(read.scram.get('1:alice')).toEqual(kept);
   });
 
-  it('takes mechanisms of one user apart, and takes them away one by one', () => {
+  it('stores and deletes each mechanism of a user separately', () => {
     const controller = new Controller();
     controller.alter({ upsertions: [alice] });
     controller.alter({ upsertions: [{ ...alice, mechanism: 2, iterations: 8192 }] });
@@ -90,14 +90,14 @@ describe('AlterUserScramCredentials', () => {
     [{ mechanism: 3 }, ErrorCode.UNSUPPORTED_SASL_MECHANISM, 'Unknown SCRAM mechanism'],
     [{ iterations: 4095 }, ErrorCode.UNACCEPTABLE_CREDENTIAL, 'Too few iterations'],
     [{ iterations: 16385 }, ErrorCode.UNACCEPTABLE_CREDENTIAL, 'Too many iterations'],
-  ])('refuses %o', (change, code, message) => {
+  ])('rejects %o', (change, code, message) => {
     const controller = new Controller();
     const upsertion = { ...alice, ...change };
     expect(controller.alter({ upsertions: [upsertion] })).toEqual([[upsertion.name, code, message]]);
     expect(controller.image.scram.size).toBe(0);
   });
 
-  it('refuses to take away what is not there, and serves the other users of the request', () => {
+  it('fails the deletion of a missing credential but processes the other users in the request', () => {
     const controller = new Controller();
     const missing = 'Attempt to delete a user credential that does not exist';
     expect(controller.alter({ deletions: [{ name: 'bob', mechanism: 1 }], upsertions: [alice] })).toEqual([
@@ -107,7 +107,7 @@ describe('AlterUserScramCredentials', () => {
     expect(controller.image.scram.has('1:alice')).toBe(true);
   });
 
-  it('alters nothing of a user who stands in the request twice', () => {
+  it('changes nothing for a user who appears twice in the request', () => {
     const controller = new Controller();
     controller.alter({ upsertions: [alice] });
     const replaced = { ...alice, iterations: 8192 };
@@ -119,7 +119,7 @@ describe('AlterUserScramCredentials', () => {
     expect(controller.image.scram.get('1:alice')?.iterations).toBe(4096);
   });
 
-  it('is not for metadata versions whose brokers do not know the records', () => {
+  it('returns UNSUPPORTED_VERSION if the metadata.version predates SCRAM support', () => {
     const message = 'The current metadata.version does not support SCRAM';
     expect(new Controller(10).alter({ upsertions: [alice] })).toEqual([
       ['alice', ErrorCode.UNSUPPORTED_VERSION, message],

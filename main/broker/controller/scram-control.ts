@@ -21,7 +21,7 @@ type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
 type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
 type Result = AlterUserScramCredentialsResponse['results'][number];
 
-/** 3.5-IV2: brokers before it don't know the records. */
+/** metadata.version 3.5-IV2, the first that supports SCRAM credential records. */
 const metadataVersionMin = 11;
 
 export function alterUserScramCredentials(
@@ -32,7 +32,7 @@ export function alterUserScramCredentials(
   const outcomes = new Map<string, Result & { readonly record: MetadataRecord | null }>();
   const alter = (user: string, decide: () => MetadataRecord): void => {
     const before = outcomes.get(user);
-    // The first thing that is wrong with a user is the one that is told.
+    // Report only the first error for each user.
     if (before !== undefined && before.errorCode !== ErrorCode.NONE) return;
     let record: MetadataRecord | null = null;
     const error = attempt(() => {

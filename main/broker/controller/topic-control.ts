@@ -1,4 +1,5 @@
-// Creating and deleting topics and adding partitions. Pure; messages are Kafka's, since people and tools read them.
+// Pure decision functions for creating topics, deleting topics and adding partitions. Error messages match Kafka's,
+// because users and tools rely on them.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {
@@ -48,7 +49,7 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
   refuseTooManyPartitions(partitionsWanted(view, request));
   const results: TopicResult[] = [];
   const answered = new Set<string>();
-  /** Names made by this very request collide as well. */
+  /** Topics created earlier in this request also count for the collision check. */
   const made: string[] = [];
   let replicas = 0;
   for (const topic of request.topics) {
@@ -73,7 +74,7 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, topics: results } };
 }
 
-/** Of all topics together, before any of them is looked at. */
+/** Returns the total number of partitions requested, which is checked before any topic is validated. */
 function partitionsWanted({ settings }: ControllerView, { topics }: CreateTopicsRequest): number {
   const counts = topics.map(({ assignments, numPartitions }) => {
     if (assignments.length > 0) return assignments.length;
@@ -179,7 +180,7 @@ function newPartition(
   };
 }
 
-/** Refuses a list of replicas that somebody chose by hand. */
+/** Validates a manual replica assignment. Throws INVALID_REPLICA_ASSIGNMENT if it is invalid. */
 export function checkAssignment(
   view: ControllerView,
   replicas: readonly number[],
@@ -264,7 +265,7 @@ function usableBrokers(view: ControllerView): UsableBroker[] {
   for (const broker of view.image.cluster.brokers.values()) {
     const cordoned = broker.cordonedDirectories ?? [];
     const isCordoned = broker.directories.length > 0 && broker.directories.every((each) => cordoned.includes(each));
-    // A broker in controlled shutdown is about to be fenced: it must not get the first replica either.
+    // A broker in controlled shutdown is about to be fenced, so it must not get the first replica either.
     const isFenced = broker.isFenced || broker.inControlledShutdown;
     if (!isCordoned) brokers.push({ id: broker.id, rack: broker.rack, isFenced });
   }
@@ -314,7 +315,10 @@ function placedPartitions(view: ControllerView, topic: CreatableTopic): Partitio
 
 type DeletionResult = DeleteTopicsResponse['responses'][number];
 
-/** A name or an id, not both: what has both is refused and says nothing about the others, as with Kafka. */
+/**
+ * Each entry must have a name or an id, but not both. As in Kafka, an entry with both is rejected and does not affect
+ * the other entries.
+ */
 export function deleteTopics(
   view: ControllerView,
   request: DeleteTopicsRequest,

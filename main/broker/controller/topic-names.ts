@@ -1,8 +1,8 @@
-// Which names a topic may have, in Kafka's words. Pure.
+// Topic name validation, with Kafka's error messages.
 
 const topicNameLengthMax = 249;
 
-/** Null for a good name, else what is wrong with it. */
+/** Returns the reason why a name is invalid, or null if it is valid. */
 export function topicNameError(name: string): string | null {
   if (name === '') return 'Topic name is invalid: the empty string is not allowed';
   if (name === '.') return "Topic name is invalid: '.' is not allowed";
@@ -18,7 +18,9 @@ export function hasCollisionChars(name: string): boolean {
   return name.includes('.') || name.includes('_');
 }
 
-/** Metrics replace periods by underscores: topics that differ only in them would share theirs. */
+/**
+ * Metric names replace periods with underscores, so topics that differ only in those characters would share metrics.
+ */
 export function collisionName(name: string): string {
   return name.replaceAll('.', '_');
 }
