@@ -137,24 +137,28 @@ describe('DeleteAcls', () => {
   const ofFoo = ['foo', 'foo write', 'foo of bob', 'foo denied', 'foo from 10.0.0.1'];
 
   it.each<[string, Partial<Filter>, readonly string[]]>([
-    ['anything', {}, created.map(([name]) => name)],
+    ['ANY in every field', {}, created.map(([name]) => name)],
     ['a type', { resourceTypeFilter: ResourceType.GROUP }, ['group foo']],
     ['a name, literal', { ...topicFoo, patternTypeFilter: PatternType.LITERAL }, ofFoo],
     ['a name, prefixed', { ...topicFoo, patternTypeFilter: PatternType.PREFIXED }, ['foo*']],
     ['a name, any pattern', topicFoo, [...ofFoo, 'foo*']],
-    ['what holds for a name', { ...topicFoo, patternTypeFilter: PatternType.MATCH }, [...ofFoo, 'fo*', 'foo*', '*']],
     [
-      'what holds for another',
+      'MATCH on a name with literal ACLs',
+      { ...topicFoo, patternTypeFilter: PatternType.MATCH },
+      [...ofFoo, 'fo*', 'foo*', '*'],
+    ],
+    [
+      'MATCH on a name without literal ACLs',
       { ...topicFoo, resourceNameFilter: 'fog', patternTypeFilter: PatternType.MATCH },
       ['fo*', '*'],
     ],
     ['all prefixes', { patternTypeFilter: PatternType.PREFIXED }, ['fo*', 'foo*']],
-    ['the star alone', { resourceNameFilter: '*', patternTypeFilter: PatternType.LITERAL }, ['*']],
+    ['the literal wildcard', { resourceNameFilter: '*', patternTypeFilter: PatternType.LITERAL }, ['*']],
     ['a principal', { principalFilter: 'User:bob' }, ['foo of bob']],
     ['a host', { hostFilter: '10.0.0.1' }, ['foo from 10.0.0.1']],
     ['an operation', { operation: AclOperation.WRITE }, ['foo write']],
     ['a permission', { permissionType: PermissionType.DENY }, ['foo denied']],
-    ['nothing there', { principalFilter: 'User:carol' }, []],
+    ['a principal without ACLs', { principalFilter: 'User:carol' }, []],
   ])('filters by %s', (_name, filter, expected) => {
     const controller = new Controller();
     controller.create(...created.map(([, creation]) => creation));

@@ -179,11 +179,16 @@ describe('rejected token requests', () => {
   ];
 
   it.each<[string, Controller, Requester, number]>([
-    ['without a secret', new Controller({}), alice, ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED],
-    ['before the metadata knows them', new Controller(undefined, 13), alice, ErrorCode.UNSUPPORTED_VERSION],
-    ['for the anonymous', new Controller(), requester('ANONYMOUS'), ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED],
+    ['without a secret key', new Controller({}), alice, ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED],
+    ['on an old metadata.version', new Controller(undefined, 13), alice, ErrorCode.UNSUPPORTED_VERSION],
     [
-      'for who has only a token',
+      'for an anonymous client',
+      new Controller(),
+      requester('ANONYMOUS'),
+      ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
+    ],
+    [
+      'for a client that authenticated with a token',
       new Controller(),
       { ...alice, isByToken: true },
       ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,

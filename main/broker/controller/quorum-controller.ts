@@ -105,7 +105,7 @@ export class QuorumController {
     return this.#active?.image ?? null;
   }
 
-  // ── raft's listener ────────────────────────────────────────────────────────────────────────────────────────
+  // ── Raft listener ──────────────────────────────────────────────────────────────────────────────────────────
 
   onCommit(batch: { readonly lastOffset: number; readonly epoch: LeaderEpoch }): void {
     const { journal } = this.#options;
@@ -256,7 +256,7 @@ export class QuorumController {
       lastContainedEpoch: active.epoch,
       lastContainedLogTimeMs: clock.wallMs(),
     });
-    assert(raft.logEndOffset === lastOffset + 1, 'somebody else writes to the metadata log');
+    assert(raft.logEndOffset === lastOffset + 1, 'another writer appended to the metadata log');
     active.image = after;
     return { delta, after, cause };
   }
