@@ -1,5 +1,5 @@
-// For the tests of coordinators: internal partitions in memory under the script's control, and a group coordinator
-// on them in the simulated world.
+// Test kit for coordinators: in-memory internal partitions that a test controls, and a group coordinator that runs on
+// them in the simulated world.
 
 import { toLeaderEpoch, toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';
 import type { JournalEntry, JournalKind } from '../../core/journal.ts';
@@ -36,7 +36,7 @@ import { GroupCoordinator, type FetchedOffsets } from './group/group-coordinator
 
 type Waiting = { readonly endOffset: number; resolve(): void; reject(error: unknown): void };
 
-/** One partition's log, shared by all its leaders. Each append is one buffer of one batch. */
+/** The log of one partition, shared by all its successive leaders. Each append stores one batch. */
 export class MemoryPartition {
   readonly #batches: Buffer[] = [];
   #listeners = new Set<(highWatermark: Offset) => void>();
@@ -44,9 +44,9 @@ export class MemoryPartition {
   leaderEpoch: LeaderEpoch | null = null;
   logStartOffset = 0;
   highWatermark = 0;
-  /** Whether appends are committed as soon as they are written, as with one replica. */
+  /** Whether appends are committed as soon as they are written, as with a single replica. */
   commitsAtOnce = true;
-  /** What appends fail with; null: they work. */
+  /** The error code that appends fail with, or null if they succeed. */
   appendError: number | null = null;
 
   get logEndOffset(): number {
@@ -58,7 +58,7 @@ export class MemoryPartition {
     return this.#batches;
   }
 
-  /** Bytes as another Kafka left them, committed. */
+  /** Loads the bytes of a log written by Apache Kafka and marks them as committed. */
   restore(log: Buffer): void {
     for (const batch of batchesIn(log)) this.#batches.push(Buffer.from(batch.bytes));
     this.highWatermark = this.logEndOffset;
@@ -93,7 +93,7 @@ export class MemoryPartition {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Raises the high watermark: to the end, or to `offset`. */
+  /** Advances the high watermark to `offset`, by default the log end offset. */
   commit(offset = this.logEndOffset): void {
     this.highWatermark = offset;
     for (const listener of [...this.#listeners]) listener(toOffset(offset));
@@ -102,7 +102,7 @@ export class MemoryPartition {
     for (const { resolve } of done) resolve();
   }
 
-  /** Another broker takes the lead; its high watermark begins lower, and what only this one had is cut. */
+  /** Simulates a leader change: pending appends fail, and the log is truncated to `keptEndOffset`. */
   loseLeadership(keptEndOffset = this.logEndOffset): void {
     this.leaderEpoch = null;
     const waiting = this.#waiting;
@@ -169,7 +169,7 @@ export type Beaten = Writable<ConsumerGroupHeartbeatResponse>;
 export type Joined = Writable<JoinGroupResponse>;
 export type Synced = Writable<SyncGroupResponse>;
 
-/** A group coordinator with one partition, so that every group is its own. */
+/** A group coordinator with a single offsets partition, so that it owns every group. */
 export class GroupHarness {
   readonly world: SimulatedWorld;
   readonly host = new MemoryHost();
@@ -189,7 +189,7 @@ export class GroupHarness {
     this.coordinator = this.#create();
   }
 
-  /** A coordinator that leads the partition and has loaded it. */
+  /** Creates a harness whose coordinator leads the partition and has finished loading it. */
   static async create(properties: Readonly<Record<string, string>> = {}, seed = 1): Promise<GroupHarness> {
     const harness = new GroupHarness(properties, seed);
     harness.elect();
@@ -234,7 +234,7 @@ export class GroupHarness {
     this.coordinator.onResignation(0, toLeaderEpoch(++this.#epoch));
   }
 
-  /** Another broker takes over, knowing only the log. */
+  /** Replaces the coordinator with a new one, which has to rebuild its state from the log. */
   async failOver(): Promise<void> {
     this.resign();
     this.coordinator = this.#create();
@@ -242,7 +242,7 @@ export class GroupHarness {
     await this.world.runFor(1);
   }
 
-  /** The answer, once it is there; time passes as needed. */
+  /** Advances simulated time until the response is available. */
   settle<T>(answer: T | Promise<T>): Promise<T> {
     return this.world.settle(Promise.resolve(answer));
   }
@@ -257,7 +257,7 @@ export class GroupHarness {
     return Promise.resolve(answer);
   }
 
-  /** Claims an id first, as clients do. */
+  /** Obtains a member id with a first JoinGroup and then joins with it, as clients do. */
   async joinAsNew(request: Partial<JoinGroupRequest> = {}): Promise<{ memberId: string; joined: Promise<Joined> }> {
     const { memberId = '' } = await this.settle(this.join(request));
     return { memberId, joined: this.join({ ...request, memberId }) };
@@ -278,7 +278,7 @@ export class GroupHarness {
     );
   }
 
-  /** As many partitions of topic `name` as given; a topic's id is its name, drawn out. */
+  /** Creates or expands topics to the given partition counts. Topic ids are derived from the names with `topicIdOf`. */
   createTopics(topics: Readonly<Record<string, number>>): void {
     const delta = new MetadataDelta(this.image);
     for (const [name, count] of Object.entries(topics)) {
@@ -292,7 +292,7 @@ export class GroupHarness {
     this.#publish(withoutTopic(new MetadataDelta(this.image), name));
   }
 
-  /** So fast that the coordinator hears of both at once. */
+  /** Deletes and recreates a topic within a single metadata delta. */
   deleteAndCreateTopic(name: string): void {
     const delta = withoutTopic(new MetadataDelta(this.image), name);
     addPartitions(delta, name, topicIdOf(`new ${name}`), 0, 1);
@@ -305,10 +305,10 @@ export class GroupHarness {
     this.coordinator.onMetadataUpdate(delta, this.image);
   }
 
-  /** Which topics members of consumer groups may find; null: all. */
+  /** Decides which topics consumer group members may describe. Null allows all topics. */
   mayDescribe: ((topic: string) => boolean) | null = null;
 
-  /** ConsumerGroupHeartbeat; without more, one that says nothing new. */
+  /** Sends a ConsumerGroupHeartbeat. Omitted fields mean "unchanged". */
   beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<Beaten> {
     const answer = this.coordinator.consumerGroupHeartbeat(
       { clientId, clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: this.mayDescribe },
@@ -329,7 +329,7 @@ export class GroupHarness {
     return this.settle(Promise.resolve(answer));
   }
 
-  /** The first heartbeat of a member. */
+  /** Sends a member's first heartbeat, which joins the group. */
   enter(memberId: string, request: Partial<ConsumerGroupHeartbeatRequest> = {}): Promise<Beaten> {
     const names = request.subscribedTopicRegex === undefined ? ['orders'] : null;
     const first = { memberId, rebalanceTimeoutMs: 60_000, subscribedTopicNames: names, topicPartitions: [] };
@@ -346,12 +346,12 @@ export class GroupHarness {
     return (await this.settle(answer)).members?.[0]?.errorCode;
   }
 
-  /** Partition 0 of topic `orders`. Resolves to the error code. */
+  /** Commits an offset for partition 0 of `orders`. Resolves to the error code. */
   commit(committedOffset: number, request: Partial<OffsetCommitRequest> = {}, apiVersion = 9): Promise<number> {
     const topics = [
       {
         name: 'orders',
-        // As the handler finds it.
+        // Resolve the topic id as the request handler would.
         topicId: this.image.topics.byName.get('orders')?.id ?? zeroUuid,
         partitions: [
           { partitionIndex: 0, committedOffset, committedLeaderEpoch: 5, committedMetadata: `at ${committedOffset}` },
@@ -386,7 +386,7 @@ export class GroupHarness {
     return (await this.settle(this.coordinator.describeGroup(groupId, 6))).groupState;
   }
 
-  /** Two members that have joined and synced: `a` leads. */
+  /** Creates a stable group of two members, in which `a` is the leader. */
   async stableGroup(
     assignment = (index: number): Buffer => Buffer.from(`for ${'ab'.charAt(index)}`),
   ): Promise<{ a: string; b: string; generationId: number }> {
@@ -428,7 +428,7 @@ function withoutTopic(delta: MetadataDelta, name: string): MetadataDelta {
   return delta;
 }
 
-/** Partitions from `known` on; with the first of them the topic. */
+/** Adds partitions from index `known` up to `count`, and creates the topic if `known` is 0. */
 function addPartitions(delta: MetadataDelta, name: string, topicId: string, known: number, count: number): void {
   const value = { isr: [1], removingReplicas: [], addingReplicas: [], leader: 1, leaderRecoveryState: 0 };
   if (known === 0) delta.replay({ name: 'TopicRecord', version: 0, value: { name, topicId } });
@@ -442,14 +442,14 @@ function addPartitions(delta: MetadataDelta, name: string, topicId: string, know
   }
 }
 
-/** 16 bytes that begin with the name. */
+/** Returns a topic id whose 16 bytes start with the name. */
 export function topicIdOf(name: string): string {
   const bytes = Buffer.alloc(16, 'x');
   bytes.write(name.slice(0, 16));
   return bytes.toString('base64url');
 }
 
-/** A consumer's subscription, version 0 in front. */
+/** Encodes a version 0 consumer subscription, including the version prefix. */
 export function subscription(...topics: string[]): Buffer {
   const names = topics.map((topic) => {
     const length = Buffer.alloc(2);
@@ -461,9 +461,9 @@ export function subscription(...topics: string[]): Buffer {
   return Buffer.concat([head, ...names, Buffer.from([0xff, 0xff, 0xff, 0xff])]);
 }
 
-/** Share groups are tried on whole clusters: here nobody keeps their state. */
+/** Share groups are tested on whole clusters, so their state is not stored here. */
 const nowhere = () => Promise.resolve({ results: [] });
-/** Keeps nothing, and says that it does. */
+/** A stub that stores nothing and reports every initialization as successful. */
 const noShareState: ShareStateStore = {
   initialize: ({ topics }) => {
     const fine = { errorCode: ErrorCode.NONE, errorMessage: null };

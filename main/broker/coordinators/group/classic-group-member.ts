@@ -1,4 +1,4 @@
-// One member of a classic group: its JoinGroup request, its assignment, and whether it waits for a response.
+// A member of a classic group: the data from its JoinGroup request, its assignment, and its pending responses.
 
 import type { JoinGroupResponse } from '../../../wire/protocol/messages/join-group.ts';
 import type { SyncGroupResponse } from '../../../wire/protocol/messages/sync-group.ts';
@@ -7,14 +7,14 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 export type JoinReply = (response: Writable<JoinGroupResponse>) => void;
 export type SyncReply = (response: Writable<SyncGroupResponse>) => void;
 
-/** An assignment strategy that the member knows, with its subscription in that strategy's form. */
+/** An assignment strategy that the member supports, with its subscription encoded for that strategy. */
 export type MemberProtocol = { readonly name: string; readonly metadata: Buffer };
 
 export type MemberFacts = {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly clientId: string;
-  /** As Kafka keeps it: `/127.0.0.1`. */
+  /** In Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
@@ -35,9 +35,9 @@ export class ClassicGroupMember {
   /** In order of preference. */
   protocols: readonly MemberProtocol[];
   assignment: Buffer = noAssignment;
-  /** Joined for the first time and not answered yet: it has no id to send heartbeats with. */
+  /** True until the member's first JoinGroup completes. It cannot send heartbeats before then. */
   isNew = false;
-  /** Set through the group only, which counts them. */
+  /** Only ClassicGroup may set this, because it counts the members that are awaiting a JoinGroup response. */
   joinReply: JoinReply | null = null;
   syncReply: SyncReply | null = null;
 
@@ -64,17 +64,20 @@ export class ClassicGroupMember {
     return this.syncReply !== null;
   }
 
-  /** A member that waits for a response is alive, unless it never had one. */
+  /**
+   * A member that is waiting for a JoinGroup or SyncGroup response counts as alive without heartbeats, unless it is
+   * new.
+   */
   get isExcusedFromHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
   }
 
-  /** Its subscription under a protocol; null when it does not know the protocol. */
+  /** Returns the member's subscription for a protocol, or null if it does not support that protocol. */
   metadata(protocolName: string): Buffer | null {
     return this.protocols.find(({ name }) => name === protocolName)?.metadata ?? null;
   }
 
-  /** Its favourite among the candidates. */
+  /** Returns the member's most preferred protocol among the candidates. */
   vote(candidates: ReadonlySet<string>): string | null {
     return this.protocols.find(({ name }) => candidates.has(name))?.name ?? null;
   }
@@ -90,9 +93,12 @@ export class ClassicGroupMember {
   }
 }
 
-/** Copies: what a request brings is a view on its frame, and members outlive frames. */
+/**
+ * Copies the protocols of a request. Their metadata buffers are views into the request frame, which the member
+ * outlives.
+ */
 export function keepProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
-  // The same name twice counts once, as in Kafka's collection.
+  // As in Kafka, only the first entry with a given name counts.
   const byName = new Map<string, MemberProtocol>();
   for (const { name, metadata } of protocols) {
     if (!byName.has(name)) byName.set(name, { name, metadata: Buffer.from(metadata) });

@@ -1,7 +1,8 @@
-// A classic group (the protocol before KIP-848) as one coordinator sees it: members, generation and state. Decides
-// nothing about time: rebalances and deadlines are group-rebalance.ts.
-// Empty → PreparingRebalance → CompletingRebalance → Stable; Preparing ↔ Completing; Stable → Preparing;
-// Preparing → Empty; any → Dead.
+// The in-memory state of a classic group (the protocol before KIP-848): its members, generation and state. Rebalance
+// logic and timers are in group-rebalance.ts.
+//
+// The normal sequence is Empty → PreparingRebalance → CompletingRebalance → Stable. CompletingRebalance and Stable can
+// return to PreparingRebalance, which can return to Empty. Any state can become Dead.
 
 import { assert, present } from '../../../core/assert.ts';
 import type { EventId } from '../../../core/journal.ts';
@@ -31,7 +32,7 @@ const previousStates: Readonly<Record<ClassicGroupState, readonly ClassicGroupSt
   Dead: ['Stable', 'PreparingRebalance', 'CompletingRebalance', 'Empty', 'Dead'],
 };
 
-/** Members of this protocol type are consumers: their subscriptions can be read. */
+/** The protocol type of consumers. It is the only type whose subscriptions the coordinator can parse. */
 export const consumerProtocolType = 'consumer';
 
 export class ClassicGroup {
@@ -43,21 +44,21 @@ export class ClassicGroup {
   protocolType: string | null = null;
   protocolName: string | null = null;
   leaderId: string | null = null;
-  /** Wall clock; null when unknown. */
+  /** Wall-clock time of the last state change, or null if unknown. */
   stateTimestampMs: number | null;
-  /** A member came while the first rebalance waits for more: it waits longer. */
+  /** Set when a member joins during the initial rebalance delay, which extends the delay. */
   newMemberAdded = false;
-  /** Null when the members are no consumers, or their subscriptions can't be read. */
+  /** Null if the members are not consumers or their subscriptions cannot be parsed. */
   subscribedTopics: ReadonlySet<string> | null = null;
-  /** The last journal event about this group: cause of what comes next. */
+  /** The group's latest journal event, used as the cause of the next one. */
   lastEvent: EventId | null = null;
   readonly members = new Map<string, ClassicGroupMember>();
-  /** Member id by group instance id. */
+  /** Maps group instance ids to member ids. */
   readonly #staticMembers = new Map<string, string>();
-  /** Ids handed out with MEMBER_ID_REQUIRED whose owners have not come back yet. */
+  /** Member ids that were issued with MEMBER_ID_REQUIRED and have not been used to join yet. */
   readonly #pendingJoinMembers = new Set<string>();
   readonly #pendingSyncMembers = new Set<string>();
-  /** How many members know a protocol. */
+  /** The number of members that support each protocol. */
   readonly #supportedProtocols = new Map<string, number>();
   #awaitingJoinCount = 0;
 
@@ -98,7 +99,7 @@ export class ClassicGroup {
     return [...this.#pendingJoinMembers];
   }
 
-  /** The longest of all members'. */
+  /** The maximum rebalance timeout of all members. */
   get rebalanceTimeoutMs(): number {
     let longest = 0;
     for (const member of this.members.values()) longest = Math.max(longest, member.rebalanceTimeoutMs);
@@ -146,7 +147,7 @@ export class ClassicGroup {
     this.#pendingJoinMembers.add(memberId);
   }
 
-  /** Forgets a member or a pending member. Who waits must be answered before. */
+  /** Removes a member or pending member. The caller must first complete its pending responses. */
   remove(memberId: string): void {
     const member = this.members.get(memberId);
     if (member !== undefined) {
@@ -165,7 +166,8 @@ export class ClassicGroup {
     facts: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
     reply: JoinReply | null,
   ): void {
-    // Likewise of two JoinGroups. Kafka leaves the earlier one without an answer.
+    // A new JoinGroup supersedes one that is still waiting. Fail the earlier one, which Kafka leaves without a
+    // response.
     if (reply !== null) {
       this.answerJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     }
@@ -177,7 +179,7 @@ export class ClassicGroup {
     this.#setJoinReply(member, reply);
   }
 
-  /** A static member came back under a new id; whoever still waits under the old one is fenced. */
+  /** Gives a rejoining static member its new member id. Requests still pending under the old id are fenced. */
   replaceStaticMember(groupInstanceId: string, oldMemberId: string, newMemberId: string): ClassicGroupMember {
     const old = this.member(oldMemberId);
     this.answerJoin(old, { memberId: oldMemberId, errorCode: ErrorCode.FENCED_INSTANCE_ID, protocolName: null });
@@ -191,7 +193,7 @@ export class ClassicGroup {
     return renamed;
   }
 
-  /** Answers a waiting JoinGroup; false when none waits. */
+  /** Sends the response to a pending JoinGroup. Returns false if none is pending. */
   answerJoin(member: ClassicGroupMember, response: Writable<JoinGroupResponse>): boolean {
     const reply = member.joinReply;
     if (reply === null) return false;
@@ -208,7 +210,7 @@ export class ClassicGroup {
     return true;
   }
 
-  /** Of two SyncGroups of one member the later one waits; the earlier has most likely lost its connection. */
+  /** Parks a SyncGroup. An earlier one from the same member is failed; its connection has probably been lost. */
   awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
     this.answerSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     member.syncReply = reply;
@@ -230,7 +232,10 @@ export class ClassicGroup {
     return [...this.members.values()].filter((member) => !member.isAwaitingJoin);
   }
 
-  /** True when the leader has rejoined, or another member who has takes its place. */
+  /**
+   * Makes sure that the leader is a member that has rejoined, electing another one if needed. Returns false if no
+   * member has rejoined.
+   */
   electJoinedLeader(): boolean {
     if (this.leaderId === null) return false;
     if (this.member(this.leaderId).isAwaitingJoin) return true;
@@ -250,7 +255,7 @@ export class ClassicGroup {
     );
   }
 
-  /** Every member votes for its favourite among the protocols that all know; most votes win. */
+  /** Each member votes for its most preferred protocol among those that all members support. The most votes win. */
   selectProtocol(): string {
     const candidates = new Set<string>();
     for (const [name, count] of this.#supportedProtocols) if (count === this.members.size) candidates.add(name);
@@ -266,7 +271,7 @@ export class ClassicGroup {
     return present(winner, `common protocol of group ${this.groupId}`);
   }
 
-  /** The next generation: with whoever is here, or empty. */
+  /** Starts the next generation with the current members. The group becomes Empty if there are none. */
   initNextGeneration(nowMs: number): void {
     this.generationId++;
     const isEmpty = this.members.size === 0;
@@ -284,7 +289,7 @@ export class ClassicGroup {
     try {
       for (const member of this.members.values()) {
         const metadata = member.metadata(protocolName ?? '') ?? noAssignment;
-        // Version in front; version 0 is the beginning of all later ones.
+        // Skip the version prefix. Every later version starts with the fields of version 0.
         for (const topic of consumerProtocolSubscription.decodeFrom(metadata.subarray(2), 0).topics) topics.add(topic);
       }
     } catch (error) {
@@ -298,7 +303,7 @@ export class ClassicGroup {
     return this.subscribedTopics?.has(topic) ?? this.hasConsumers;
   }
 
-  /** Throws UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID when another member has taken the instance id over. */
+  /** Throws UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has taken over the instance id. */
   validateMember(memberId: string, groupInstanceId: string | null): void {
     if (groupInstanceId !== null) {
       const current = this.staticMemberId(groupInstanceId);
@@ -323,7 +328,7 @@ export class ClassicGroup {
   }
 }
 
-/** Equal votes go to the first in the order in which Java's HashMap (of up to 12 keys) lists its keys. */
+/** Ties are broken as in Kafka, by the iteration order of a Java HashMap with up to 12 keys. */
 function byJavaHashOrder(a: string, b: string): number {
   return bucketOf(a) - bucketOf(b);
 }

@@ -1,5 +1,5 @@
-// Members that speak the classic protocol in a consumer group, while it migrates (KIP-848): JoinGroup, SyncGroup,
-// Heartbeat and LeaveGroup, carried over to member epochs and assignments. Their generation is the member epoch.
+// Serves classic-protocol members of a consumer group during a migration (KIP-848). JoinGroup, SyncGroup, Heartbeat and
+// LeaveGroup are translated to member epochs and assignments. Such a member's generation id is its member epoch.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { HeartbeatRequest } from '../../../wire/protocol/messages/heartbeat.ts';
@@ -69,7 +69,8 @@ export class ClassicInConsumer {
       memberEpoch: -1,
       instanceId,
       reported: [],
-      // A dynamic member has claimed its id; a static one without an id is new or takes its own place.
+      // A dynamic member may be created under the id that it was issued. A static member without an id is either new or
+      // replaces its previous incarnation.
       isNew: instanceId === null || isNew,
       isClassic: true,
     };
@@ -109,7 +110,9 @@ export class ClassicInConsumer {
     };
   }
 
-  /** It took the place of the last member of the new protocol. */
+  /**
+   * Downgrades the group, because the joining classic member replaces the last member that used the consumer protocol.
+   */
   #downgrade(
     progress: Progress,
     holder: ConsumerGroupMember,
@@ -151,7 +154,8 @@ export class ClassicInConsumer {
     if (isOtherType || (protocolName !== null && protocolName !== first?.name)) {
       throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
-    // Not the group's epoch: where the next assignment is not made yet there is nothing to rejoin for.
+    // Compare with the assignment epoch, not the group epoch: until the next assignment is computed, there is no reason
+    // to rejoin.
     if (group.assignmentEpoch > member.memberEpoch && member.state !== 'unrevoked') {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
@@ -189,9 +193,11 @@ export class ClassicInConsumer {
     const { member, classic } = this.#member(group, memberId, groupInstanceId);
     if (member.memberEpoch !== generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     membership.touch(groupId, memberId, classic.sessionTimeoutMs);
-    // Only a heartbeat of the new protocol or a JoinGroup makes an assignment. (In Kafka such a group waits for one.)
+    // Only a ConsumerGroupHeartbeat or a JoinGroup computes a new assignment. If one is due and all members are
+    // classic, make this member rejoin to trigger it. In Kafka such a group keeps waiting.
     const isForgotten = group.classicMemberCount === group.memberCount && heartbeat.isTargetDue(group, group.epoch);
-    // To catch up with a new assignment, to give up partitions, or to get those that have become free.
+    // The member must rejoin to pick up a new assignment, to revoke partitions, or to receive partitions that were
+    // released.
     const mustRejoin =
       isForgotten ||
       member.memberEpoch < group.assignmentEpoch ||
@@ -219,7 +225,10 @@ export class ClassicInConsumer {
   }
 }
 
-/** Of either protocol: LeaveGroup is also what tools send to remove a member, a static one by its name alone. */
+/**
+ * Finds the member to remove, which may use either protocol. Admin tools also send LeaveGroup, and may identify a
+ * static member by its instance id alone.
+ */
 function leaver(group: ConsumerGroup, memberId: string, instanceId: string | null): ConsumerGroupMember {
   if (instanceId === null) return group.member(memberId);
   const member = knownStatic(group.staticMember(instanceId), instanceId);

@@ -1,6 +1,6 @@
-// JoinGroup on classic groups: new and returning members, dynamic and static (KIP-345), ids to be claimed (KIP-394),
-// reasons (KIP-800), static leaders that need not assign again (KIP-814). Answers go to `reply`, now or when the
-// rebalance is over.
+// JoinGroup for classic groups. Covers new and rejoining members, static membership (KIP-345), MEMBER_ID_REQUIRED
+// (KIP-394), join reasons (KIP-800) and static leaders that skip assignment (KIP-814). The response is passed to
+// `reply`, either immediately or when the join phase completes.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { JoinGroupRequest } from '../../../wire/protocol/messages/join-group.ts';
@@ -15,7 +15,9 @@ import { emptyGroupRecord, type GroupDecision, groupMetadataRecord, nothing } fr
 import type { GroupRebalance } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
-/** A JoinGroup for a new member is answered within this time, so that dead clients don't fill a long rebalance. */
+/**
+ * A new member's JoinGroup completes within this time, so that dead clients do not accumulate during a long rebalance.
+ */
 const newMemberJoinTimeoutMs = 5 * 60_000;
 const requiresKnownMemberIdFrom = 4;
 const skipsAssignmentFrom = 9;
@@ -23,7 +25,7 @@ const skipsAssignmentFrom = 9;
 type Join = {
   readonly client: ClientIdentity;
   readonly request: JoinGroupRequest;
-  /** The request's, copied off its frame. */
+  /** The request's protocols, copied out of its frame. */
   readonly protocols: readonly MemberProtocol[];
   readonly reply: JoinReply;
 };
@@ -58,7 +60,8 @@ export class ClassicJoin {
     groups.put(group, nextOffset());
     this.#joinGroup(join, group);
     changed(groupId);
-    // Noted down at once, so that the group exists for others. Failing takes the group back and answers who waits.
+    // Persist the new group immediately, so that other requests see it. If the write fails, the group is removed and
+    // pending joins get an error.
     const tombstones = known === null ? [] : known.tombstones();
     return { records: [...tombstones, emptyGroupRecord(group)], response: null, isReplayed: false };
   }
@@ -85,7 +88,8 @@ export class ClassicJoin {
       case 'Dead':
         return true;
       case 'PreparingRebalance':
-        // Those who wait are counted, not all: so that the last to rejoin are out when the limit was lowered.
+        // Count only the members that have rejoined. If the limit was lowered, the last ones to rejoin are then
+        // rejected.
         return group.members.get(memberId)?.isAwaitingJoin === true || group.awaitingJoinCount < groupMaxSize;
       case 'CompletingRebalance':
       case 'Stable':
@@ -142,7 +146,7 @@ export class ClassicJoin {
     const { request, protocols, reply } = join;
     const { memberId, groupInstanceId } = request;
     if (group.isPendingMember(memberId)) {
-      // Static members are never pending: they need no id first.
+      // A static member is never pending, because it joins without first requesting a member id.
       if (groupInstanceId !== null) return refuse(join, ErrorCode.UNKNOWN_SERVER_ERROR);
       return this.#addMember(join, group, memberId);
     }
@@ -166,11 +170,12 @@ export class ClassicJoin {
             `Updating metadata for member ${memberId} during CompletingRebalance`,
           );
         }
-        // It may have missed the answer to its first JoinGroup: nothing new for the others.
+        // The member may have missed its first JoinGroup response. Resend it without a rebalance.
         reply(this.#rebalance.joinResponse(group, memberId));
         return nothing;
       case 'Stable':
-        // A leader that joins wants a rebalance: it saw something (new partitions) that its metadata doesn't show.
+        // A rejoining leader triggers a rebalance. It may have seen a change, such as new partitions, that is not part
+        // of its member metadata.
         if (group.isLeader(memberId)) {
           return this.#update(join, group, member, `Leader ${memberId} re-joining group during Stable`);
         }
@@ -194,7 +199,7 @@ export class ClassicJoin {
     return this.#rebalance.prepareOrComplete(group, `${what}; client reason: ${reasonOf(request)}`);
   }
 
-  // ── a static member under a new id ──
+  // ── a static member rejoining with a new member id ──
 
   #replaceStatic(
     join: Join,
@@ -239,7 +244,8 @@ export class ClassicJoin {
         };
       }
       case 'CompletingRebalance':
-        // The leader may hold the old id for its assignment already: the new one would get nothing.
+        // Rebalance, because the leader may already be computing an assignment for the old member id, which would leave
+        // the new id without partitions.
         return this.#rebalance.prepare(group, `Updating metadata for ${who}; client reason: ${reasonOf(request)}`);
       case 'PreparingRebalance':
         return this.#rebalance.completeIfAllJoined(group);
@@ -249,7 +255,10 @@ export class ClassicJoin {
     }
   }
 
-  /** The new id is in the log, or couldn't be written: then the old one holds. */
+  /**
+   * Completes the JoinGroup of a static member once the write of its new id has finished. If the write failed, the old
+   * id is restored.
+   */
   #replacedStatic(
     { client, reply }: Join,
     group: ClassicGroup,
@@ -269,10 +278,11 @@ export class ClassicJoin {
     }
     if (group.state !== 'Stable') return;
     if (client.apiVersion >= skipsAssignmentFrom) {
-      // A leader needs the members for its watch over their topics, but everyone keeps what he has.
+      // A leader needs the member list to monitor the subscribed topics, but must not compute a new assignment.
       group.answerJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
-      // It must not take itself for the leader, or it would assign anew: that is why it hears the old id.
+      // Older clients cannot skip the assignment. Return the previous leader id, so that the member does not consider
+      // itself the leader.
       group.answerJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
     }
   }

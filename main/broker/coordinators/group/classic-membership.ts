@@ -1,4 +1,4 @@
-// SyncGroup, Heartbeat and LeaveGroup on classic groups.
+// SyncGroup, Heartbeat and LeaveGroup for classic groups.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { HeartbeatRequest } from '../../../wire/protocol/messages/heartbeat.ts';
@@ -67,7 +67,8 @@ export class ClassicMembership {
   #storeAssignments(group: ClassicGroup, request: SyncGroupRequest): GroupDecision<null> {
     const { generationId, memberId } = request;
     const assignments = new Map<string, Buffer>();
-    // Members that the leader left out get nothing; copies, because the request's frame goes.
+    // Members that the leader omitted get an empty assignment. Copy the buffers, because they are views into the
+    // request frame.
     for (const id of group.members.keys()) assignments.set(id, noAssignment);
     for (const { memberId: id, assignment } of request.assignments) assignments.set(id, Buffer.from(assignment));
     return {
@@ -75,7 +76,7 @@ export class ClassicMembership {
       response: null,
       isReplayed: false,
       onSettled: (errorCode) => {
-        // Someone may have joined or gone meanwhile: then another generation is on its way.
+        // A member may have joined or left during the write, in which case another rebalance has started.
         if (group.state !== 'CompletingRebalance' || group.generationId !== generationId) return;
         if (errorCode === ErrorCode.NONE) this.#rebalance.stabilize(group, assignments);
         else this.#rebalance.assignmentFailed(group, responseErrorCode(errorCode), memberId);
@@ -103,7 +104,7 @@ export class ClassicMembership {
 
   // ── LeaveGroup ──
 
-  /** `members`: those named in the request, whatever its version. */
+  /** `members` lists the leaving members in the same form for all request versions. */
   leave(groupId: string, members: LeaveMembers): GroupDecision<Writable<LeaveGroupResponse>> {
     const consumerGroup = this.#context.groups.consumer(groupId);
     if (consumerGroup !== null) return this.#inConsumer.leave(consumerGroup, members);
@@ -174,7 +175,7 @@ function syncError(group: ClassicGroup, request: SyncGroupRequest): number {
   return group.state === 'PreparingRebalance' ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE;
 }
 
-/** Only what both sides name can be inconsistent. */
+/** A protocol field is only inconsistent if both the request and the group have a value for it. */
 function differs(asked: string | null, present: string | null): boolean {
   return asked !== null && present !== null && asked !== present;
 }

@@ -1,25 +1,25 @@
-// What the server-side assignors of consumer groups are given and give back. Pure and deterministic: members come
-// sorted by id, so that every coordinator would come to the same result.
+// Input and output types of the server-side assignors for consumer groups. Assignors are pure and deterministic.
+// Members are passed sorted by id, so that every coordinator computes the same result.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 
 export type AssignedMember = {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** Of topics that exist. */
+  /** Contains only topics that exist. */
   readonly subscribedTopicIds: ReadonlySet<string>;
-  /** Its target so far. */
+  /** The member's current target assignment. */
   readonly target: TopicPartitions;
 };
 
 export type AssignmentSpec = {
   readonly members: readonly AssignedMember[];
-  /** All members subscribe to the same topics. */
+  /** Whether all members subscribe to the same topics. */
   readonly isHomogeneous: boolean;
   readonly partitionCount: (topicId: string) => number;
 };
 
-/** Targets by member id. */
+/** Returns the new target assignment of each member, keyed by member id. */
 export type Assignor = (spec: AssignmentSpec) => Map<string, TopicPartitions>;
 
 export type MutablePartitions = Map<string, Set<number>>;

@@ -1,5 +1,6 @@
-// The range assignor: each topic's partitions in consecutive ranges, members in order of instance id, then member id.
-// Topics with as many partitions and the same members are split alike, which joins rely on. Not sticky.
+// The range assignor splits each topic's partitions into consecutive ranges, with members ordered by instance id and
+// then by member id. Topics with the same partition count and subscribers are split identically, which co-partitioned
+// joins rely on. It is not sticky.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import type { AssignedMember, AssignmentSpec } from './assignor.ts';
@@ -7,7 +8,7 @@ import type { AssignedMember, AssignmentSpec } from './assignor.ts';
 type TopicShare = {
   readonly partitionCount: number;
   memberCount: number;
-  /** Members that get one more than the others, and have not come yet. */
+  /** How many of the remaining members get one extra partition. */
   extraCount: number;
   nextPartition: number;
 };

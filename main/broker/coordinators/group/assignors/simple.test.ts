@@ -16,17 +16,17 @@ function members(count: number, targets: ReadonlyMap<string, TopicPartitions> = 
 const sizes = (targets: ReadonlyMap<string, TopicPartitions>): number[] =>
   [...targets.values()].map((target) => target.get(topic)?.size ?? 0);
 
-it('fewer members than partitions divide them', () => {
+it('divides the partitions when there are fewer members than partitions', () => {
   const targets = assignSimple(members(2), partitions(5), true);
   expect(sizes(targets).sort()).toEqual([2, 3]);
   expect(new Set([...targets.values()].flatMap((each) => [...(each.get(topic) ?? [])])).size).toBe(5);
 });
 
-it('more members than partitions share them: nobody goes without', () => {
+it('shares partitions so that every member gets one when there are more members than partitions', () => {
   expect(sizes(assignSimple(members(5), partitions(2), true))).toEqual([2, 1, 1, 1, 1]);
 });
 
-it('members keep what they have as far as that is fair', () => {
+it('keeps existing assignments as far as balance allows', () => {
   const before = assignSimple(members(2), partitions(6), true);
   const after = assignSimple(members(3, before), partitions(6), true);
   expect(sizes(after)).toEqual([2, 2, 2]);
@@ -36,7 +36,7 @@ it('members keep what they have as far as that is fair', () => {
   }
 });
 
-it('only partitions with state are given out, only to members that subscribe', () => {
+it('assigns only initialized partitions, and only to their subscribers', () => {
   const all = new Map([...partitions(3), ['audit', new Set([0])]] as const);
   const mixed = members(2).map((member, index) => ({
     ...member,

@@ -1,22 +1,25 @@
-// The assignor of share groups (KIP-932, Kafka's SimpleAssignor): every partition is given to as many members as it
-// takes so that every member has one, and each member to about as many partitions. What a member has it keeps as far
-// as that allows. Pure and deterministic.
+// The assignor for share groups (KIP-932, Kafka's SimpleAssignor). Each partition is assigned to as many members as
+// needed to give every member at least one, and all members get about the same number of partitions. Existing
+// assignments are kept as far as that allows. Pure and deterministic.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type MutablePartitions } from './assignor.ts';
 
 export type SharingMember = {
   readonly memberId: string;
-  /** Of topics that exist. */
+  /** Contains only topics that exist. */
   readonly subscribedTopicIds: ReadonlySet<string>;
-  /** Its target so far. */
+  /** The member's current target assignment. */
   readonly target: TopicPartitions;
 };
 
 type Slot = { readonly topicId: string; readonly partition: number; readonly holders: Set<Share> };
 type Share = { readonly memberId: string; readonly wanted: number; readonly slots: Set<Slot> };
 
-/** Targets by member id. `assignable`: partitions, by topic id, whose state is initialized. */
+/**
+ * Returns target assignments keyed by member id. `assignable` holds the partitions whose share state is initialized,
+ * keyed by topic id.
+ */
 export function assignSimple(
   members: readonly SharingMember[],
   assignable: TopicPartitions,
@@ -34,7 +37,7 @@ export function assignSimple(
   return targets;
 }
 
-/** All partitions of the topics among members that subscribe to all of them. */
+/** Distributes the partitions of the given topics among members that subscribe to all of those topics. */
 function shareOut(
   members: readonly SharingMember[],
   topicIds: ReadonlySet<string>,
@@ -78,7 +81,7 @@ function keepWhatFits(
   }
 }
 
-/** In turn to those that have too few. */
+/** Assigns the remaining partitions round-robin to members that are below their quota. */
 function fill(shares: readonly Share[], slots: readonly Slot[], holdersPerSlot: number): void {
   let unfilled = shares.filter((share) => share.slots.size < share.wanted);
   let next = 0;

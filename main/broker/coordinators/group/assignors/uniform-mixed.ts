@@ -1,19 +1,19 @@
-// The uniform assignor where members subscribe to different topics: keeps what members have, gives the rest to the
-// least loaded subscribers, topic by topic, then moves partitions from the most to the least loaded until no topic's
-// subscribers differ by more than one, or for a bounded number of rounds.
+// The uniform assignor for members with different subscriptions. It keeps existing assignments, and gives each topic's
+// unassigned partitions to its least loaded subscribers. It then moves partitions from the most to the least loaded
+// subscribers, until no move improves the balance or the round limit is reached.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutablePartitions } from './assignor.ts';
 
-/** Rounds over all topics; as many as Kafka makes. */
+/** The maximum number of balancing passes over all topics, as in Kafka. */
 const balanceRoundsMax = 16;
 const nobody = -1;
 
 type Topic = {
   readonly topicId: string;
-  /** Indexes of members. */
+  /** Member indexes. */
   readonly subscribers: readonly number[];
-  /** By partition: index of its member, or `nobody`. */
+  /** The owning member's index for each partition, or `noOwner`. */
   readonly owners: Int32Array;
 };
 
@@ -61,7 +61,7 @@ function increase(loads: Int32Array, index: number, by: number): void {
   loads[index] = (loads[index] ?? 0) + by;
 }
 
-/** Most partitions per subscriber first, then fewest subscribers. */
+/** Sorts topics by most partitions per subscriber, then by fewest subscribers. */
 function byPressure(a: Topic, b: Topic): number {
   const pressure = b.owners.length / b.subscribers.length - a.owners.length / a.subscribers.length;
   if (pressure !== 0) return pressure;
@@ -87,7 +87,7 @@ function balance(topics: readonly Topic[], loads: Int32Array): void {
   }
 }
 
-/** Moves partitions of one topic from its most to its least loaded subscribers; returns how many. */
+/** Moves partitions of one topic from its most loaded to its least loaded subscribers. Returns the number moved. */
 function balanceTopic({ subscribers, owners }: Topic, loads: Int32Array): number {
   const held = new Map<number, number[]>(subscribers.map((index) => [index, []]));
   for (const [partition, owner] of owners.entries()) held.get(owner)?.push(partition);
@@ -120,7 +120,7 @@ function mostLoaded(
   return most;
 }
 
-/** Members by rising load; each that is taken counts one more from then on. */
+/** Yields members in order of increasing load. Taking a member counts as adding one partition to its load. */
 class LoadQueue {
   readonly #order: number[];
   readonly #loads: Map<number, number>;

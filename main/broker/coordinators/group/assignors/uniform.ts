@@ -1,5 +1,5 @@
-// The uniform assignor where all members subscribe to the same topics: numbers of partitions differ by one at most,
-// and what a member has it keeps as far as that allows. Other groups: uniform-mixed.ts.
+// The uniform assignor for members with identical subscriptions. Partition counts differ by at most one, and existing
+// assignments are kept as far as that allows. Groups with different subscriptions use uniform-mixed.ts.
 
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type AssignmentSpec, type MutablePartitions } from './assignor.ts';
