@@ -1,4 +1,4 @@
-// What a broker refuses to start with, in Kafka's words.
+// Tests for the configurations that a broker rejects at startup, and for Kafka's error messages about them.
 
 import { describe, expect, it } from 'vitest';
 import { errorMessage } from '../core/error-message.ts';
@@ -13,14 +13,14 @@ const refusalOf = (properties: Readonly<Record<string, string>>): string => {
   }
 };
 
-describe('what a broker refuses to start with', () => {
-  it('groups without the classic protocol', () => {
+describe('readSettings', () => {
+  it('rejects disabling the classic group protocol', () => {
     const name = 'group.coordinator.rebalance.protocols';
     expect(refusalOf({ [name]: 'consumer' })).toBe("Disabling the 'classic' protocol is not supported.");
     expect(refusalOf({ [name]: 'classic' })).toBe('none');
   });
 
-  it('an assignor that is a class of Java’s, unless it is one of Kafka’s own', () => {
+  it('rejects a consumer assignor class other than Kafka’s built-in ones', () => {
     const name = 'group.consumer.assignors';
     expect(refusalOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
       /^group\.consumer\.assignors: Class org\.example\.RackAwareAssignor cannot be found\./,
@@ -28,7 +28,7 @@ describe('what a broker refuses to start with', () => {
     expect(refusalOf({ [name]: 'range,org.apache.kafka.coordinator.group.assignor.UniformAssignor' })).toBe('none');
   });
 
-  it('an assignor of share groups that is a class of Java’s', () => {
+  it('rejects a custom share group assignor class', () => {
     const name = 'group.share.assignors';
     expect(refusalOf({ [name]: 'org.example.RackAwareAssignor' })).toMatch(
       /^group\.share\.assignors: Class org\.example\.RackAwareAssignor cannot be found\./,
@@ -38,7 +38,7 @@ describe('what a broker refuses to start with', () => {
   });
 
   it.each(['create.topic.policy.class.name', 'alter.config.policy.class.name', 'client.quota.callback.class'])(
-    'a policy that it can’t load: %s',
+    'rejects a plugin class that it cannot load: %s',
     (name) => {
       expect(refusalOf({ [name]: 'org.example.Policy' })).toMatch(
         `Invalid value org.example.Policy for configuration ${name}: Class org.example.Policy could not be found.`,
@@ -47,7 +47,7 @@ describe('what a broker refuses to start with', () => {
     },
   );
 
-  it('settings that don’t go together', () => {
+  it('rejects inconsistent combinations of settings', () => {
     expect(refusalOf({ 'replica.fetch.wait.max.ms': '40000' })).toBe(
       'requirement failed: replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to prevent unnecessary socket timeouts',
     );

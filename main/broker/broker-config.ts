@@ -1,5 +1,5 @@
-// The typed settings of one broker: its voters and what each part needs. Names, defaults and validation are Kafka's
-// (metadata/configs).
+// Validates a broker's settings and derives the typed configuration of each component. The names, defaults and
+// validation rules are Kafka's (see metadata/configs).
 
 import { errorMessage } from '../core/error-message.ts';
 import { knownAssignors } from './coordinators/group/target-assignment.ts';
@@ -16,10 +16,10 @@ import type { ReplicationConfig } from './replication/contract.ts';
 import { listenerSetting, type ListenerAddress } from './listeners/listener-config.ts';
 import { StartupError } from './startup-error.ts';
 
-/** Kafka takes its own by the name of its class, too. */
+/** Kafka also accepts its built-in share assignor by class name. */
 const simpleAssignorClass = 'org.apache.kafka.coordinator.group.assignor.SimpleAssignor';
 
-/** Reads the properties; throws StartupError naming the setting that is wrong. */
+/** Parses and validates the properties. Throws a StartupError that names the invalid setting. */
 export function readSettings(properties: Readonly<Record<string, string>>): BrokerSettings {
   try {
     const settings = new BrokerSettings(properties);
@@ -47,7 +47,7 @@ export function readSettings(properties: Readonly<Record<string, string>>): Brok
   }
 }
 
-/** `controller.quorum.voters`; throws InvalidSettingsError naming the entry that is wrong. */
+/** Parses `controller.quorum.voters`. Throws an InvalidSettingsError that names the invalid entry. */
 export function parseVoters(settings: BrokerSettings): Voter[] {
   try {
     return parseQuorumVoters(settings.text('controller.quorum.voters') ?? '', (id, host, port) => ({
@@ -60,7 +60,10 @@ export function parseVoters(settings: BrokerSettings): Voter[] {
   }
 }
 
-/** `controller.quorum.bootstrap.servers`, `host:port` each; throws InvalidSettingsError naming the entry that is wrong. */
+/**
+ * Parses the `host:port` entries of `controller.quorum.bootstrap.servers`. Throws an InvalidSettingsError that names
+ * the invalid entry.
+ */
 export function parseBootstrapServers(settings: BrokerSettings): { host: string; port: number }[] {
   return settings.list('controller.quorum.bootstrap.servers').map((entry) => {
     const match = /^(\[[^\]]+\]|[^:]+):(\d+)$/.exec(entry);
@@ -74,8 +77,8 @@ export function raftConfig(settings: BrokerSettings): RaftConfig {
   const number = (name: string) => settings.number(name);
   return {
     electionTimeoutMs: number('controller.quorum.election.timeout.ms'),
-    // Kafka waits for one to two timeouts here, too. A new cluster starts sooner when its nodes are only kept from
-    // standing in the very same moment.
+    // Kafka waits one to two full election timeouts before the first election too. A shorter wait starts a new cluster
+    // sooner, and is still enough to keep the nodes from becoming candidates simultaneously.
     firstElectionTimeoutMs: Math.ceil(number('controller.quorum.election.timeout.ms') / 4),
     fetchTimeoutMs: number('controller.quorum.fetch.timeout.ms'),
     electionBackoffMaxMs: number('controller.quorum.election.backoff.max.ms'),
@@ -108,7 +111,7 @@ export function replicationConfig(settings: BrokerSettings): ReplicationConfig {
   };
 }
 
-/** Of one listener. With `image`, including what was changed at run time. */
+/** Returns the connection and request limits of one listener. Pass `image` to include dynamic config changes. */
 export function serverLimits(
   settings: BrokerSettings,
   listener: ListenerAddress,
@@ -132,7 +135,7 @@ export function serverLimits(
   };
 }
 
-/** What was set at run time and can't be read leaves what was configured, as in Kafka. */
+/** Like Kafka, falls back to the static overrides if the dynamic value cannot be parsed. */
 function validOverrides(settings: BrokerSettings, image?: MetadataImage): Map<string, number> {
   try {
     return addressOverrides(settings, image);
@@ -142,7 +145,7 @@ function validOverrides(settings: BrokerSettings, image?: MetadataImage): Map<st
   }
 }
 
-/** `max.connections.per.ip.overrides`: `host:count` pairs. Throws InvalidSettingsError. */
+/** Parses the `host:count` pairs of `max.connections.per.ip.overrides`. Throws InvalidSettingsError. */
 function addressOverrides(settings: BrokerSettings, image?: MetadataImage): Map<string, number> {
   const name = 'max.connections.per.ip.overrides';
   const overrides = new Map<string, number>();
@@ -157,7 +160,10 @@ function addressOverrides(settings: BrokerSettings, image?: MetadataImage): Map<
   return overrides;
 }
 
-/** The quota `connection_creation_rate` of an address, or of the default one (KIP-612). */
+/**
+ * Returns a lookup for the `connection_creation_rate` quota of an address, falling back to the default IP quota
+ * (KIP-612).
+ */
 function connectionRates(image?: MetadataImage): (address: string) => number {
   const rates = new Map<string | null, number>();
   for (const { entity, quotas } of image?.clientQuotas.values() ?? []) {
@@ -184,8 +190,8 @@ function checkGroups(settings: BrokerSettings): void {
 }
 
 /**
- * Classes that decide what clients may do: a broker that left them out would allow what its owner has forbidden. Kafka's
- * words for a class that is not there. Throws InvalidSettingsError.
+ * Rejects policy and quota callback classes, which cannot be loaded here. Ignoring them would allow operations that the
+ * operator meant to forbid. Throws InvalidSettingsError with Kafka's message for a missing class.
  */
 function checkPolicies(settings: BrokerSettings): void {
   for (const name of [
@@ -201,7 +207,7 @@ function checkPolicies(settings: BrokerSettings): void {
   }
 }
 
-/** In Kafka's words. Throws InvalidSettingsError. */
+/** Validates `cordoned.log.dirs`. Throws InvalidSettingsError with Kafka's messages. */
 function checkCordoned(settings: BrokerSettings): void {
   const cordoned = settings.list('cordoned.log.dirs');
   if (cordoned.includes('*')) {

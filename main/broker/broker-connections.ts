@@ -1,5 +1,5 @@
-// This broker's connections to the others. A request waits for those before it on its connection: each purpose has
-// connections of its own, so that a long poll holds up nothing else.
+// This broker's connections to other brokers. A request waits behind earlier requests on its connection, so each
+// purpose has its own connections and a long poll blocks nothing else.
 
 import type { BrokerId } from '../core/ids.ts';
 import { NodeConnections, type NodeConnectionsOptions } from '../wire/net/node-connections.ts';
@@ -17,9 +17,9 @@ const shared = { connectTimeoutMs: 1000, reconnectBackoffMs: 20, reconnectBackof
 
 export class BrokerConnections {
   readonly fetches: NodeConnections;
-  /** Where logs end, and where leader epochs do. */
+  /** For looking up log end offsets and the end offsets of leader epochs. */
   readonly offsets: NodeConnections;
-  /** A marker waits for its commit, and must not hold up a verification. */
+  /** A WriteTxnMarkers request waits until its markers are replicated, and must not block transaction verification. */
   readonly markers: NodeConnections;
   readonly verifications: NodeConnections;
   readonly shares: NodeConnections;

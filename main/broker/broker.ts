@@ -1,8 +1,9 @@
-// Composition of one node, broker and controller in one process. Used as it is by real processes and by the
-// simulation: everything that is not deterministic comes with the Runtime.
+// Assembles one node, which is both a broker and a controller. Real processes and the simulation run the same code,
+// because all nondeterminism comes from the Runtime.
 //
-// open the log directory → take part in the quorum → read the metadata up to the present → host replicas and groups →
-// register with the active controller → be unfenced → serve. The way back is `shutdown`, in the opposite order.
+// Startup opens the log directories, joins the quorum, catches up on the metadata log, registers with the active
+// controller, loads its replicas and groups, and serves clients once it is unfenced. `shutdown` stops the components in
+// reverse order.
 
 import type { Access } from './access/access.ts';
 import { guardedRoutes } from './access/guarded-routes.ts';
@@ -47,19 +48,22 @@ import { TopicLogConfigs } from './topic-log-configs.ts';
 import type { MissingLibrary } from '../wire/records/native-library.ts';
 
 export type RunningBroker = {
-  /** Controlled shutdown: leaders move away, logs are flushed, the clean-shutdown file is left. */
+  /** Performs a controlled shutdown: moves leadership away, flushes the logs and writes the clean-shutdown file. */
   shutdown(): Promise<void>;
-  /** No controller will answer any more: a shutdown under way goes on without leave. */
+  /**
+   * Signals that no controller will respond again, so a shutdown in progress stops waiting for the controller's
+   * approval.
+   */
   quorumGone(): void;
-  /** Reports what clients ask, and with `brokers` what those ask each other, for so long from now. */
+  /** Reports client requests for the next `forMs` milliseconds. With `brokers`, also reports inter-broker requests. */
   watchRequests(forMs: number, brokers: boolean): void;
-  /** Tells of a library with native code that this process could not load. */
+  /** Records in the journal that a native library could not be loaded. */
   noteMissingLibrary(missing: MissingLibrary): void;
 };
 
 export type Log = (text: string) => void;
 
-/** Starts the node; resolves when its broker is unfenced. Throws StartupError when it can't start. */
+/** Starts the node and resolves once the broker is unfenced. Throws StartupError if it cannot start. */
 export async function startBroker(
   config: BrokerProcessConfig,
   runtime: Runtime,
@@ -72,7 +76,7 @@ export async function startBroker(
 }
 
 const controllerRegistrationTimeoutMs = 10_000;
-/** metadata.version 4.3-IV0. */
+/** The feature level of metadata.version 4.3-IV0, which introduces cordoned log directories. */
 const cordonedDirectoriesLevel = 30;
 
 class BrokerNode implements RunningBroker {
@@ -112,7 +116,7 @@ class BrokerNode implements RunningBroker {
     this.#listeners = listenersOf(this.#settings);
     this.#nodeId = toBrokerId(this.#settings.nodeId);
     const { clock } = runtime;
-    // Opening the logs records what was recovered, before there is anything that reports it.
+    // Log recovery writes journal events before the telemetry exists, so the telemetry is bound later.
     const reporting: { telemetry: Telemetry | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
@@ -204,14 +208,16 @@ class BrokerNode implements RunningBroker {
     await this.#lifecycle.start();
     await this.#lifecycle.caughtUp();
     if (this.#isStopping) return;
-    // Not earlier: who came before the credentials are read would be told that they are wrong.
+    // Open the secured listeners only now. A client that connected before the credentials were read from the metadata
+    // log would fail authentication.
     await this.#servers.openForClients((protocol) => protocol !== 'PLAINTEXT');
-    // What coordinators keep compressed they write in the same moment in which they are asked.
+    // Coordinators compress their records synchronously, so the codec must be loaded before they start.
     if (groupCoordinatorConfig(this.#settings).offsetsTopicCompression === 'zstd') await prepareCompression();
-    // Not earlier: until its own registration is read, the metadata may still call this broker the leader it was before
-    // it died. If its disk lost a tail meanwhile (power loss), leading for even a moment would make followers truncate.
+    // Publish metadata only now. Until the broker has read its own new registration, the metadata may still list it as
+    // the leader from before it crashed. If it lost the tail of a log (for example in a power loss), leading even
+    // briefly would make its followers truncate.
     this.#services.startPublishing();
-    // A leader that still opens its logs would be none.
+    // Wait for the logs to open before unfencing, or the broker could be elected leader while it cannot serve.
     await this.#services.replicasApplied();
     if (this.#isStopping) return;
     this.#maintenance = startMaintenance(this.#runtime.clock, this.#settings, this.#logs, (error) =>
@@ -226,7 +232,7 @@ class BrokerNode implements RunningBroker {
     this.#phase('stopping', this.#lifecycle.brokerEpoch);
     this.#maintenance?.stop();
     if (this.#settings.boolean('controlled.shutdown.enable')) {
-      // Without a controller nobody can take the leaders away: waiting longer than it takes to elect one is in vain.
+      // Only a controller can move leadership away, so wait no longer than it takes to elect one.
       const { fetchTimeoutMs, electionTimeoutMs } = raftConfig(this.#settings);
       await this.#lifecycle.controlledShutdown(2 * (fetchTimeoutMs + electionTimeoutMs));
     } else this.#lifecycle.stop();
@@ -404,7 +410,10 @@ class BrokerNode implements RunningBroker {
     this.#loggers.of('network').log(level, `${problem.kind} on ${problem.connectionId}: ${problem.message}${trace}`);
   }
 
-  /** The controller takes its leaders away and its replicas out of the ISRs; if it can't be told, the node must go. */
+  /**
+   * Reports a failed log directory to the controller, which moves leadership away from its replicas and removes them
+   * from the ISRs. The node fails if the controller has not recorded this within `log.dir.failure.timeout.ms`.
+   */
   #directoryFailed(directory: LogDirectory, error: DiskError): void {
     const { clock } = this.#runtime;
     const { directoryId } = directory.meta;
@@ -420,7 +429,7 @@ class BrokerNode implements RunningBroker {
     });
   }
 
-  /** The node can't go on. */
+  /** Reports a fatal error to the supervisor and terminates the node. */
   #fail(message: string, error: unknown): void {
     if (this.#isStopping) return;
     this.#channel.send({

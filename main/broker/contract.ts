@@ -1,55 +1,62 @@
-// Everything that crosses the boundary of a broker process besides the Kafka protocol: the supervisor's commands and
-// the broker's reports. Plain data, JSON-safe. Code outside the broker may import only this file of it.
+// The messages between a broker process and its supervisor: commands to the broker and reports from it. Apart from the
+// Kafka protocol, nothing else crosses the process boundary. All types are plain, JSON-safe data. This is the only file
+// of the broker that outside code may import.
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { BrokerFaults, NeighbourPorts } from '../runtime/faulty/broker-faults.ts';
 
-/** What a broker process is started with (one JSON argument on its command line names a file that holds it). */
+/** The startup configuration of a broker process. Its only command-line argument names a JSON file that holds it. */
 export type BrokerProcessConfig = {
-  /** Kafka properties as they would stand in server.properties: node.id, listeners, controller.quorum.voters, log.dirs … */
+  /** Kafka properties as in server.properties, such as node.id, listeners, controller.quorum.voters and log.dirs. */
   readonly properties: Readonly<Record<string, string>>;
   readonly clusterId: string;
-  /** Where this broker's own log file goes (`DIR/highwater/logs/broker-I.log`). */
+  /** Path of the broker's application log (`DIR/highwater/logs/broker-I.log`). */
   readonly logFile: string | null;
-  /** The lock that names the process which has the log directory (`DIR/highwater/node-I.lock`). */
+  /** Path of the lock file that identifies the process using the log directory (`DIR/highwater/node-I.lock`). */
   readonly lockFile?: string;
-  /** How often telemetry is sent while something changes; nothing is sent while nothing changes. */
+  /** Interval between telemetry reports while state is changing. No reports are sent while nothing changes. */
   readonly telemetryIntervalMs: number;
-  /** Loopback port of `/metrics`; 0 picks a free one. Absent: no such page. */
+  /** Loopback port for `/metrics`, or 0 to pick a free port. If absent, metrics are not served. */
   readonly metricsPort?: number;
-  /** Where ports are that only this account may reach. Absent: all are open to every account of the machine. */
+  /**
+   * Ports that only the current OS account may reach, and the directory of their sockets. If absent, all ports are open
+   * to every local account.
+   */
   readonly privateSockets?: { readonly directory: string; readonly ports: readonly number[] };
-  /** Where the other brokers listen, so that a cut or a slow link knows whom a connection leads to. */
+  /** The ports of the other brokers, which network faults use to identify the peer of a connection. */
   readonly neighbours?: NeighbourPorts;
-  /** Faults that are on already when the process starts. */
+  /** Faults that are already active when the process starts. */
   readonly faults?: BrokerFaults;
 };
 
-/** Supervisor → broker. The channel's closing means: the supervisor is gone, exit at once. */
+/**
+ * Commands from the supervisor to the broker. If the channel closes, the supervisor is gone and the broker exits
+ * immediately.
+ */
 export type BrokerCommand =
-  /** Controlled shutdown: move leaders away, flush, leave the clean-shutdown file, exit 0. */
+  /** Controlled shutdown: move leadership away, flush, write the clean-shutdown file and exit with code 0. */
   | { readonly type: 'shutdown' }
-  /** The whole cluster ends and its data are deleted: exit 0 at once. */
+  /** The whole cluster is being stopped and its data deleted. Exit immediately with code 0. */
   | { readonly type: 'end' }
-  /** The majority of the voters is gone for good: a shutdown that waits for a controller waits in vain. */
+  /** A majority of the voters has stopped permanently, so a shutdown should not wait for a controller. */
   | { readonly type: 'no-quorum' }
-  /** All faults that this broker has from now on; answered by `faultsApplied` with the same number. */
+  /** Replaces the broker's set of active faults. The broker confirms with `faultsApplied` and the same `number`. */
   | { readonly type: 'faults'; readonly number: number; readonly faults: BrokerFaults }
   /**
-   * Somebody looks at what clients ask: report it for so long, then no more unless asked again; 0 ends it now.
-   * `brokers`: what brokers ask each other, too.
+   * Report client requests for the next `forMs` milliseconds. The supervisor renews the command to keep watching, or
+   * sends 0 to stop. With `brokers`, inter-broker requests are reported too.
    */
   | { readonly type: 'watch-requests'; readonly forMs: number; readonly brokers: boolean }
-  /** Brokers came or went: by these ports faults know who is at the far end. */
+  /** Updates the port map that faults use to identify peers, after brokers were added or removed. */
   | { readonly type: 'neighbours'; readonly neighbours: NeighbourPorts }
-  /** The message that this fault holds never arrives; its connection breaks. */
+  /** Drops the message that this fault is holding and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
-  /** The machine loses power: roll the files back to what was synced and die at once. */
+  /** Simulates a power loss: roll the files back to their synced state and terminate immediately. */
   | { readonly type: 'power-loss'; readonly torn: boolean };
 
 export type BrokerPhase = 'starting' | 'recovering' | 'registering' | 'fenced' | 'running' | 'stopping';
 
-/** One replica that this broker hosts. Sent when anything in it changed. */
+/** The state of one replica on this broker. Sent whenever one of its fields changes. */
 export type ReplicaReport = {
   readonly topic: string;
   readonly topicId: string;
@@ -60,9 +67,9 @@ export type ReplicaReport = {
   readonly logEndOffset: number;
   readonly highWatermark: number;
   readonly sizeBytes: number;
-  /** Only from the leader: what it knows of the others. */
+  /** The ISR as the leader sees it. Null on other replicas. */
   readonly inSyncReplicas: readonly number[] | null;
-  /** Only from the leader: with fewer in sync it refuses writes with acks=all. */
+  /** The minimum ISR size for writes with acks=all. Reported only by the leader. */
   readonly inSyncMin?: number;
 };
 
@@ -74,7 +81,10 @@ export type QuorumReport = {
   readonly votedFor: number | null;
   readonly logEndOffset: number;
   readonly highWatermark: number | null;
-  /** Monotonic time of the next election or resignation if nothing is heard; null when none is set. */
+  /**
+   * Monotonic time at which the node starts an election or resigns unless it hears from a peer. Null if no such timer
+   * is set.
+   */
   readonly deadlineMs: number | null;
 };
 
@@ -89,9 +99,12 @@ export type TopicReport = {
     readonly partitionEpoch: number;
     readonly replicas: readonly number[];
     readonly inSyncReplicas: readonly number[];
-    /** Replicas on their way to other brokers (KIP-455); absent: none. `replicas` has both. */
+    /** The reassignment in progress (KIP-455), if any. `replicas` includes both the added and the removed replicas. */
     readonly move?: { readonly adding: readonly number[]; readonly removing: readonly number[] };
-    /** Brokers that can't serve their replica, be it that only its log directory has failed; absent: none. */
+    /**
+     * Brokers whose replica is offline, including those where only its log directory has failed. Absent if there are
+     * none.
+     */
     readonly offlineReplicas?: readonly number[];
   }[];
 };
@@ -100,7 +113,7 @@ export type GroupReport = {
   readonly groupId: string;
   readonly protocolType: string;
   readonly state: string;
-  /** Of the newer protocols: the group epoch. */
+  /** The generation of a classic group, or the group epoch for the newer protocols. */
   readonly generation: number;
   readonly members: readonly {
     readonly memberId: string;
@@ -116,7 +129,7 @@ export type GroupReport = {
   }[];
 };
 
-/** Totals since the process started; the reader computes rates. */
+/** Totals since the process started. The receiver computes rates from them. */
 export type BrokerCounters = {
   readonly bytesIn: number;
   readonly bytesOut: number;
@@ -129,89 +142,97 @@ export type BrokerCounters = {
   readonly connections: number;
   readonly cpuMs: number;
   readonly residentBytes: number;
-  /** The longest in the last half minute or so that it answered nobody because it was busy. */
+  /**
+   * The longest event-loop iteration in roughly the last 30 seconds. The broker serves no requests during that time.
+   */
   readonly longestTurnMs: number;
 };
 
-/** One connection to a broker, and totals of what went over it since it is watched. */
+/** One connection to a broker, with its traffic totals since the watch began. */
 export type ConnectionReport = {
-  /** Its id within the broker's process. */
+  /** The connection id, unique within the broker process. */
   readonly connection: string;
   readonly clientId: string | null;
-  /** From ApiVersions; null: the client did not say. */
+  /** The client software as reported in ApiVersions, or null if the client did not report it. */
   readonly software: { readonly name: string; readonly version: string } | null;
   readonly address: string;
   readonly principal: string;
   readonly listener: string;
-  /** Another broker's. */
+  /** Whether the peer is another broker. */
   readonly isBroker: boolean;
   readonly isOpen: boolean;
   readonly requests: number;
-  /** Of those, how many came without a RequestReport: there were too many at once. */
+  /** How many of the requests have no RequestReport because too many arrived at once. */
   readonly unreported: number;
-  /** Answers that hold at least one error code. */
+  /** The number of responses that contain at least one error code. */
   readonly errors: number;
   readonly bytesIn: number;
   readonly bytesOut: number;
   readonly throttledMs: number;
 };
 
-/** A frame without its length prefix and without what would be too much: records, and the end of what is long. */
+/** A captured frame, without its length prefix. Record data and the tail of a long frame are omitted. */
 export type KeptBytes = {
   readonly size: number;
-  /** Base64 of all that is kept, without anything for the gaps. */
+  /** The captured bytes in base64, concatenated without placeholders for the gaps. */
   readonly bytes: string;
-  /** Where something is missing and how much: `[from, length, from, length …]`. */
+  /** The omitted ranges, as `[from, length, from, length, …]`. */
   readonly gaps: readonly number[];
 };
 
-/** How a request ended. Durations follow one another. */
+/** How a request ended. The durations are consecutive phases and do not overlap. */
 export type RequestOutcome = {
   /**
-   * `none`: the client wants no answer; `lost`: the connection closed before there was one; `refused`: it was closed over
-   * this request, which is not served in this version or can't be read.
+   * `none`: the client expects no response. `lost`: the connection closed before the response was sent. `refused`: the
+   * broker closed the connection because the request was malformed or had an unsupported version.
    */
   readonly kind: 'answered' | 'none' | 'lost' | 'refused';
   readonly handledMs: number;
-  /** For other replicas, for records to come, for other members, for the controller. */
+  /** Time spent waiting for other replicas, new records, other group members or the controller. */
   readonly waitedMs: number;
-  /** Ready, and behind the answers of earlier requests. */
+  /** Time for which the finished response waited behind responses to earlier requests. */
   readonly heldMs: number;
   readonly bytes: number;
-  /** Kafka's codes, each once. */
+  /** The distinct Kafka error codes in the response. */
   readonly errors: readonly number[];
   readonly throttleMs: number;
   readonly answer: KeptBytes | null;
 };
 
 export type RequestReport = {
-  /** Counts within one process. What takes long is reported twice: under way, and with its outcome. */
+  /**
+   * Sequence number within the broker process. A slow request is reported twice under the same number: while it is in
+   * progress, and again with its outcome.
+   */
   readonly number: number;
   readonly connection: string;
   readonly apiKey: number;
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly receivedMs: number;
-  /** Behind earlier requests of its connection, or held back by a quota. */
+  /** Time spent waiting behind earlier requests on the connection, or throttled by a quota. */
   readonly queuedMs: number;
   readonly bytes: number;
-  /** null in a second report, and where nothing is kept: secrets, and what came in too great numbers. */
+  /**
+   * Null in the second report of a request, for requests that may contain secrets, and when too many requests arrived
+   * to capture them all.
+   */
   readonly request: KeptBytes | null;
   readonly outcome: RequestOutcome | null;
 };
 
-/** Broker → supervisor. */
+/** Reports from the broker to the supervisor. */
 export type BrokerReport =
   | {
       readonly type: 'listening';
-      /** Null: its port was taken, or none was wanted. A broker does not fail over its metrics. */
+      /** Null if no metrics port was requested or the port was in use. The broker starts either way. */
       readonly metricsPort: number | null;
     }
   | { readonly type: 'phase'; readonly phase: BrokerPhase; readonly brokerEpoch: number | null }
-  /** The process can't go on; it exits after this. `advice` says what a person can do. */
+  /** A fatal error, after which the process exits. `advice` suggests a fix to the user. */
   | { readonly type: 'failed'; readonly message: string; readonly advice: string }
   | { readonly type: 'faultsApplied'; readonly number: number }
-  /** A fault that waited for a message has it. */
+  /** A `hold` fault has intercepted the message it was waiting for. */
   | {
       readonly type: 'message-held';
       readonly faultId: string;
@@ -219,32 +240,32 @@ export type BrokerReport =
       readonly clientId: string | null;
       readonly apiVersion: number;
       readonly bytes: number;
-      /** null: it may hold secrets. */
+      /** Null if the message may contain secrets. */
       readonly frame: KeptBytes | null;
     }
-  /** Whoever sent a held message, or was to get it, has closed the connection. */
+  /** The sender or the intended receiver of a held message has closed the connection. */
   | { readonly type: 'message-given-up'; readonly faultId: string }
-  /** While somebody looks: connections that did something, and requests. */
+  /** Sent while requests are being watched: the connections with recent activity, and their requests. */
   | {
       readonly type: 'requests';
       readonly connections: readonly ConnectionReport[];
       readonly requests: readonly RequestReport[];
     }
-  /** Last words of a broker whose power goes: what its disk lost. */
+  /** The last report before a simulated power loss, with the amount of unsynced data that was discarded. */
   | { readonly type: 'powerLost'; readonly lostFiles: number; readonly lostBytes: number }
   | {
       readonly type: 'telemetry';
       readonly monotonicMs: number;
       readonly events: readonly JournalEvent[];
-      /** Changed since the last report; `removedReplicas` as `topic-partition`. */
+      /** Replicas that changed since the last report. Entries of `removedReplicas` have the form `topic-partition`. */
       readonly replicas: readonly ReplicaReport[];
       readonly removedReplicas: readonly string[];
       readonly quorum: QuorumReport | null;
       readonly counters: BrokerCounters;
-      /** Changed groups that this broker coordinates, and those it no longer does. */
+      /** Changed groups that this broker coordinates. `removedGroups` lists those it no longer coordinates. */
       readonly groups: readonly GroupReport[];
       readonly removedGroups: readonly string[];
-      /** From the active controller only: changed topics and brokers of the committed metadata image. */
+      /** Changed topics and brokers in the committed metadata image. Sent only by the active controller. */
       readonly topics: readonly TopicReport[];
       readonly removedTopics: readonly string[];
       readonly controllerBrokers:

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DiskError } from '../runtime/runtime.ts';
 import { adviceFor } from './failure-advice.ts';
 
-test('a full disk is named as such wherever it showed, and never called a defect', () => {
+test('recognizes a full disk anywhere in the cause chain, and gives no advice for other errors', () => {
   const full = new DiskError('no-space', '/data/a', '/data/a: no space left on the disk (write)');
   const wrapped = new Error('the metadata log failed', { cause: new Error('append', { cause: full }) });
   expect([full, wrapped].map(adviceFor)).toEqual(Array(2).fill('free some space on that disk'));

@@ -1,4 +1,4 @@
-// What a person can do about the failure that ended a broker. Pure.
+// Suggests a fix for the failure that terminated a broker.
 
 import { DiskError, type DiskErrorCode } from '../runtime/runtime.ts';
 
@@ -9,7 +9,7 @@ const ofDisk: Readonly<Partial<Record<DiskErrorCode, string>>> = {
   io: 'check that disk',
 };
 
-/** Null: it is not the machine's doing. */
+/** Returns null unless the error, or one of its causes, is a disk error with a known fix. */
 export function adviceFor(error: unknown): string | null {
   if (error instanceof DiskError) return ofDisk[error.code] ?? null;
   return error instanceof Error && error.cause !== undefined ? adviceFor(error.cause) : null;

@@ -1,5 +1,5 @@
-// Client telemetry through whole brokers: subscriptions made with the config APIs, asked for and pushed to over the
-// wire, and what the metrics page shows of it.
+// Tests client telemetry against complete brokers. Subscriptions are created with the config APIs, clients fetch them
+// and push metrics over the wire, and the results are read from the metrics endpoint.
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { parsePrometheusText } from '../../../tests/support/prometheus-text.ts';
@@ -18,7 +18,7 @@ import { telemetryReceiverName } from './client-metrics.ts';
 
 const clientMetrics = 16;
 
-/** One field of a protocol buffer message, in the bytes that the format's description gives it. */
+/** Encodes one length-delimited protobuf field, following the wire format specification. */
 const field = (number: number, bytes: Buffer | string): Buffer => {
   const content = Buffer.from(bytes as string);
   return Buffer.concat([Buffer.from([number * 8 + 2, ...lengthOf(content.length)]), content]);
@@ -31,7 +31,7 @@ const fixed64 = (number: number, write: (bytes: Buffer) => void): Buffer => {
 };
 const attribute = (key: string, value: string): Buffer => Buffer.concat([field(1, key), field(2, field(1, value))]);
 
-/** A counter of deltas and a gauge, as a producer sends them. */
+/** Builds a payload with a delta counter and a gauge, as a producer would send them. */
 function metricsData(sent: number, latency: number): Buffer {
   const point = (value: Buffer): Buffer => field(1, Buffer.concat([field(7, attribute('topic', 'a"b')), value]));
   const sum = Buffer.concat([
@@ -96,7 +96,7 @@ function push(
 beforeAll(() => prepareCompression('zstd'));
 
 describe('client telemetry', () => {
-  it('is advertised where a receiver is configured, as by Kafka, and answered in any case', async () => {
+  it('is advertised only when a receiver is configured, as in Kafka', async () => {
     const keysOf = async (cluster: SimulatedCluster): Promise<number[]> => {
       const request = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
       return (await cluster.send(1, apiVersionsApi, request)).apiKeys.map(({ apiKey }) => apiKey);
@@ -106,7 +106,7 @@ describe('client telemetry', () => {
     expect((await keysOf(without)).filter((key) => key === 71 || key === 72)).toEqual([]);
   });
 
-  it('asks a client for what all matching subscriptions ask for together, at the shortest interval', async () => {
+  it('requests the union of all matching subscriptions at the shortest interval', async () => {
     const cluster = await start();
     expect(await get(cluster)).toMatchObject({ requestedMetrics: [], pushIntervalMs: 300_000, deltaTemporality: true });
     await subscribe(cluster, 'all', { metrics: 'org.apache.kafka.producer.', 'interval.ms': '5000' });
@@ -116,7 +116,7 @@ describe('client telemetry', () => {
     expect(asked).toMatchObject({ errorCode: ErrorCode.NONE, pushIntervalMs: 5000, telemetryMaxBytes: 1_048_576 });
     expect(asked.acceptedCompressionTypes).toEqual([4, 3, 1, 2]);
     expect([...asked.requestedMetrics].sort()).toEqual(['org.apache.kafka.consumer.', 'org.apache.kafka.producer.']);
-    // The same client may ask again when its interval is over, or when the subscriptions have changed.
+    // The client may request its subscription again only after the interval, or after the subscriptions change.
     expect((await get(cluster, asked.clientInstanceId)).errorCode).toBe(ErrorCode.THROTTLING_QUOTA_EXCEEDED);
     await subscribe(cluster, 'other', { metrics: '*', match: null });
     const anew = await get(cluster, asked.clientInstanceId);
@@ -129,7 +129,7 @@ describe('client telemetry', () => {
   });
 
   it.each(['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const)(
-    'shows what is pushed with %s, deltas added up',
+    'exposes metrics pushed with compression %s and accumulates deltas',
     async (compression) => {
       const cluster = await start();
       await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '1000' });
@@ -160,7 +160,7 @@ describe('client telemetry', () => {
     },
   );
 
-  it('refuses what Kafka refuses: no instance, an unknown compression, too much, nonsense, and all after the last push', async () => {
+  it('rejects a missing instance id, oversized or malformed data, an unknown codec, and pushes after termination', async () => {
     const cluster = await start({ 'metric.reporters': telemetryReceiverName, 'telemetry.max.bytes': '500' });
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '100' });
     const subscription = await get(cluster);
@@ -174,7 +174,7 @@ describe('client telemetry', () => {
       (await next(push(cluster, { ...subscription, clientInstanceId: zeroUuid }, metricsData(1, 1)))).errorCode,
     );
     codes.push((await next(push(cluster, subscription, Buffer.alloc(501)))).errorCode);
-    // 501 zeros are small while they are compressed; Kafka counts them again afterwards.
+    // The zeros fit the limit while compressed. Like Kafka, the broker checks the size again after decompression.
     codes.push((await next(push(cluster, subscription, Buffer.alloc(5010), { compression: 'gzip' }))).errorCode);
     codes.push((await next(push(cluster, subscription, Buffer.from('no such message')))).errorCode);
     const unknown = { ...subscription, terminating: false, compressionType: 9, metrics: Buffer.alloc(1) };
@@ -205,7 +205,7 @@ describe('client telemetry', () => {
     ]);
   });
 
-  it('forgets a client that is silent for a minute', async () => {
+  it('expires a client that has been inactive for a minute', async () => {
     const cluster = await start();
     await subscribe(cluster, 'all', { metrics: '*', 'interval.ms': '1000' });
     await push(cluster, await get(cluster), metricsData(1, 1));
@@ -222,8 +222,8 @@ describe('client telemetry', () => {
   });
 });
 
-describe('subscriptions', () => {
-  it('are listed, described with their defaults, and gone when all their settings are', async () => {
+describe('client metrics subscriptions', () => {
+  it('are listed, described with defaults, and removed when all their configs are deleted', async () => {
     const cluster = await start();
     await subscribe(cluster, 'latency', { metrics: 'org.apache.kafka.', match: 'client_software_name=.*java' });
     const list = async () =>
@@ -255,7 +255,7 @@ describe('subscriptions', () => {
     [{ match: 'rack=a' }, ErrorCode.INVALID_CONFIG, 'Illegal client matching pattern: rack=a'],
     [{ match: 'client_id=(' }, ErrorCode.INVALID_CONFIG, 'Illegal client matching pattern: client_id=('],
     [{ 'no.such': '1' }, ErrorCode.INVALID_REQUEST, 'Unknown client metrics configuration: no.such'],
-  ])('%j is refused in Kafka’s words', async (configs, errorCode, errorMessage) => {
+  ])('rejects %j with Kafka’s error message', async (configs, errorCode, errorMessage) => {
     expect(await subscribe(await start(), 'wrong', configs)).toMatchObject({ errorCode, errorMessage });
   });
 });

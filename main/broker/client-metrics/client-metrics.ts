@@ -1,8 +1,9 @@
-// Client telemetry (KIP-714): hands out subscriptions to client instances and takes what they push, at the pace that
-// their subscription sets. As Kafka's ClientMetricsManager, with a receiver of our own behind it.
+// Client telemetry (KIP-714), modeled on Kafka's ClientMetricsManager with a built-in receiver. It hands out
+// subscriptions to client instances and accepts their pushes at the subscribed interval.
 //
-// Kafka advertises the two APIs only where a class in `metric.reporters` is a telemetry receiver, and stock Kafka has
-// none. Ours is named `highwater.ClientTelemetryReceiver`. Not advertised, they are answered all the same.
+// Kafka advertises the two telemetry APIs only if a class in `metric.reporters` is a telemetry receiver, and it ships
+// none. Highwater's receiver is named `highwater.ClientTelemetryReceiver`. The APIs are served even when they are not
+// advertised.
 
 import { crc32c } from '../../wire/records/crc32c.ts';
 import { decompress, isCompressionReady, prepareCompression } from '../../wire/records/compression/compression.ts';
@@ -28,10 +29,10 @@ import { askedOf, subscriptionsOf, type ClientAttributes, type Subscription } fr
 
 export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 
-/** zstd, lz4, gzip, snappy: in the order of Kafka's preference. */
+/** zstd, lz4, gzip and snappy, in Kafka's order of preference. */
 const acceptedCompressionTypes = [4, 3, 1, 2];
 const instancesMax = 16_384;
-/** An instance that is silent for this long, or for three of its intervals, is gone. */
+/** An instance expires after this much inactivity or three push intervals, whichever is longer. */
 const silentMsMax = 60_000;
 const lookForSilentMs = 10_000;
 
@@ -40,7 +41,7 @@ type Instance = {
   readonly attributes: ClientAttributes;
   readonly connectionId: string;
   readonly subscriptionId: number;
-  /** Which state of the subscriptions this was computed from. */
+  /** The version of the subscription set that this instance was computed from. */
   readonly ofVersion: number;
   readonly metrics: readonly string[];
   readonly intervalMs: number;
@@ -65,7 +66,7 @@ export type ClientMetricsOptions = {
 
 export class ClientMetrics {
   readonly #options: ClientMetricsOptions;
-  /** By client instance id; least recently heard first. */
+  /** Keyed by client instance id, least recently active first. */
   readonly #instances = new Map<string, Instance>();
   readonly #instanceOfConnection = new Map<string, string>();
   readonly #pushed = new PushedMetrics();
@@ -78,13 +79,13 @@ export class ClientMetrics {
     this.#options = options;
   }
 
-  /** Whether ApiVersions names the two APIs. */
+  /** Whether ApiVersions lists the two telemetry APIs. */
   get isAdvertised(): boolean {
     const { settings, image } = this.#options;
     return settings.list('metric.reporters', image()).includes(telemetryReceiverName);
   }
 
-  /** The resources of type CLIENT_METRICS changed. */
+  /** Reloads the subscriptions after a CLIENT_METRICS config resource has changed. */
   subscriptionsChanged(): void {
     this.#subscriptions = subscriptionsOf(this.#options.image());
     this.#version++;
@@ -99,8 +100,6 @@ export class ClientMetrics {
     this.#silenceTimer?.cancel();
     this.#silenceTimer = null;
   }
-
-  // ── requests ──
 
   getSubscriptions(
     context: RequestContext,
@@ -147,7 +146,7 @@ export class ClientMetrics {
     if (request.metrics.length === 0) return this.#pushDone(instance, ErrorCode.NONE);
     const type = compressionTypeOf(request.compressionType);
     if (isCompressionReady(type)) return this.#export(instance, type, request.metrics);
-    // The request's bytes are the connection's: they are gone when the codec is there.
+    // Copy the payload, because the connection may reuse the request's buffer while the codec loads.
     const owned = Buffer.from(request.metrics);
     return prepareCompression(type).then(() => this.#export(instance, type, owned));
   }
@@ -155,7 +154,8 @@ export class ClientMetrics {
   #refusalOfPush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
-    // Right after a Get a push may come at any time: clients spread their first over half an interval to one and a half.
+    // The first push after GetTelemetrySubscriptions may come at any time, because clients jitter it between 0.5 and
+    // 1.5 intervals.
     const isInTime = instance.lastGetMs > instance.lastPushMs || nowMs - instance.lastPushMs >= instance.intervalMs;
     if (isInTime) instance.lastPushMs = nowMs;
     if (!isInTime && !request.terminating) {
@@ -190,11 +190,9 @@ export class ClientMetrics {
     return { errorCode };
   }
 
-  // ── instances ──
-
   #instance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
-    // A changed subscription makes a new instance, which may ask and push at once.
+    // A subscription change creates a fresh instance, so the client may fetch and push again immediately.
     const isCurrent = known?.ofVersion === this.#version;
     const instance = isCurrent ? known : this.#create(id, known?.attributes ?? attributesOf(id, context), context);
     instance.lastHeardMs = this.#options.clock.monotonicMs();
@@ -234,7 +232,7 @@ export class ClientMetrics {
     this.#pushed.forget(id);
   }
 
-  /** Runs while there are instances. */
+  /** Periodically expires inactive instances, for as long as any instance exists. */
   #lookForSilent(): void {
     const { clock } = this.#options;
     this.#silenceTimer = clock.at(clock.monotonicMs() + lookForSilentMs, () => {
@@ -247,9 +245,7 @@ export class ClientMetrics {
     });
   }
 
-  // ── figures ──
-
-  /** What clients pushed, and kafka.server client-metrics. */
+  /** Reads the `kafka.server:type=client-metrics` attributes and the metrics that clients have pushed. */
   read(readings: MBeanReadings): void {
     readings.attribute(bean, 'instance-count', this.#instances.size);
     readings.attribute(bean, 'unknown-subscription-request-count', this.#unknownSubscriptionCount);
@@ -264,7 +260,7 @@ export class ClientMetrics {
 }
 
 function attributesOf(id: string, context: RequestContext): ClientAttributes {
-  // `local:port-remote:port-processor-number`
+  // Connection ids have the form `local:port-remote:port-processor-number`.
   const port = /:(\d+)-\d+-\d+$/.exec(context.connectionId)?.[1];
   const attributes: (readonly [string, string | null | undefined])[] = [
     ['client_instance_id', id],

@@ -1,20 +1,20 @@
-// Reads the metrics that clients push (KIP-714): an OpenTelemetry MetricsData message, opentelemetry/proto/metrics/v1.
-// Sums and gauges, which is what Kafka's clients send; histograms and summaries are passed over. Throws
-// MalformedProtobuf.
+// Decodes the metrics that clients push (KIP-714): an OpenTelemetry MetricsData message
+// (opentelemetry/proto/metrics/v1). Reads sums and gauges, which are what Kafka's clients send, and skips histograms
+// and summaries. Throws MalformedProtobuf.
 
 import { MalformedProtobuf, protobufFields, type ProtobufField } from './protobuf-reader.ts';
 
 export type Attributes = Readonly<Record<string, string>>;
 
 export type MetricPoint = {
-  /** Dotted, e.g. `org.apache.kafka.producer.record.send.total`. */
+  /** The dotted metric name, such as `org.apache.kafka.producer.record.send.total`. */
   readonly name: string;
   readonly kind: 'gauge' | 'sum';
-  /** Of sums: it never falls. */
+  /** Whether the sum never decreases. Always false for gauges. */
   readonly isMonotonic: boolean;
-  /** Of sums: the value is what was added since the last push. */
+  /** Whether the value is the increase since the last push. Always false for gauges. */
   readonly isDelta: boolean;
-  /** Of the resource and of the point. */
+  /** The resource's attributes merged with the data point's. */
   readonly attributes: Attributes;
   readonly value: number;
 };
@@ -69,7 +69,7 @@ function keyValue(message: Buffer): [key: string, value: string] {
   return [key, value === undefined ? '' : anyValue(value)];
 }
 
-/** Arrays, maps and bytes have no form that a label could have: shown as nothing. */
+/** Converts an OTLP AnyValue to label text. Arrays, maps and bytes become an empty string. */
 function anyValue(message: Buffer): string {
   for (const field of protobufFields(message)) {
     if (field.number === 1 && field.wire === 'bytes') return field.bytes.toString('utf8');

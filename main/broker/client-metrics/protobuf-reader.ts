@@ -1,5 +1,5 @@
-// Fields of a protocol buffer message, without a schema: just what reading OTLP takes. Throws MalformedProtobuf for
-// anything that ends early or has a wire type that is none.
+// A minimal schemaless protobuf reader, sufficient for OTLP. Throws MalformedProtobuf for truncated input or an
+// unsupported wire type.
 
 import { readBase128 } from '../../core/base-128.ts';
 
@@ -9,7 +9,7 @@ export class MalformedProtobuf extends Error {
 
 export type ProtobufField =
   | { readonly number: number; readonly wire: 'varint'; readonly value: bigint }
-  /** Eight bytes, little-endian: a double or an integer. */
+  /** Eight little-endian bytes that hold a double or an integer. */
   | { readonly number: number; readonly wire: 'fixed64'; readonly bytes: Buffer }
   | { readonly number: number; readonly wire: 'bytes'; readonly bytes: Buffer }
   | { readonly number: number; readonly wire: 'fixed32' };

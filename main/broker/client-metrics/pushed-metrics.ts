@@ -1,5 +1,6 @@
-// What clients pushed last, for the metrics page of the broker that they pushed it to. Deltas are added up, so that
-// Prometheus sees counters. Bounded in clients, in series of a client and in the text of a series.
+// Stores the latest metrics that clients pushed to this broker, for its metrics endpoint. Deltas are accumulated so
+// that Prometheus sees counters. The number of clients, the series per client and the size of a series' name and labels
+// are all limited.
 
 import type { MBeanReadings } from '../metrics/mbean-readings.ts';
 import type { MetricPoint } from './otlp-metrics.ts';
@@ -18,7 +19,7 @@ type Series = {
 type Client = { readonly clientId: string; readonly series: Map<string, Series> };
 
 export class PushedMetrics {
-  /** By client instance; the one that was silent for longest comes first. */
+  /** Keyed by client instance id, least recently active first. */
   readonly #clients = new Map<string, Client>();
 
   take(clientInstanceId: string, clientId: string, points: readonly MetricPoint[]): void {
@@ -30,7 +31,7 @@ export class PushedMetrics {
     if (this.#clients.size > clientsMax && oldest !== undefined) this.#clients.delete(oldest);
   }
 
-  /** The client is gone: its figures end. */
+  /** Removes all series of a client. */
   forget(clientInstanceId: string): void {
     this.#clients.delete(clientInstanceId);
   }

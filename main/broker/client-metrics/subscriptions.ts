@@ -1,5 +1,5 @@
-// Client metrics subscriptions (KIP-714): who is asked for which metrics and how often, from the resources of type
-// CLIENT_METRICS in the metadata.
+// Client metrics subscriptions (KIP-714), read from the CLIENT_METRICS config resources. A subscription defines which
+// clients push which metrics, and how often.
 
 import { compileTopicRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { listValues } from '../metadata/configs/config-definition.ts';
@@ -7,10 +7,10 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 
 export const pushIntervalMsDefault = 300_000;
-/** Stands for all metrics. */
+/** The wildcard that subscribes to all metrics. */
 const allMetrics = '*';
 
-/** `client_id` and the other names that a `match` may have. */
+/** The client attributes that a subscription's `match` can test, such as `client_id`. */
 export type ClientAttributes = ReadonlyMap<string, string>;
 
 export type Subscription = {
@@ -31,7 +31,7 @@ function subscriptionOf(values: ReadonlyMap<string, string>): Subscription {
   return {
     metrics: listValues(values.get('metrics') ?? ''),
     intervalMs: Number(values.get('interval.ms') ?? pushIntervalMsDefault),
-    // The controller has validated them: anything else was written by another one, and matches nobody.
+    // This controller validates patterns. An invalid one was written by another implementation, and matches no client.
     match: listValues(values.get('match') ?? '').map((pattern) => {
       const [attribute = '', expression = ''] = pattern.split('=');
       return [attribute.trim(), compileOrNothing(expression.trim())];
@@ -47,7 +47,7 @@ function compileOrNothing(expression: string): Pick<TopicRegex, 'matches'> {
   }
 }
 
-/** What all subscriptions that match a client ask of it together. */
+/** Merges all subscriptions that match a client: the union of their metrics, at the shortest interval. */
 export function askedOf(
   client: ClientAttributes,
   subscriptions: readonly Subscription[],

@@ -1,4 +1,5 @@
-// AddOffsetsToTxn, versions 0 to 4. KIP-98, 588: the group's partition of the offsets topic joins the transaction.
+// AddOffsetsToTxn, versions 0 to 4 (KIP-98, KIP-588). Adds the group's partition of the offsets topic to the
+// transaction.
 
 import { offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';

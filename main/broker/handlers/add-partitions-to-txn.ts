@@ -1,5 +1,6 @@
-// AddPartitionsToTxn, versions 0 to 5. KIP-98, 588 (PRODUCER_FENCED from 2), 890: from 4 on between brokers, several
-// transactions at once, to verify (`verifyOnly`) or to add on behalf of a client that speaks transaction version 2.
+// AddPartitionsToTxn, versions 0 to 5 (KIP-98). Version 2 adds PRODUCER_FENCED (KIP-588). From version 4 on (KIP-890),
+// the request is sent between brokers and batches several transactions. It either verifies partitions (`verifyOnly`) or
+// adds them on behalf of a client that uses transaction version 2.
 
 import type { TransactionPartitions } from '../coordinators/transaction/transaction-metadata.ts';
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
@@ -70,7 +71,7 @@ async function serve(
   return results(partitions, () => fencedCode(errorCode, apiVersion, fencedFrom));
 }
 
-/** One partition that is not there fails them all; null when all are. */
+/** If any partition does not exist, all of them fail. Returns their error codes, or null if all partitions exist. */
 function missingCodes(partitions: TransactionPartitions, { topics }: MetadataImage): CodeOf | null {
   const isThere = (topic: string, partition: number): boolean =>
     topics.byName.get(topic)?.partitions.has(partition) === true;

@@ -1,8 +1,13 @@
-// AlterReplicaLogDirs, versions 1 to 2 (KIP-113): sends replicas of this broker to other log directories of its own.
-// LOG_DIR_NOT_FOUND for a path that is none; REPLICA_NOT_AVAILABLE for a replica that other brokers have, and
-// UNKNOWN_TOPIC_OR_PARTITION for one that nobody has, which both are made in that directory when they come;
-// KAFKA_STORAGE_ERROR where something is offline; INVALID_REPLICA_ASSIGNMENT for a directory that is cordoned
-// (KIP-1066). The move goes on after the answer.
+// AlterReplicaLogDirs, versions 1 to 2 (KIP-113). Starts moving replicas between this broker's log directories. The
+// move continues after the response is sent.
+//
+// Errors:
+// - LOG_DIR_NOT_FOUND: the path is not a log directory.
+// - REPLICA_NOT_AVAILABLE: the partition is hosted only on other brokers.
+// - UNKNOWN_TOPIC_OR_PARTITION: the partition does not exist. For this error and the previous one, the directory is
+//   remembered and used if the replica is created later.
+// - KAFKA_STORAGE_ERROR: the replica or the directory is offline.
+// - INVALID_REPLICA_ASSIGNMENT: the directory is cordoned (KIP-1066).
 
 import { toPartitionId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -19,7 +24,7 @@ export function createAlterReplicaLogDirsHandler({
   readonly replicas: ReplicaManager;
 }): Handler<AlterReplicaLogDirsRequest, Writable<AlterReplicaLogDirsResponse>> {
   return (_context, { dirs }) => {
-    // Of two directories for one replica the last counts.
+    // If a replica is listed under several directories, the last one wins.
     const wanted = new Map<string, Map<number, string>>();
     for (const { path, topics } of dirs) {
       for (const { name, partitions } of topics) {

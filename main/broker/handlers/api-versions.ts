@@ -1,4 +1,4 @@
-// The ApiVersions route of each listener: ranges from the router, features from the metadata.
+// The ApiVersions route of a listener. Version ranges come from the router, and finalized features from the metadata.
 
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
 import type { ListenerKind } from '../../wire/net/handler.ts';

@@ -1,17 +1,17 @@
-// Keeps the batches of a connection in order where a request takes several turns of the event loop: what comes behind it on the
-// same connection waits until it is in the log.
+// Keeps a connection's appends in order when a Produce request takes several event-loop iterations. Later requests on
+// the same connection wait until its batches are in the log.
 
-/** `appended`: settles once the batches are in the log; undefined: they are. */
+/** `appended` settles once the batches are in the log. It is undefined if they already are. */
 export type Started<Answer> = {
   readonly answer: Answer | Promise<Answer>;
   readonly appended: Promise<void> | undefined;
 };
 
 export class AppendOrder<Answer> {
-  /** By connection: the last request whose batches are not all in the log. */
+  /** For each connection, the latest request whose batches are not all in the log yet. */
   readonly #unfinished = new Map<string, Promise<void>>();
 
-  /** Begins at once, or when those before it are in the log. */
+  /** Calls `begin` immediately, or once the connection's earlier requests have been appended. */
   take(connectionId: string, begin: () => Started<Answer>): Answer | Promise<Answer> {
     const before = this.#unfinished.get(connectionId);
     const { answer, appended } = before === undefined ? begin() : whenStarted(before.then(begin));
@@ -20,7 +20,7 @@ export class AppendOrder<Answer> {
   }
 
   #queue(connectionId: string, turn: Promise<void>): void {
-    // What went wrong is told with the answer.
+    // Failures reach the caller through the response promise, so they can be ignored here.
     const over = turn.catch(() => undefined);
     this.#unfinished.set(connectionId, over);
     void over.then(() => {

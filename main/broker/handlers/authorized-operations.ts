@@ -1,8 +1,8 @@
-// The operations that Kafka lists as allowed when there is no authorizer: all that the resource knows, as bits.
+// The "authorized operations" bit sets that Kafka returns without an authorizer: every operation of the resource type.
 
 import { operationBits, operationsOf, ResourceType } from '../access/acl.ts';
 
-/** What stands in a response when nobody asked. */
+/** The value of an "authorized operations" field that the client did not request. */
 export const operationsNotAsked = -2147483648;
 
 export const topicOperations = operationBits(operationsOf[ResourceType.TOPIC]);

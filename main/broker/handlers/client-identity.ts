@@ -1,4 +1,4 @@
-// Who sent a request, as groups remember their members.
+// Identifies the sender of a request in the form that groups store for their members.
 
 import type { Access } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
@@ -8,7 +8,7 @@ import type { RequestContext } from '../../wire/net/handler.ts';
 export function clientIdentity(context: RequestContext, access: Access | null = null): ClientIdentity {
   return {
     clientId: context.clientId ?? '',
-    // As Java prints an address that was never looked up.
+    // Java formats an address without a host name with a leading slash.
     clientHost: `/${context.clientAddress}`,
     apiVersion: context.apiVersion,
     mayDescribe: access === null ? null : (topic) => access.topic(context, AclOperation.DESCRIBE, topic),

@@ -1,4 +1,4 @@
-// GetTelemetrySubscriptions (71) and PushTelemetry (72), versions 0. KIP-714.
+// Routes for GetTelemetrySubscriptions and PushTelemetry, version 0 (KIP-714).
 
 import { route, type Route } from '../../wire/net/route.ts';
 import { getTelemetrySubscriptionsApi } from '../../wire/protocol/messages/get-telemetry-subscriptions.ts';

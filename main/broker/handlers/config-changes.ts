@@ -1,6 +1,7 @@
-// IncrementalAlterConfigs (44) 0-1 and AlterConfigs (33) 0-2: passed on to the active controller, which decides and keeps
-// them. What only this broker can judge is looked at first, as by Kafka's ConfigAdminManager: its own number, and its own
-// TLS stores. What is refused here goes no further; nor do the levels of its loggers, which are nobody else's.
+// IncrementalAlterConfigs (versions 0 to 1) and AlterConfigs (versions 0 to 2). Changes are forwarded to the active
+// controller, which validates and stores them. Like Kafka's ConfigAdminManager, the broker first checks what only it
+// can: its own broker id and its TLS stores. Resources rejected here are not forwarded. Neither are logger levels,
+// which are local to the broker.
 
 import type { Access } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
@@ -28,7 +29,7 @@ export type ConfigChangesOptions = {
   readonly listeners: Listeners;
   readonly stores: TlsStores;
   readonly loggers: Loggers;
-  /** Null: no authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: Access | null;
 };
 
@@ -64,7 +65,7 @@ async function change(
   if (rest.resources.length === 0) return { responses: here };
   const { apiVersion, correlationId, clientId } = context;
   const { chunks } = encodeRequest(api, apiVersion, { correlationId, clientId }, rest);
-  // An Envelope holds a request without its length.
+  // An Envelope carries the request without its length prefix.
   const requestFrame = Buffer.concat(chunks).subarray(4);
   const answer = await forward(options.controllerChannel, api, { ...context, requestFrame }, rest);
   return { ...answer, responses: asAsked(request, [...(answer.responses ?? []), ...here]) };
@@ -72,7 +73,7 @@ async function change(
 
 type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
 
-/** Rows in the order of the request, whoever answered them. */
+/** Sorts local and forwarded results back into request order. */
 function asAsked<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
   const keyOf = ({ resourceType, resourceName }: Named): string => `${resourceType ?? 0}/${resourceName ?? ''}`;
   const places = new Map(resources.map((resource, index) => [keyOf(resource), index]));
@@ -80,7 +81,10 @@ function asAsked<Row extends Named>({ resources }: Request, rows: readonly Row[]
   return [...rows].sort((one, other) => place(one) - place(other));
 }
 
-/** Levels of loggers for whoever asks a controller (KIP-919); its own route does the rest. */
+/**
+ * Wraps the controller's IncrementalAlterConfigs route so that logger levels are changed locally (KIP-919). All other
+ * resources go to the wrapped route.
+ */
 export function withLoggerLevels(
   served: Route,
   options: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
@@ -96,7 +100,7 @@ export function withLoggerLevels(
   return { ...served, handler };
 }
 
-/** What has its answer already, and what is left to ask. */
+/** Splits a request into the results that were decided locally and the resources that remain. */
 function settled(
   request: Request,
   outcomeOf: (resource: Resource) => Outcome | null,
@@ -111,7 +115,7 @@ function settled(
   return { here, rest: { ...request, resources } };
 }
 
-/** Null: no loggers are meant. */
+/** Applies a BROKER_LOGGER change. Returns null for other resource types. */
 function loggerOutcome(
   { access, loggers, nodeId }: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
   context: RequestContext,
@@ -125,7 +129,7 @@ function loggerOutcome(
   return changeLevels(loggers, nodeId, resourceName, configs, validateOnly);
 }
 
-/** Null: nothing that the controller would not see. */
+/** Runs the checks that only this broker can make. Returns null if the resource should be forwarded. */
 function refusalOf(options: ConfigChangesOptions, resource: Resource, replaces: boolean): Outcome | null {
   const { resourceType, resourceName, configs } = resource;
   const { nodeId, image, listeners, stores } = options;
@@ -157,7 +161,7 @@ function refusalOf(options: ConfigChangesOptions, resource: Resource, replaces: 
   return problem === null ? null : invalid(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
 }
 
-/** Kafka takes its own words for a name and the error for a value. */
+/** Reproduces Kafka's message, which passes the exception as the value and a fixed phrase as the config name. */
 function invalid(message: string): Outcome {
   const error = `org.apache.kafka.common.config.ConfigException: ${message}`;
   return refused(`Invalid value ${error} for configuration Invalid dynamic configuration`);

@@ -1,5 +1,5 @@
-// ConsumerGroupDescribe, versions 0 to 1 (KIP-848, 1099: which protocol a member speaks). Without an authorizer every
-// operation is allowed.
+// ConsumerGroupDescribe, versions 0 to 1 (KIP-848). Version 1 reports each member's protocol (KIP-1099). The handler
+// reports all operations as authorized, and the guard narrows them if there is an authorizer.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

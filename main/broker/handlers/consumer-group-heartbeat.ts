@@ -1,5 +1,5 @@
-// ConsumerGroupHeartbeat, versions 0 to 1 (KIP-848): version 1 brings subscriptions by regular expression, and member
-// ids that clients choose (KIP-1082).
+// ConsumerGroupHeartbeat, versions 0 to 1 (KIP-848). Version 1 adds regular expression subscriptions and
+// client-generated member ids (KIP-1082).
 
 import type { Access } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
@@ -18,7 +18,7 @@ export function createConsumerGroupHeartbeatHandler({
   groups,
   ...offered
 }: OfferedProtocols & {
-  /** Null: no authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: Access | null;
   readonly groups: GroupCoordinator;
 }): Handler<ConsumerGroupHeartbeatRequest, Writable<ConsumerGroupHeartbeatResponse>> {

@@ -1,4 +1,5 @@
-// DeleteRecords, versions 0 to 2 (KIP-107): raises the log start offset and waits until all live replicas have followed.
+// DeleteRecords, versions 0 to 2 (KIP-107). Advances the log start offset and waits until all live replicas have done
+// the same.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -9,7 +10,7 @@ import { isInternalTopic } from '../metadata/internal-topics.ts';
 
 export type DeleteRecordsDependencies = { readonly replicas: ReplicaManager };
 
-/** Instead of an offset: everything up to the high watermark. */
+/** The special offset that deletes everything up to the high watermark. */
 const upToHighWatermark = -1;
 
 type Answer = { readonly errorCode: number; readonly lowWatermark: number };

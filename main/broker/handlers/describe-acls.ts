@@ -1,4 +1,5 @@
-// DescribeAcls 1-3 (KIP-11, KIP-290), on both listeners: from the metadata image, entries of one pattern together.
+// DescribeAcls, versions 1 to 3 (KIP-11, KIP-290), on both listeners. Reads the metadata image and groups the ACLs by
+// resource pattern.
 
 import { AclOperation, isKnown, matchesFilter, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -23,7 +24,7 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
         resources: [],
       };
     }
-    // Kafka closes the connection over these; its clients can't send them.
+    // Kafka closes the connection for unknown codes, which its own clients cannot send.
     const isUnknown =
       !isKnown(ResourceType, request.resourceTypeFilter) ||
       !isKnown(PatternType, request.patternTypeFilter) ||

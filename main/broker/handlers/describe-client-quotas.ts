@@ -1,4 +1,4 @@
-// DescribeClientQuotas, versions 0 to 1 (KIP-546), from the metadata image.
+// DescribeClientQuotas, versions 0 to 1 (KIP-546), served from the metadata image.
 
 import type { ClientQuotaImage } from '../metadata/settings-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';

@@ -1,5 +1,5 @@
-// DescribeCluster (60), versions 0-2, on both listeners: brokers are told by brokers, controllers by controllers
-// (KIP-919); fenced brokers when asked (KIP-1073).
+// DescribeCluster, versions 0 to 2. The client listener returns brokers, and the controller listener returns
+// controllers (KIP-919). Fenced brokers are included on request (KIP-1073).
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -31,7 +31,7 @@ export function createDescribeClusterHandler(deps: {
     const own = isOnController ? EndpointType.CONTROLLER : EndpointType.BROKER;
     if (request.endpointType !== own) {
       const refusal = mismatch(request.endpointType, isOnController);
-      // Version 0 has no types, nor errors for them.
+      // Version 0 has neither endpoint types nor their error codes.
       return context.apiVersion === 0 ? { ...refusal, errorCode: ErrorCode.INVALID_REQUEST } : refusal;
     }
     const nodes = isOnController
@@ -43,7 +43,7 @@ export function createDescribeClusterHandler(deps: {
       endpointType: own,
       clusterId: deps.clusterId,
       controllerId: nodes.some((node) => node.brokerId === active) ? (active ?? -1) : (nodes[0]?.brokerId ?? -1),
-      // The flag exists from version 2 on only.
+      // The `isFenced` field only exists from version 2 on.
       brokers: context.apiVersion >= 2 ? nodes : nodes.map((node) => ({ ...node, isFenced: false })),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations ? clusterOperations : operationsNotAsked,
     };

@@ -1,5 +1,6 @@
-// DescribeConfigs (32), versions 1-4: topics, brokers, groups and client metrics subscriptions, with sources and
-// synonyms (KIP-226), and the levels of this broker's loggers (KIP-412). What settings do is told when it is asked for (KIP-569).
+// DescribeConfigs, versions 1 to 4. Describes topics, brokers, groups and client metrics subscriptions, with config
+// sources and synonyms (KIP-226), and this broker's logger levels (KIP-412). Documentation is included on request
+// (KIP-569).
 
 import type { Loggers } from '../../core/loggers.ts';
 import type { SettingTexts } from '../../core/setting-texts/index.ts';
@@ -41,7 +42,7 @@ const malformed =
 export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
   type Response = Writable<DescribeConfigsResponse>;
   return (_context: RequestContext, request: DescribeConfigsRequest): Response | Promise<Response> => {
-    // One unknown type, and there is an answer to none of them.
+    // One unknown resource type fails every resource in the request.
     if (request.resources.some(({ resourceType }) => !describedTypes.has(resourceType))) {
       const refused = request.resources.map(({ resourceType, resourceName }) => ({
         ...{ resourceType, resourceName },
@@ -50,7 +51,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       return { results: refused };
     }
     const answer = (texts: SettingTexts | null): Response => {
-      // A resource that is named again is answered again, and looked up once.
+      // A repeated resource gets a result for each occurrence, but is looked up only once.
       const known = new Map<string, Result>();
       const results = request.resources.map((resource) => {
         const key = `${resource.resourceType} ${resource.configurationKeys?.join() ?? ''} ${resource.resourceName}`;
@@ -61,7 +62,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       return { results };
     };
     if (!request.includeDocumentation) return answer(null);
-    // Loaded when first asked for: most brokers never are.
+    // Load the documentation lazily, because most brokers never need it.
     return import('../../core/setting-texts/index.ts').then(({ texts }) => answer(texts));
   };
 }

@@ -1,5 +1,6 @@
-// DescribeDelegationToken 1-3 (KIP-48, KIP-373), from the metadata image. Which of the tokens a requester may see is the
-// guard's to say (main/broker/access/guards/tokens.ts); without an authorizer it is all of them, as in Kafka.
+// DescribeDelegationToken, versions 1 to 3 (KIP-48, KIP-373), served from the metadata image. The guard in
+// main/broker/access/guards/tokens.ts filters the tokens by requester. Without an authorizer, all tokens are returned,
+// as in Kafka.
 
 import {
   isOwnerOrRenewer,
@@ -29,7 +30,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     if (!mayUseTokenApis(context)) return { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
     const secret = tokenSecret(settings);
     if (secret === null) return { errorCode: ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED };
-    // Null: of all owners; an empty list: of none.
+    // Null selects all owners, and an empty list selects none.
     const asked = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;
     const found = [...image().delegationTokens.values()].filter(
       (token) => asked === null || asked.some((owner) => isOwnerOrRenewer(token, owner)),
@@ -37,7 +38,7 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     const tokens = found.map((token) => ({
       principalType: principalType(token.owner),
       principalName: principalName(token.owner),
-      // Versions before 3 don't have the requester.
+      // Versions before 3 have no requester fields.
       ...(context.apiVersion >= 3
         ? {
             tokenRequesterPrincipalType: principalType(token.requester),

@@ -1,5 +1,6 @@
-// DescribeGroups, versions 0 to 6. KIP-345 (instance ids), 430 (authorized operations), 1043 (an error for groups
-// that are not there or of another type). Without an authorizer every operation is allowed.
+// DescribeGroups, versions 0 to 6, with group instance ids (KIP-345), authorized operations (KIP-430), and an error for
+// groups that do not exist or are not classic groups (KIP-1043). The handler reports all operations as authorized, and
+// the guard narrows them if there is an authorizer.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -11,7 +12,7 @@ import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
 import { groupOperations, operationsNotAsked } from './authorized-operations.ts';
 import { namesToAnswer } from './repeated-names.ts';
 
-/** A request may name a million: others are served in between. */
+/** A request may list a million groups, so the handler yields to other requests after this many. */
 const groupsPerTurn = 5000;
 
 export function createDescribeGroupsHandler({

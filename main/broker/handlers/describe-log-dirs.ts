@@ -1,5 +1,5 @@
-// DescribeLogDirs, versions 1 to 5 (KIP-113, 827, 1066): what each log directory of the broker holds, with replicas
-// that are being moved there. A directory that is offline has the error KAFKA_STORAGE_ERROR and nothing else.
+// DescribeLogDirs, versions 1 to 5 (KIP-113, KIP-827, KIP-1066). Lists the replicas in each log directory, including
+// future replicas that are being moved there. An offline directory reports only KAFKA_STORAGE_ERROR.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,5 +1,5 @@
-// DescribeProducers, version 0 (KIP-664): producers that a replica keeps state of. Any replica answers, not only the
-// leader: `kafka-transactions find-hanging --broker-id` asks one broker for all that it hosts.
+// DescribeProducers, version 0 (KIP-664). Lists the producers in a replica's producer state. Followers respond too,
+// because `kafka-transactions find-hanging --broker-id` queries every partition that one broker hosts.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -34,7 +34,10 @@ export function createDescribeProducersHandler(
   });
 }
 
-/** Of a topic that is not there; one that is and has no such partition here is told without words. */
+/**
+ * The error for a topic that does not exist. An existing topic whose partition is not hosted here gets an error code
+ * without a message.
+ */
 function topicRefusal(name: string): { readonly errorCode: number; readonly errorMessage: string } {
   const nameError = topicNameError(name);
   return nameError === null

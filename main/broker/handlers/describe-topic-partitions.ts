@@ -1,4 +1,4 @@
-// DescribeTopicPartitions (75), version 0. KIP-966: partitions with their eligible leaders, page by page.
+// DescribeTopicPartitions, version 0 (KIP-966). Returns partitions with their eligible leader replicas, in pages.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

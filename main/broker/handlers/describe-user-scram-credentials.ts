@@ -1,4 +1,5 @@
-// DescribeUserScramCredentials 0 (KIP-554), from the metadata image: which mechanisms a user has, never the keys.
+// DescribeUserScramCredentials, version 0 (KIP-554), served from the metadata image. Returns each user's mechanisms and
+// iteration counts, never the keys.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -18,7 +19,7 @@ export function createDescribeUserScramCredentialsHandler({ image }: { readonly 
     { users }: DescribeUserScramCredentialsRequest,
   ): Writable<DescribeUserScramCredentialsResponse> => {
     const credentials = [...image().scram.values()];
-    // None named means all.
+    // A null or empty list selects all users.
     const asked = users === null || users.length === 0 ? [...new Set(credentials.map(({ name }) => name))] : null;
     const names = asked ?? (users ?? []).map(({ name }) => name);
     const known = groupBy(credentials, ({ name }) => name);

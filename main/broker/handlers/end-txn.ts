@@ -1,4 +1,5 @@
-// EndTxn, versions 0 to 5. KIP-98, 588 (PRODUCER_FENCED from 2), 890 (from 5 the end bumps the epoch and says it).
+// EndTxn, versions 0 to 5 (KIP-98). Version 2 adds PRODUCER_FENCED (KIP-588). From version 5 on, ending a transaction
+// bumps the producer epoch and returns the new one (KIP-890).
 
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -6,7 +7,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { EndTxnRequest, EndTxnResponse } from '../../wire/protocol/messages/end-txn.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-/** A client that speaks this version speaks transaction version 2. */
+/** Clients that send this API version or later use transaction version 2. */
 const epochBumpFrom = 5;
 const fencedFrom = 2;
 
@@ -22,7 +23,7 @@ export function createEndTxnHandler({
   };
 }
 
-/** Clients of older versions know a fenced producer by another error. */
+/** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */
 export function fencedCode(errorCode: number, apiVersion: number, knownFrom: number): number {
   return errorCode === ErrorCode.PRODUCER_FENCED && apiVersion < knownFrom
     ? ErrorCode.INVALID_PRODUCER_EPOCH

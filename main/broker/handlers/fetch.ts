@@ -1,6 +1,9 @@
-// Fetch on the client listener, versions 4 to 18: consumers and followers alike. KIP-74, 98, 227, 392, 595 (diverging
-// epoch), 516, 903, 951. Route it as pipelined: a follower's next request interrupts its own long poll.
-// Not here: the metadata partition, which the controller listener serves; tiered storage; down-conversion.
+// Fetch on the client listener, versions 4 to 18, for both consumers and followers. Implements KIP-74, 98, 227, 392,
+// 516, 595 (diverging epochs), 903 and 951. The route must be pipelined, so that a follower's next request can
+// interrupt its own long poll.
+//
+// The metadata partition is served by the controller listener instead. This handler has no code for tiered storage or
+// down-conversion.
 
 import type { Access } from '../access/access.ts';
 import { fetchRefusal } from '../access/guards/records.ts';
@@ -17,11 +20,11 @@ export type FetchCounters = { fetchRequests: number };
 export type FetchDependencies = {
   readonly replicas: ReplicaManager;
   readonly counters: FetchCounters;
-  /** Null: no authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: Access | null;
 };
 
-/** From this version on an answer names the new leader, to consumers with its endpoint. */
+/** From this version on, responses name the current leader. Consumers also receive its endpoint. */
 const leaderHintVersionMin = 16;
 
 export function createFetchHandler(dependencies: FetchDependencies): Handler<FetchRequest, Writable<FetchResponse>> {
@@ -46,7 +49,7 @@ function withLeaderHints(
   isFollower: boolean,
 ): Writable<FetchResponse> {
   const { responses } = response;
-  // Nearly always: an answer to a follower may hold ten thousand partitions.
+  // Avoid copying in the common case, because a response to a follower may hold ten thousand partitions.
   if (responses?.some((topic) => topic.partitions?.some(isLedElsewhere)) !== true) return response;
   const hints = new LeaderHints(replicas, listenerName);
   const hinted = responses.map((topic) => ({

@@ -1,5 +1,5 @@
-// FindCoordinator, versions 0 to 6. KIP-98 (key types), 699 (several keys), 932 (share groups). Makes the internal
-// topic when it is missing.
+// FindCoordinator, versions 0 to 6, with key types (KIP-98), batched keys (KIP-699) and share groups (KIP-932).
+// Triggers creation of the internal topic if it is missing.
 
 import { offsetsTopic } from '../coordinators/group/group-coordinator.ts';
 import { shareStateTopic } from '../share-groups/state/share-coordinator.ts';
@@ -12,13 +12,13 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 
 export type FindCoordinatorDependencies = {
   readonly image: () => MetadataImage;
-  /** Partition of `__consumer_offsets` that a group belongs to. */
+  /** Maps a group id to its partition of `__consumer_offsets`. */
   readonly groupPartition: (groupId: string) => number;
-  /** Partition of `__transaction_state` that a transactional id belongs to. */
+  /** Maps a transactional id to its partition of `__transaction_state`. */
   readonly transactionPartition: (transactionalId: string) => number;
-  /** Partition of `__share_group_state` that a share partition's state lies in; by its key. */
+  /** Maps a share partition key to its partition of `__share_group_state`. */
   readonly sharePartition: (key: string) => number;
-  /** Has the topic made in the background. */
+  /** Starts creating the topic in the background. */
   readonly ensureInternalTopic: (name: string) => void;
 };
 
@@ -31,7 +31,7 @@ const keyTypesFrom = 1;
 const severalKeysFrom = 4;
 const shareKeysFrom = 6;
 
-/** Group, topic id and partition; a group id may hold colons of its own. */
+/** Matches `groupId:topicId:partition`. The group id may itself contain colons. */
 const shareKeyForm = /^.+:[\w-]{22}:\d+$/s;
 
 function isShareKey(key: string): boolean {
@@ -55,12 +55,12 @@ export function createFindCoordinatorHandler(
     const keyType = apiVersion < keyTypesFrom ? groupKey : request.keyType;
     if (apiVersion < severalKeysFrom) {
       const found = find(dependencies, keyType, request.key, context);
-      // Kafka names every error here, also the one that is none.
+      // In these versions, Kafka always sets an error message, even for NONE.
       return { ...found, errorMessage: messages.get(found.errorCode) ?? errorName(found.errorCode) };
     }
     const coordinators = request.coordinatorKeys.map((key) => {
       const found = find(dependencies, keyType, key, context);
-      // A share partition's key that is none is refused without words.
+      // A malformed share partition key is rejected without an error message.
       const isMalformed = found.errorCode === ErrorCode.INVALID_REQUEST && keyType !== shareKey;
       return { key, ...found, errorMessage: isMalformed ? (messages.get(found.errorCode) ?? '') : '' };
     });

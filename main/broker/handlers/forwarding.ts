@@ -1,5 +1,6 @@
-// What a broker passes on to the active controller: topics, partitions, elections, reassignments, settings, features.
-// Versions: all that Kafka 4.3.1 serves on this listener. The controller decides; nothing is checked here.
+// Forwards administrative requests (topics, partitions, elections, reassignments, configs, features and others) to the
+// active controller, in every version that Kafka 4.3.1 serves on the client listener. All validation happens on the
+// controller.
 
 import { present } from '../../core/assert.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -19,18 +20,18 @@ import { ControllerUnavailableError, type ControllerChannel } from '../registrat
 
 type Forwarded = Pick<ControllerApi, 'api' | 'failed'>;
 
-/** Where a client gives no limit of its own, or an unreasonable one. */
+/** The cap on a client's timeout, and the default for requests that have none. */
 const forwardTimeoutMsMax = 60_000;
 const defaultForwardTimeoutMs = 30_000;
 
-/** Passed on too, though the controller does not decide it: raft answers. */
+/** These APIs are forwarded too, but are handled by raft rather than by the controller. */
 const quorumApis: readonly Forwarded[] = [
   { api: describeQuorumApi as Api, failed: (_request, { errorCode }) => ({ errorCode }) },
   { api: addRaftVoterApi as Api, failed: (_request, failure) => failure },
   { api: removeRaftVoterApi as Api, failed: (_request, failure) => failure },
 ];
 
-/** Those that the broker looks at before: config-changes.ts. */
+/** APIs that config-changes.ts validates locally before forwarding them. */
 const lookedAt: ReadonlySet<number> = new Set([incrementalAlterConfigsApi.key, alterConfigsApi.key]);
 const forwardedApis: readonly Forwarded[] = [...controllerApis.filter((each) => each.isForwarded), ...quorumApis];
 
@@ -42,7 +43,7 @@ export function forwardingRoutes(channel: ControllerChannel): Route[] {
     );
 }
 
-/** What the active controller answers to the request in `context.requestFrame`. */
+/** Forwards the request in `context.requestFrame` to the active controller and returns its response. */
 export async function forward<Request, Response>(
   channel: ControllerChannel,
   api: Api<Request, Response>,

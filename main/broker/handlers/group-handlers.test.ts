@@ -1,4 +1,5 @@
-// What the group handlers make of request versions: topic names and ids, single and several groups, old shapes.
+// Tests how the group handlers treat different request versions: topic names and ids, single and batched groups, and
+// legacy message layouts.
 
 import { describe, expect, it } from 'vitest';
 import { GroupHarness } from '../coordinators/coordinators.test-kit.ts';
@@ -75,7 +76,7 @@ class Handlers {
     this.harness = harness;
   }
 
-  /** Through the codecs of that version, there and back. */
+  /** Calls a handler, passing the request and the response through the codecs of the given version. */
   async ask<Q, P>(api: Api<Q, P>, apiVersion: number, request: Writable<Q>): Promise<P> {
     const routes = groupRoutes({
       access: null,
@@ -118,7 +119,7 @@ const commitOf = (committedOffset: number, partitionIndex = 0) => [
 ];
 
 describe('FindCoordinator', () => {
-  it('has the offsets topic made when it is missing, and names its leader when it is there', async () => {
+  it('creates the offsets topic if it is missing, and returns the partition leader once it exists', async () => {
     const handlers = await create();
     const missing = await handlers.ask(findCoordinatorApi, 2, { key: 'group' });
     expect(missing).toMatchObject({
@@ -138,7 +139,7 @@ describe('FindCoordinator', () => {
     ]);
   });
 
-  it('has the topic of transactions made, and knows no other kinds of coordinator', async () => {
+  it('creates the transaction state topic, and rejects unsupported key types', async () => {
     const handlers = await create();
     const code = async (version: number, keyType: number): Promise<number | undefined> =>
       (await handlers.ask(findCoordinatorApi, version, { keyType, coordinatorKeys: ['x'] })).coordinators[0]?.errorCode;
@@ -148,7 +149,7 @@ describe('FindCoordinator', () => {
     expect(handlers.wanted).toEqual(['__transaction_state']);
   });
 
-  it('sends nobody to a partition without a leader', async () => {
+  it('returns COORDINATOR_NOT_AVAILABLE if the partition has no leader', async () => {
     const handlers = await create();
     handlers.image = withTopic(handlers.image, '__consumer_offsets', offsetsId, -1);
     const { errorCode } = await handlers.ask(findCoordinatorApi, 1, { key: 'group', keyType: 0 });
@@ -157,7 +158,7 @@ describe('FindCoordinator', () => {
 });
 
 describe('OffsetCommit and OffsetFetch', () => {
-  it('by name and by id mean the same', async () => {
+  it('treat topic names and topic ids as equivalent', async () => {
     const handlers = await create();
     const named = await handlers.ask(offsetCommitApi, 9, {
       groupId: 'group',
@@ -200,7 +201,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     expect(all.groups[0]?.topics).toMatchObject([{ topicId: ordersId, partitions: [{ committedOffset: 8 }] }]);
   });
 
-  it('of one group, all topics or some, in the old shape', async () => {
+  it('fetch all or selected topics in both the single-group and the batched format', async () => {
     const handlers = await create();
     await handlers.ask(offsetCommitApi, 2, {
       groupId: 'group',
@@ -227,7 +228,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     ]);
   });
 
-  it('errors of the coordinator stand with the partitions in version 1, with the group later', async () => {
+  it('report coordinator errors per partition in version 1, and per group in later versions', async () => {
     const handlers = await create();
     handlers.harness.resign();
     const topics = [{ name: 'orders', partitionIndexes: [0] }];
@@ -242,7 +243,7 @@ describe('OffsetCommit and OffsetFetch', () => {
     expect(groups).toMatchObject([{ groupId: 'group', errorCode, topics: [] }]);
   });
 
-  it('OffsetDelete asks the group only about partitions that exist', async () => {
+  it('OffsetDelete passes only existing partitions to the coordinator', async () => {
     const handlers = await create();
     await handlers.ask(offsetCommitApi, 9, { groupId: 'group', topics: [{ name: 'orders', partitions: commitOf(7) }] });
     const partitions = [{ partitionIndex: 9 }, { partitionIndex: 0 }];
@@ -269,7 +270,7 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
   const protocols = [{ name: 'range', metadata: Buffer.from('?') }];
   const join = { groupId: 'group', sessionTimeoutMs: 10_000, protocolType: 'consumer', protocols };
 
-  it('version 0 has one timeout for everything', async () => {
+  it('version 0 uses the session timeout as the rebalance timeout', async () => {
     const handlers = await create();
     const joined = await handlers.ask(joinGroupApi, 0, join);
     expect(joined).toMatchObject({ errorCode: 0, generationId: 1, protocolName: 'range' });
@@ -285,7 +286,7 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
     expect(unknown).toMatchObject({ errorCode: 0, members: [{ errorCode: ErrorCode.UNKNOWN_MEMBER_ID }] });
   });
 
-  it('a refusal names no protocol: null, and empty before version 7 knows null', async () => {
+  it('a failed JoinGroup has a null protocol name, or an empty one before version 7', async () => {
     const handlers = await create();
     const required = await handlers.ask(joinGroupApi, 9, join);
     expect(required).toMatchObject({ errorCode: ErrorCode.MEMBER_ID_REQUIRED, protocolName: null, generationId: -1 });
@@ -294,7 +295,7 @@ describe('JoinGroup, SyncGroup and LeaveGroup', () => {
     expect(await handlers.ask(joinGroupApi, 6, { ...join, memberId: 'x' })).toMatchObject({ protocolName: '' });
   });
 
-  it('from version 5 SyncGroup must name the protocol', async () => {
+  it('SyncGroup requires the protocol type and name from version 5 on', async () => {
     const handlers = await create();
     const request = { groupId: 'group', memberId: 'x', generationId: 1 };
     expect((await handlers.ask(syncGroupApi, 5, request)).errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
@@ -312,7 +313,7 @@ describe('consumer groups (KIP-848)', () => {
     topicPartitions: [],
   };
 
-  it('are not served where the broker speaks the classic protocol only', async () => {
+  it('are rejected if only the classic protocol is enabled', async () => {
     const handlers = await create();
     handlers.groupProtocols = ['classic'];
     expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({
@@ -323,7 +324,7 @@ describe('consumer groups (KIP-848)', () => {
     });
   });
 
-  it('look at who asks for offsets, also when it asks for none', async () => {
+  it('validate the member of an OffsetFetch even if it requests no topics', async () => {
     const handlers = await create();
     expect(await handlers.ask(consumerGroupHeartbeatApi, 1, joining)).toMatchObject({ errorCode: ErrorCode.NONE });
     const asked = async (memberId: string) => {
@@ -336,7 +337,7 @@ describe('consumer groups (KIP-848)', () => {
     expect(await asked('')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('refuse a classic member of another kind, and give it no id', async () => {
+  it('reject a classic member with a different protocol type, without assigning a member id', async () => {
     const handlers = await create();
     await handlers.ask(consumerGroupHeartbeatApi, 1, joining);
     const refused = await handlers.ask(joinGroupApi, 9, {

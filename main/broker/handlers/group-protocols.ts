@@ -1,11 +1,11 @@
-// Which group protocols a broker offers: its settings and the finalised features must both allow the newer ones.
-// Share groups follow the feature alone (KIP-932).
+// Determines which group protocols a broker serves. Consumer and streams groups must be enabled by both the broker
+// settings and the finalized features. Share groups depend only on the feature (KIP-932).
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { featureLevel } from '../metadata/settings-image.ts';
 
 export type OfferedProtocols = {
-  /** `group.coordinator.rebalance.protocols`. */
+  /** The value of `group.coordinator.rebalance.protocols`. */
   readonly groupProtocols: readonly string[];
   readonly image: () => MetadataImage;
 };

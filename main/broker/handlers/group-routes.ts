@@ -1,4 +1,4 @@
-// The part of the handler table that groups take: membership, committed offsets, administration.
+// Routes for the group APIs: membership, committed offsets and administration.
 
 import type { Access } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';

@@ -1,4 +1,4 @@
-// Heartbeat, versions 0 to 4. KIP-345 (static members).
+// Heartbeat, versions 0 to 4, including static membership (KIP-345).
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

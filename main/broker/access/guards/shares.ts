@@ -1,5 +1,5 @@
-// Guards of share groups (KIP-932): members, records, offsets, and the state that brokers keep for one another. Which
-// topics a ShareFetch or ShareAcknowledge may touch is asked for as it is read.
+// Guards for share groups (KIP-932): membership, records, offsets and the share state APIs used between brokers. The
+// ShareFetch and ShareAcknowledge handlers authorize each topic themselves.
 
 import { alterShareGroupOffsetsApi } from '../../../wire/protocol/messages/alter-share-group-offsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../../wire/protocol/messages/delete-share-group-offsets.ts';
@@ -24,7 +24,7 @@ import { afterwards, clusterGuard, guard, refusals, split, type GuardEntry, type
 
 type AskedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
 
-/** The state of share partitions is asked for and written by brokers alone. */
+/** Builds the denial for the share state APIs, which only brokers may call. */
 function refusedState(request: { readonly topics: readonly AskedState[] }, refusal: Refusal) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({
@@ -44,7 +44,7 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 
 const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
-/** As Kafka answers members: with the code alone. */
+/** Like Kafka, deny group members with an error code and no message. */
 const withoutMessage = { errorCode: refusals.group.errorCode } as const;
 
 const memberGuards: readonly GuardEntry[] = [

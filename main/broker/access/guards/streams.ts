@@ -1,5 +1,5 @@
-// Guards of streams groups (KIP-1071): a member may name only topics that it may describe, and has internal topics made
-// only where it may create them.
+// Guards for streams groups (KIP-1071). A member's topology may only name topics that it can describe. Permission to
+// create internal topics is checked later, when they are created.
 
 import {
   streamsGroupDescribeApi,

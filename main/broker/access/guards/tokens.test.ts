@@ -4,7 +4,7 @@ import { createDelegationTokenApi } from '../../../wire/protocol/messages/create
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
 import { ask } from './guards.test-kit.ts';
 
-describe('delegation tokens', () => {
+describe('delegation token guards', () => {
   const token = (owner: string, tokenId: string, renewer?: string) => ({
     principalType: 'User',
     principalName: owner,
@@ -22,13 +22,13 @@ describe('delegation tokens', () => {
     return answer.tokens.map(({ tokenId }) => tokenId);
   };
 
-  it('are shown to owners and renewers, and to who may describe the owner’s or the token', async () => {
+  it('shows a token to its owner, its renewers, and principals that may describe the token or its owner’s tokens', async () => {
     expect(await shown([])).toEqual(['own', 'renewed']);
     expect(await shown(['ALLOW User:alice DESCRIBE_TOKENS on USER User:bob'])).toEqual(['own', 'renewed', 'other']);
     expect(await shown(['ALLOW User:alice DESCRIBE on DELEGATION_TOKEN far'])).toEqual(['own', 'renewed', 'far']);
   });
 
-  it('are made for somebody else only by who may', async () => {
+  it('creating a token for another user requires CREATE_TOKENS', async () => {
     const create = (acls: readonly string[], owner: string | null) => {
       const request = { ownerPrincipalType: 'User', ownerPrincipalName: owner, renewers: [], maxLifetimeMs: -1 };
       return ask({ acls }, createDelegationTokenApi, 3, request, () => ({ tokenId: 'made' }), 'controller');

@@ -1,5 +1,5 @@
-// Guards of delegation tokens (KIP-373): everybody may have to do with tokens that are theirs; those of others need
-// CREATE_TOKENS or DESCRIBE_TOKENS on their owner, or DESCRIBE on the token.
+// Guards for delegation tokens (KIP-373). Every principal may create and describe its own tokens. Other users' tokens
+// require CREATE_TOKENS or DESCRIBE_TOKENS on the owner, or DESCRIBE on the token.
 
 import { mayUseTokenApis, principalName, principalType } from '../../metadata/delegation-tokens.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -8,13 +8,13 @@ import { describeDelegationTokenApi } from '../../../wire/protocol/messages/desc
 import { AclOperation } from '../acl.ts';
 import { afterwards, guard, type GuardEntry } from './guard.ts';
 
-/** On the controller's listener, to which brokers pass the requests on. */
+/** Guards for the controller listener, to which brokers forward CreateDelegationToken. */
 export const tokenCreationGuards: readonly GuardEntry[] = [
   guard(createDelegationTokenApi, (access, asking, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;
     const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : asking.principal;
     const isAllowed = owner === asking.principal || access.user(asking, AclOperation.CREATE_TOKENS, owner);
-    // Who may have no tokens at all is told that first.
+    // If the connection may not use the token APIs at all, the handler's error takes precedence.
     if (isAllowed || !mayUseTokenApis(asking)) return serve(request);
     return {
       errorCode: ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,

@@ -5,7 +5,7 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { topicIdOf } from '../access.test-kit.ts';
 import { ask, topicDenied } from './guards.test-kit.ts';
 
-describe('topics at the controller', () => {
+describe('topic guards on the controller listener', () => {
   const created = (name: string) => ({ name, numPartitions: 1, replicationFactor: 1 });
   const handler = (request: { readonly topics: readonly { readonly name: string }[] }) => ({
     topics: request.topics.map(({ name }) => ({
@@ -20,7 +20,7 @@ describe('topics at the controller', () => {
     [[], []],
     [['ALLOW User:alice CREATE on TOPIC a*'], ['a1']],
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], ['a1', 'b1']],
-  ])('CreateTopics with %j makes %j', async (acls, expected) => {
+  ])('CreateTopics with ACLs %j creates %j', async (acls, expected) => {
     const request = { topics: [created('a1'), created('b1')] };
     const { served, answer } = await ask({ acls }, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics.map(({ name }) => name)).toEqual(expected);
@@ -32,7 +32,7 @@ describe('topics at the controller', () => {
     );
   });
 
-  it('CreateTopics tells the settings of a new topic only to whoever may read them', async () => {
+  it('CreateTopics returns the new topic’s configs only with DESCRIBE_CONFIGS', async () => {
     const create = 'ALLOW User:alice CREATE on TOPIC a';
     const request = { topics: [created('a')] };
     const hidden = await ask({ acls: [create] }, createTopicsApi, 7, request, handler, 'controller');
@@ -44,13 +44,13 @@ describe('topics at the controller', () => {
     expect(shown.answer.topics).toMatchObject([{ topicConfigErrorCode: 0, numPartitions: 1 }]);
   });
 
-  it('a name that stands twice in CreateTopics is left to the handler, which says so', async () => {
+  it('CreateTopics leaves duplicate topic names for the handler to reject', async () => {
     const request = { topics: [created('a'), created('a')] };
     const { served } = await ask({}, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics).toHaveLength(2);
   });
 
-  it('DeleteTopics tells a name only to whoever may describe the topic', async () => {
+  it('DeleteTopics by id reveals the topic name only with DESCRIBE', async () => {
     const given = {
       topics: ['hidden', 'seen', 'mine'],
       acls: ['ALLOW User:alice DESCRIBE on TOPIC seen', 'ALLOW User:alice DELETE on TOPIC mine'],
@@ -65,7 +65,7 @@ describe('topics at the controller', () => {
     ]);
   });
 
-  it('DeleteTopics by name does not tell whether a topic is there', async () => {
+  it('DeleteTopics by name does not reveal whether the topic exists', async () => {
     const request = { topics: ['hidden', 'nowhere'].map((name) => ({ name, topicId: zeroUuid })) };
     const { served, answer } = await ask({ topics: ['hidden'] }, deleteTopicsApi, 6, request, undefined, 'controller');
     expect(served?.topics).toEqual([]);

@@ -1,5 +1,5 @@
-// Guards of what the active controller decides about topics and settings: CreateTopics, DeleteTopics,
-// CreatePartitions, AlterConfigs, IncrementalAlterConfigs. As ControllerApis checks them.
+// Guards for the topic and config APIs of the active controller: CreateTopics, DeleteTopics, CreatePartitions,
+// AlterConfigs and IncrementalAlterConfigs. They follow Kafka's ControllerApis.
 
 import { alterConfigsApi } from '../../../wire/protocol/messages/alter-configs.ts';
 import { createPartitionsApi } from '../../../wire/protocol/messages/create-partitions.ts';
@@ -15,7 +15,10 @@ import { configRefusal } from './metadata.ts';
 const metadataTopic = '__cluster_metadata';
 const { errorCode } = refusals.topic;
 
-/** What is named twice is wrong whoever asks: the handler says so. */
+/**
+ * Returns a predicate for names that occur only once. Duplicates pass the guards, because the handler rejects them
+ * regardless of the principal.
+ */
 function namedOnce(names: readonly (string | null)[]): (name: string | null) => boolean {
   const seen = new Set<string | null>();
   const twice = new Set<string | null>();
@@ -113,7 +116,7 @@ function alterable<Resource extends ConfigResource>(access: Access, asking: Aski
 
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
-/** Whoever may create a topic may not therefore read its settings. */
+/** Permission to create a topic does not imply permission to read its configs. */
 function withoutHiddenConfigs<Topic extends CreatedTopic>(access: Access, asking: Asking, topic: Topic): Topic {
   if ((topic.errorCode ?? 0) !== 0) return topic;
   if (access.topic(asking, AclOperation.DESCRIBE_CONFIGS, topic.name ?? '')) return topic;

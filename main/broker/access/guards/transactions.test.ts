@@ -5,25 +5,25 @@ import { describeTransactionsApi } from '../../../wire/protocol/messages/describ
 import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer-id.ts';
 import { ask, clusterDenied, idDenied, topicDenied } from './guards.test-kit.ts';
 
-describe('transactions', () => {
+describe('transaction guards', () => {
   it.each([
     [[], clusterDenied],
     [['ALLOW User:alice IDEMPOTENT_WRITE on CLUSTER kafka-cluster'], 0],
     [['ALLOW User:alice WRITE on TOPIC any'], 0],
     [['ALLOW User:alice READ on TOPIC any'], clusterDenied],
-  ])('InitProducerId without an id, %j: %i', async (acls, code) => {
+  ])('InitProducerId without a transactional id and with ACLs %j returns error code %i', async (acls, code) => {
     const { answer } = await ask({ acls }, initProducerIdApi, 4, { transactionalId: null });
     expect(answer.errorCode).toBe(code);
     if (code !== 0) expect([answer.producerId, answer.producerEpoch]).toEqual([-1, -1]);
   });
 
-  it('InitProducerId with an id needs it', async () => {
+  it('InitProducerId with a transactional id requires access to that id', async () => {
     const request = { transactionalId: 'tx' };
     const acls = ['ALLOW User:alice WRITE on TOPIC *'];
     expect((await ask({ acls }, initProducerIdApi, 4, request)).answer.errorCode).toBe(idDenied);
   });
 
-  it('AddPartitionsToTxn: one topic that is refused fails them all; brokers need the right of the cluster', async () => {
+  it('AddPartitionsToTxn fails all topics if one is denied, and requires CLUSTER_ACTION from brokers', async () => {
     const acls = ['ALLOW User:alice WRITE on TRANSACTIONAL_ID tx', 'ALLOW User:alice WRITE on TOPIC mine'];
     const v3AndBelowTopics = ['mine', 'other', '__consumer_offsets'].map((name) => ({ name, partitions: [0] }));
     const request = { v3AndBelowTransactionalId: 'tx', v3AndBelowTopics };
@@ -36,7 +36,7 @@ describe('transactions', () => {
     expect((await ask({ acls }, addPartitionsToTxnApi, 5, {})).answer.errorCode).toBe(clusterDenied);
   });
 
-  it('DescribeTransactions leaves out topics that may not be described', async () => {
+  it('DescribeTransactions omits topics that the client cannot describe', async () => {
     const acls = ['ALLOW User:alice DESCRIBE on TRANSACTIONAL_ID tx', 'ALLOW User:alice READ on TOPIC mine'];
     const request = { transactionalIds: ['tx', 'other'] };
     const { answer } = await ask({ acls }, describeTransactionsApi, 0, request, ({ transactionalIds }) => ({

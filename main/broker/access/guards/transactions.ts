@@ -1,5 +1,5 @@
-// Guards of producers and transactions: InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn, WriteTxnMarkers,
-// DescribeTransactions, ListTransactions. As KafkaApis checks them.
+// Guards for producers and transactions: InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, EndTxn, WriteTxnMarkers,
+// DescribeTransactions and ListTransactions. They follow Kafka's KafkaApis.
 
 import { isInternalTopic } from '../../metadata/internal-topics.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -14,7 +14,7 @@ import { AclOperation } from '../acl.ts';
 import { mayRead } from './groups.ts';
 import { afterwards, guard, refusals, split, type GuardEntry } from './guard.ts';
 
-/** AddPartitionsToTxn comes from brokers from this version on. */
+/** From this version on, AddPartitionsToTxn is sent only by brokers. */
 const brokersFrom = 4;
 const { errorCode: transactionalIdCode } = refusals.transactionalId;
 
@@ -26,7 +26,7 @@ export const transactionGuards: readonly GuardEntry[] = [
       const isAllowed = may(AclOperation.WRITE) && (!request.enable2Pc || may(AclOperation.TWO_PHASE_COMMIT));
       return isAllowed ? serve(request) : { errorCode: transactionalIdCode, producerEpoch: -1 };
     }
-    // Whoever may write to any topic may be idempotent (KIP-679).
+    // WRITE on any topic is enough for an idempotent producer (KIP-679).
     const isAllowed =
       access.cluster(asking, AclOperation.IDEMPOTENT_WRITE) || access.anyTopic(asking, AclOperation.WRITE);
     return isAllowed ? serve(request) : { errorCode: refusals.cluster.errorCode, producerEpoch: -1 };
@@ -46,12 +46,12 @@ export const transactionGuards: readonly GuardEntry[] = [
     if (!access.transactionalId(asking, AclOperation.WRITE, request.v3AndBelowTransactionalId)) {
       return results(() => transactionalIdCode);
     }
-    // An internal topic is no client's to write to: as in Kafka it is not even asked about.
+    // Clients may never add an internal topic to a transaction. As in Kafka, the authorizer is not consulted.
     const mayWrite = (name: string): boolean =>
       !isInternalTopic(name) && access.topic(asking, AclOperation.WRITE, name);
     const { refused } = split(topics, ({ name }) => mayWrite(name));
     if (refused.length === 0) return serve(request);
-    // One that is refused fails them all.
+    // If one topic is denied, the whole request fails.
     return results((name) => {
       if (!mayWrite(name)) return refusals.topic.errorCode;
       return access.hasTopic(name) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
