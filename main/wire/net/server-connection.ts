@@ -1,5 +1,6 @@
-// One client's connection: cuts frames, starts requests in Kafka's order, sends responses in request order, and
-// stops reading when there is too much to do or the client does not take its answers.
+// The server side of one connection. It splits the stream into frames, starts requests in the order Kafka would, and
+// sends responses in request order. It pauses reading when too much work is queued or the client is not reading its
+// responses.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { javaAddress } from '../../core/ip-address.ts';
@@ -26,9 +27,9 @@ import type { ListenerTls } from './tls/listener-tls.ts';
 export type ConnectionLimits = {
   /** `socket.request.max.bytes`. */
   readonly requestBytesMax: number;
-  /** So many requests of one connection may wait or run; then its reading stops. */
+  /** Reading pauses when this many requests of one connection are queued or running. */
   readonly connectionInFlightMax: number;
-  /** So many bytes of requests that wait; then its reading stops. One request is always taken. */
+  /** Reading pauses when the queued requests reach this size. A single request is always accepted. */
   readonly connectionWaitingBytesMax: number;
 };
 
@@ -49,20 +50,20 @@ export type ConnectionEnvironment = {
   readonly memory: RequestMemory;
   /** Shared by all connections of the node. */
   readonly answers: AnswerMemory;
-  /** Null: no authentication. */
+  /** Null if the listener does not use SASL. */
   readonly authentication: Authentication | null;
-  /** Null: plaintext. */
+  /** Null if the listener does not use TLS. */
   readonly tls: ListenerTls | null;
-  /** Who looks on; null: nobody. */
+  /** The current request observer, if any. */
   tap: RequestTap | null;
-  /** Monotonic time until which no further request of a connection is served: its client is slowed down; 0: none. */
+  /** Returns the monotonic time until which a connection is throttled and starts no requests, or 0 if it is not. */
   mutedUntilMs(connectionId: string): number;
-  /** The connection closes because of it; a request of ours that went wrong is for the log. */
+  /** Reports the problem for which a connection is being closed, so that it can be logged. */
   onProblem(problem: ConnectionProblem): void;
   onClosed(connection: ServerConnection): void;
 };
 
-/** A request that was started and is not answered, or answered and behind one that is not. */
+/** A started request whose response is either not ready or queued behind one that is not. */
 type InFlight = {
   readonly opened: OpenedRequest;
   readonly trace: RequestTrace | null;
@@ -73,7 +74,10 @@ type InFlight = {
 type Waiting = { readonly frame: Buffer; readonly receivedMs: number };
 
 const lengthPrefixBytes = 4;
-/** So much is gathered for one write: what waits behind it is answered when the client has taken this. */
+/**
+ * Responses are batched into writes of about this size. If the socket is then full, later requests wait until it
+ * drains.
+ */
 const writeBytesMax = 1024 * 1024;
 
 export class ServerConnection implements RequestSource {
@@ -82,10 +86,10 @@ export class ServerConnection implements RequestSource {
   principal: string = anonymousPrincipal;
   isByToken = false;
   clientSoftware: ClientSoftware | null = null;
-  /** As its last request said; null before there was one. */
+  /** The client id of the latest request, or null before the first. */
   clientId: string | null = null;
   lastActiveMs: number;
-  /** False until it is known whom the client's certificate names. */
+  /** False until the principal has been derived from the client's certificate. */
   #isIdentified: boolean;
   readonly #connection: Connection;
   readonly #environment: ConnectionEnvironment;
@@ -94,23 +98,23 @@ export class ServerConnection implements RequestSource {
   readonly #waiting: Waiting[] = [];
   #waitingBytes = 0;
   readonly #inFlight: InFlight[] = [];
-  /** Responses of the present turn; they leave in one write. */
+  /** Responses produced in the current event-loop iteration, to be sent in one write. */
   #outgoing: Buffer[] = [];
   #outgoingBytes = 0;
-  /** False from the moment no request of it is served any more; its last answers may still be on their way. */
+  /** False once the connection has stopped serving requests. Its last responses may still be in flight. */
   #isOpen = true;
   #isGone = false;
-  /** The client has gone; what it sent before is served to its end. */
+  /** The client has disconnected. Requests that it had already sent are still served. */
   #isLeft = false;
   #isPaused = false;
-  /** The client takes its answers; while it does not, no request of it is started. */
+  /** False while the socket's write buffer is full. No request starts until it drains. */
   #isDrained = true;
   #isStarting = false;
-  /** Set while the client is slowed down. */
+  /** Ends the current throttle period, if there is one. */
   #unmute: Timer | null = null;
-  /** What the shared memory counts for this connection. */
+  /** The bytes charged to the shared RequestMemory for this connection. */
   #heldBytes = 0;
-  /** Set while a client that could not say who it is waits for its refusal. */
+  /** Delays the rejection of a client that failed to authenticate. */
   #refusal: Timer | null = null;
   readonly #goOn = (): void => {
     if (this.#isOpen) this.#proceed();
@@ -123,7 +127,7 @@ export class ServerConnection implements RequestSource {
     this.clientAddress = javaAddress(connection.remoteAddress);
     const { authentication, limits } = environment;
     this.#authenticator = authentication?.begin() ?? null;
-    // Who logs in besides is whoever the login says.
+    // With SASL, the principal comes from the login and not from the certificate.
     this.#isIdentified = environment.tls === null || authentication !== null;
     this.#splitter = new FrameSplitter({
       frameBytesMax: Math.min(limits.requestBytesMax, authentication?.tokenBytesMax ?? Infinity),
@@ -140,7 +144,7 @@ export class ServerConnection implements RequestSource {
     });
   }
 
-  /** Requests received and not answered. */
+  /** The number of requests that are queued or in flight. */
   get unansweredCount(): number {
     return this.#waiting.length + this.#inFlight.length;
   }
@@ -165,7 +169,8 @@ export class ServerConnection implements RequestSource {
       });
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      // What came whole before it is still served, as by Kafka; the answers of it that are ready at once leave.
+      // As in Kafka, complete frames before the bad one are still served. Responses that are ready immediately are
+      // sent.
       this.#startRequests();
       this.#flush();
       return this.#close('bad-frame', error);
@@ -173,7 +178,10 @@ export class ServerConnection implements RequestSource {
     this.#proceed();
   }
 
-  /** False: nobody knows what its certificate is to be called, and the connection is closed, as by Kafka. */
+  /**
+   * Derives the principal from the client's certificate. If that fails, closes the connection, as Kafka does, and
+   * returns false.
+   */
   #identify(): boolean {
     try {
       this.principal = this.#environment.tls?.principalOf(this.#connection.tlsPeer ?? null) ?? anonymousPrincipal;
@@ -192,7 +200,7 @@ export class ServerConnection implements RequestSource {
     onProblem({ kind: 'authentication-failed', connectionId, clientAddress, message, error: null });
   }
 
-  /** Starts what may start, sends what is ready, and decides whether to go on reading. */
+  /** Starts queued requests, sends ready responses, and pauses or resumes reading. */
   #proceed(): void {
     this.#startRequests();
     this.#flush();
@@ -214,7 +222,9 @@ export class ServerConnection implements RequestSource {
     this.#isStarting = false;
   }
 
-  /** What was answered already leaves; nothing more is read or started until the time is over. */
+  /**
+   * Whether the connection is throttled. Ready responses are still sent, but nothing is read or started in that time.
+   */
   #isMuted(): boolean {
     if (this.#unmute !== null) return true;
     const { clock, mutedUntilMs } = this.#environment;
@@ -256,7 +266,7 @@ export class ServerConnection implements RequestSource {
     }
   }
 
-  /** False: the frame was the authenticator's, and is dealt with. */
+  /** Returns true if the frame should be served, or false if the authenticator has handled it. */
   #authenticate(authenticator: Authenticator, frame: Buffer): boolean {
     const step = authenticator.take(frame, this);
     if (authenticator.isAuthenticated) this.#splitter.frameBytesMax = this.#environment.limits.requestBytesMax;
@@ -265,7 +275,7 @@ export class ServerConnection implements RequestSource {
     return step.kind === 'serve';
   }
 
-  /** The client hears late that it failed, and is not read meanwhile: guessing takes time. */
+  /** Stops reading and, for bad credentials, delays the rejection to slow down password guessing. */
   #refuse({ answer, isDelayed, message }: AuthenticationStep & { kind: 'refuse' }): void {
     const { clock, authentication } = this.#environment;
     this.#flush();
@@ -302,7 +312,7 @@ export class ServerConnection implements RequestSource {
     );
   }
 
-  /** A response that is ready at once: out, unless earlier ones are not. */
+  /** Sends a synchronous response, or queues it if earlier responses are still pending. */
   #answer(entry: InFlight): void {
     if (this.#inFlight.length > 0) this.#inFlight.push(entry);
     else this.#send(entry);
@@ -337,7 +347,7 @@ export class ServerConnection implements RequestSource {
     this.lastActiveMs = this.#environment.clock.monotonicMs();
   }
 
-  /** The node needs the memory of answers that this client does not take. */
+  /** Closes the connection because its unread responses hold memory that the node needs. */
   lose(): void {
     const { connectionId, clientAddress } = this;
     const message = 'it takes no answers, and those of all clients hold too much memory';
@@ -368,7 +378,9 @@ export class ServerConnection implements RequestSource {
     else this.#connection.resume();
   }
 
-  /** What is waiting, what has begun to arrive, and the records of what is under way, as Kafka counts them. */
+  /**
+   * Updates memory usage as Kafka counts it: queued requests, a partly received frame, and in-flight Produce requests.
+   */
   #countHeld(): void {
     let held = this.#waitingBytes + this.#splitter.announcedBytes;
     for (const { opened } of this.#inFlight) if (opened.route.isPipelined) held += opened.context.requestFrame.length;
@@ -377,7 +389,7 @@ export class ServerConnection implements RequestSource {
     if (held !== before) this.#environment.memory.change(before, held);
   }
 
-  /** A request that has begun may end: its room is taken already. */
+  /** A partly received request may finish even when memory is full, because its size is already accounted for. */
   #mustWaitForRoom(): boolean {
     const { memory } = this.#environment;
     if (!memory.isFull || this.#splitter.announcedBytes > 0) return false;
@@ -391,7 +403,7 @@ export class ServerConnection implements RequestSource {
       this.#flush();
       this.destroy();
     } else if (error instanceof RequestRefused) {
-      // Requests before it were answered before it was opened; their bytes may still be in hand.
+      // Earlier requests have completed, but their responses may still be waiting to be written.
       this.#flush();
       this.#environment.counters.requestsRefused++;
       this.#close('request-refused', error);
@@ -404,15 +416,18 @@ export class ServerConnection implements RequestSource {
   #close(kind: ConnectionProblem['kind'], error: unknown): void {
     const { connectionId, clientAddress } = this;
     const message = errorMessage(error);
-    // Ends rather than resets where answers may be on their way.
+    // Close gracefully instead of resetting, so that responses in flight still arrive.
     this.#connection.end();
     this.#stop();
-    // Its end was told already.
+    // The socket's close event has already fired and will not fire again.
     if (this.#isLeft) this.#onClose();
     this.#environment.onProblem({ kind, connectionId, clientAddress, message, error });
   }
 
-  /** As in Kafka, whoever sends and leaves without waiting (acks=0) has sent: nothing that came whole is dropped. */
+  /**
+   * As in Kafka, every complete request is served even if the client disconnects without waiting, as it may with
+   * acks=0.
+   */
   #onLeft(): void {
     this.#isLeft = true;
     if (this.#isOpen) this.#proceed();

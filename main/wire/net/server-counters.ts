@@ -1,4 +1,4 @@
-// What a server counts: totals since it began to listen, read by telemetry, which computes rates.
+// Server counters, cumulative since the server started listening. Telemetry computes rates from them.
 
 import { LatencyHistogram } from './latency-histogram.ts';
 
@@ -7,10 +7,10 @@ export type ApiCounters = {
   /** By API version. */
   readonly requestCountOfVersion: number[];
   responseCount: number;
-  /** Frames in and out, with their length prefixes. */
+  /** Request and response sizes, including their length prefixes. */
   bytesIn: number;
   bytesOut: number;
-  /** From the whole frame being there to the response being handed to the connection. */
+  /** Latency runs from the arrival of the complete frame until the response is handed to the connection. */
   latencyMsTotal: number;
   latencyMsMax: number;
   readonly latencies: LatencyHistogram;
@@ -19,20 +19,20 @@ export type ApiCounters = {
 export class ServerCounters {
   connectionsOpen = 0;
   connectionsAccepted = 0;
-  /** Accepted by the operating system and not yet served: there are too many, or they come too fast. */
+  /** Connections that the operating system has accepted but that are waiting on a count or rate limit. */
   connectionsWaiting = 0;
-  /** Closed because their address has too many, or makes them too fast. */
+  /** Connections closed without being served, usually because their address exceeded its count or rate limit. */
   connectionsRefused = 0;
   connectionsIdleClosed = 0;
-  /** Requests that were answered by closing the connection. */
+  /** Requests rejected by closing the connection. */
   requestsRefused = 0;
   handlersFailed = 0;
-  /** Connections whose client could not say who it is. */
+  /** Connections whose client failed to authenticate. */
   authenticationsFailed = 0;
   requestCount = 0;
   bytesIn = 0;
   bytesOut = 0;
-  /** By API key; only keys that were served are there, so a client can't make it grow. */
+  /** Counters by API key. Only served APIs get an entry, so a client cannot grow the map without limit. */
   readonly byApi = new Map<number, ApiCounters>();
 
   countRequest(apiKey: number, apiVersion: number, bytesIn: number): void {

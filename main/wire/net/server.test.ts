@@ -33,7 +33,7 @@ function correlationIds(frames: readonly Buffer[]): number[] {
   return frames.map((frame) => frame.readInt32BE(0));
 }
 
-/** Requests whose handler waits until the test answers them. */
+/** Creates a handler that blocks each request until the test releases it. */
 function gate(): {
   handler: (context: RequestContext) => Promise<object>;
   started: number[];
@@ -59,8 +59,8 @@ async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setImmediate(resolve));
 }
 
-describe('order', () => {
-  it('a hundred pipelined requests in one write are answered in order', async () => {
+describe('request ordering', () => {
+  it('responds in order to 100 requests pipelined in one write', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     const ids = Array.from({ length: 100 }, (_, index) => index + 1);
@@ -68,7 +68,7 @@ describe('order', () => {
     expect(correlationIds(await client.frames(100))).toEqual(ids);
   });
 
-  it('byte by byte is as good as all at once', async () => {
+  it('reassembles requests that arrive one byte at a time', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     client.socket.setNoDelay(true);
@@ -79,7 +79,7 @@ describe('order', () => {
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
   });
 
-  it('a request starts when the one before is answered, as in Kafka', async () => {
+  it('starts a request only after the previous one completes, as Kafka does', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
     const client = await byteClient(server.port);
@@ -92,7 +92,7 @@ describe('order', () => {
     expect(correlationIds(await client.frames(2))).toEqual([1, 2]);
   });
 
-  it('pipelined Produce starts at once, is answered in order whatever ends first, and holds up what follows', async () => {
+  it('starts pipelined Produce requests at once, responds in order, and delays other APIs behind them', async () => {
     const produce = gate();
     const heartbeat = gate();
     const { server } = await start({ produce: produce.handler, heartbeat: heartbeat.handler });
@@ -112,14 +112,14 @@ describe('order', () => {
     expect(correlationIds(await client.frames(4))).toEqual([1, 2, 3, 4]);
   });
 
-  it('a handler that answers null sends nothing, and the next one is served', async () => {
+  it('sends no response when a handler returns null, and serves the next request', async () => {
     const { server } = await start({ produce: () => null });
     const client = await byteClient(server.port);
     client.send(Buffer.concat([produceFrame(1), heartbeatFrame(2)]));
     expect(correlationIds(await client.frames(1))).toEqual([2]);
   });
 
-  it('record bytes reach the handler whole although the network reuses its memory', async () => {
+  it('passes record bytes to the handler intact although the network reuses its read buffer', async () => {
     const seen: Buffer[] = [];
     const { server } = await start({
       produce: async (_context, request) => {
@@ -137,8 +137,8 @@ describe('order', () => {
   });
 });
 
-describe('what the context says', () => {
-  it('names client, software and connection', async () => {
+describe('RequestContext', () => {
+  it('describes the request, the client and its software', async () => {
     const { handler, contexts } = gate();
     const { server } = await start({ heartbeat: handler });
     const client = await byteClient(server.port);
@@ -165,7 +165,7 @@ describe('what the context says', () => {
   });
 });
 
-/** Answers to another client: what the server was told before, it knows by then. */
+/** Connects a second client. A round trip on it ensures that the server has processed earlier socket events. */
 async function connectBystander(port: number): Promise<{ answer(): Promise<void> }> {
   const client = await byteClient(port);
   const hello = encodeRequest(
@@ -177,7 +177,7 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
   let count = 0;
   return {
     answer: async () => {
-      // The connection that ended is closed in the turn after.
+      // Two round trips, because the server closes an ended connection in the following event-loop iteration.
       for (let turn = 0; turn < 2; turn++) {
         client.send(Buffer.concat(hello.chunks));
         await client.frames(++count);
@@ -186,8 +186,8 @@ async function connectBystander(port: number): Promise<{ answer(): Promise<void>
   };
 }
 
-describe('a client that leaves', () => {
-  it('has what it sent before served, one after another as ever, and is gone then', async () => {
+describe('client disconnects', () => {
+  it('serves requests already received in order, then closes the connection', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler });
     const bystander = await connectBystander(server.port);
@@ -206,7 +206,7 @@ describe('a client that leaves', () => {
     expect(started).toEqual([1, 2, 3]);
   });
 
-  it('is gone also when what was under way fails after it left', async () => {
+  it('closes the connection when an in-flight request fails after the disconnect', async () => {
     let fail = (): void => undefined;
     const heartbeat = (): Promise<object> => new Promise((_, reject) => (fail = () => reject(new Error('broken'))));
     const { server } = await start({ heartbeat });
@@ -223,7 +223,7 @@ describe('a client that leaves', () => {
     expect(server.counters.connectionsOpen).toBe(1);
   });
 
-  it('is not waited for when the server closes', async () => {
+  it("closes the server without waiting for a disconnected client's requests", async () => {
     const { handler, started } = gate();
     const { server } = await start({ heartbeat: handler });
     const client = await byteClient(server.port);
@@ -237,7 +237,7 @@ describe('a client that leaves', () => {
 });
 
 describe('ApiVersions', () => {
-  it('from the future is answered in version 0 with error 35 and its own range', async () => {
+  it('responds to an unsupported version in version 0 with error 35 and the supported range', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     client.send(Buffer.concat([bareFrame(18, 99, 7), heartbeatFrame(8)]));
@@ -246,7 +246,7 @@ describe('ApiVersions', () => {
     expect(next?.readInt32BE(0)).toBe(8);
   });
 
-  it('says what the routes serve, with Produce from 0 on', async () => {
+  it('advertises the versions of the routes, with Produce starting at version 0', async () => {
     const { server } = await start();
     expect(server.router.advertised).toEqual([
       { apiKey: 0, minVersion: 0, maxVersion: 13 },
@@ -256,7 +256,7 @@ describe('ApiVersions', () => {
     ]);
   });
 
-  it('leaves features with lowest level 0 out below version 4, and refuses a bad software name', async () => {
+  it('omits features with minimum level 0 before version 4, and rejects an invalid software name', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     const ask = (version: number, clientSoftwareName: string): Buffer =>
@@ -286,7 +286,7 @@ describe('ApiVersions', () => {
   });
 });
 
-describe('what is refused closes the connection and is reported', () => {
+describe('invalid requests', () => {
   const cases: readonly [string, Buffer, string][] = [
     ['Metadata beyond the highest version', bareFrame(3, 99, 1), 'Metadata version 99'],
     ['Produce 2, advertised but not valid', bareFrame(0, 2, 1), 'Produce version 2'],
@@ -302,7 +302,7 @@ describe('what is refused closes the connection and is reported', () => {
     ['a TLS hello', Buffer.from('16030100a5010000a1030300', 'hex'), 'frame of 369295616 bytes'],
   ];
 
-  it.each(cases)('%s', async (_name, bytes, message) => {
+  it.each(cases)('closes the connection and reports %s', async (_name, bytes, message) => {
     const { server, problems } = await start();
     const client = await byteClient(server.port);
     client.send(bytes);
@@ -311,7 +311,7 @@ describe('what is refused closes the connection and is reported', () => {
     expect(server.counters.connectionsOpen).toBe(0);
   });
 
-  it('answers to the requests before it still arrive', async () => {
+  it('still delivers the responses to earlier requests', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     client.send(Buffer.concat([heartbeatFrame(1), bareFrame(999, 0, 2), heartbeatFrame(3)]));
@@ -320,7 +320,7 @@ describe('what is refused closes the connection and is reported', () => {
     expect(received.length).toBe(4 + received.readInt32BE(0));
   });
 
-  it('random bytes never do more than close', async () => {
+  it('keeps serving other clients after receiving random bytes', async () => {
     const { server } = await start({}, { requestBytesMax: 100_000 });
     let seed = 12345;
     for (let round = 0; round < 40; round++) {
@@ -352,8 +352,8 @@ describe('what is refused closes the connection and is reported', () => {
   }
 });
 
-describe('handlers that fail', () => {
-  it('close the connection and are reported, thrown or rejected', async () => {
+describe('handler failures', () => {
+  it('closes the connection and reports a throw, a rejection or an unencodable response', async () => {
     for (const heartbeat of [
       () => {
         throw new Error('boom');
@@ -370,7 +370,7 @@ describe('handlers that fail', () => {
     }
   });
 
-  it('can ask for the connection to be closed without an outcry', async () => {
+  it('closes the connection without reporting a problem on CloseConnection', async () => {
     const { server, problems } = await start({
       produce: () => {
         throw new CloseConnection('acks=0 failed');
@@ -385,7 +385,7 @@ describe('handlers that fail', () => {
 });
 
 describe('limits', () => {
-  it('half a request holds its bytes and nothing else, and costs nothing when it goes away', async () => {
+  it('accepts part of a 100 MB request and releases the connection when the client disconnects', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     const prefix = Buffer.alloc(4);
@@ -396,7 +396,7 @@ describe('limits', () => {
     await until(() => server.counters.connectionsOpen === 0);
   });
 
-  it('reading stops when too many requests of a connection have no answer', async () => {
+  it('pauses reading when a connection has too many pending requests', async () => {
     const { handler, started, release } = gate();
     const { server } = await start({ heartbeat: handler }, { connectionInFlightMax: 4 });
     const client = await byteClient(server.port);
@@ -415,7 +415,7 @@ describe('limits', () => {
     expect(correlationIds(await client.frames(5))).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('a client that does not read its answers stops being served, and is served again when it does', async () => {
+  it('stops serving a client that does not read its responses, and resumes when it does', async () => {
     const big = 'x'.repeat(30_000);
     let served = 0;
     const { server } = await start({
@@ -439,7 +439,7 @@ describe('limits', () => {
         await new Promise((resolve) => setImmediate(resolve));
       }
     };
-    // Their answers are 30 MB, more than sockets hold: whether they were served in one turn or not, no further one is.
+    // The first 50 responses total 30 MB, more than the socket buffers hold, so no later request may be served.
     await sendAndSettle(0, total / 2);
     await sendAndSettle(total / 2, total);
     expect(served).toBeLessThanOrEqual(total / 2);
@@ -447,7 +447,7 @@ describe('limits', () => {
     expect(correlationIds(await client.frames(total))).toEqual(Array.from({ length: total }, (_, id) => id));
   });
 
-  it('one connection too many waits until another ends', async () => {
+  it('queues a connection above the limit until another one closes', async () => {
     const { server } = await start({}, { connectionCountMax: 2 });
     const first = await byteClient(server.port);
     const second = await byteClient(server.port);
@@ -465,7 +465,7 @@ describe('limits', () => {
     expect(server.counters).toMatchObject({ connectionsOpen: 2, connectionsAccepted: 3, connectionsWaiting: 0 });
   });
 
-  it('one connection too many of its address is closed at once, unless the address may have more', async () => {
+  it('closes a connection above the per-address limit unless the address has an override', async () => {
     const { server } = await start({}, { connectionsPerAddressMax: 1 });
     const first = await byteClient(server.port);
     first.send(heartbeatFrame(1));
@@ -479,7 +479,7 @@ describe('limits', () => {
     expect(correlationIds(await third.frames(1))).toEqual([3]);
   });
 
-  it('counts requests, bytes and time by API', async () => {
+  it('counts requests, bytes and latency per API', async () => {
     const { server } = await start();
     const client = await byteClient(server.port);
     client.send(Buffer.concat([heartbeatFrame(1), heartbeatFrame(2)]));
@@ -495,8 +495,8 @@ describe('limits', () => {
   });
 });
 
-describe('limits that change', () => {
-  it('close the connection that was silent for longest, and let in who waits when they rise', async () => {
+describe('updateLimits', () => {
+  it('closes the longest-idle connection when the limit drops, and admits a waiting one when it rises', async () => {
     const { server } = await start();
     const silent = await byteClient(server.port);
     silent.send(heartbeatFrame(1));
@@ -516,8 +516,8 @@ describe('limits that change', () => {
   });
 });
 
-describe('a client that is slowed down', () => {
-  it('gets its answer at once, and the next one when its time is over', async () => {
+describe('throttling', () => {
+  it('sends the current response immediately and delays the next request until the throttle ends', async () => {
     const clock = nodeClock();
     const untilMs = clock.monotonicMs() + 100;
     const isOver = (): boolean => clock.monotonicMs() >= untilMs;
@@ -537,8 +537,8 @@ describe('a client that is slowed down', () => {
   });
 });
 
-describe('memory of all connections together (queued.max.request.bytes)', () => {
-  /** The head of a Produce frame of `bytes` bytes, and what is missing of it. */
+describe('shared request memory (queued.max.request.bytes)', () => {
+  /** Builds a Heartbeat frame padded to `bytes` bytes, split after the first 1,000. */
   function largeFrame(correlationId: number, bytes: number): { head: Buffer; rest: Buffer } {
     const frame = Buffer.alloc(4 + bytes);
     frame.writeInt32BE(bytes, 0);
@@ -546,7 +546,7 @@ describe('memory of all connections together (queued.max.request.bytes)', () => 
     return { head: frame.subarray(0, 1000), rest: frame.subarray(1000) };
   }
 
-  it('beyond the bound nobody begins a request, what has begun ends, and then the others go on', async () => {
+  it('pauses new requests above the limit, finishes a partial one, and then resumes', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 100_000 });
     const slow = await byteClient(server.port);
     const { head, rest } = largeFrame(1, 150_000);
@@ -555,7 +555,7 @@ describe('memory of all connections together (queued.max.request.bytes)', () => 
     const other = await byteClient(server.port);
     other.send(heartbeatFrame(2));
     await until(() => server.counters.bytesIn > head.length);
-    // Came whole and was served; the connection begins no further one while the memory is taken.
+    // This request arrived complete and is served, but the connection reads no more while memory is full.
     expect(correlationIds(await other.frames(1))).toEqual([2]);
     other.send(heartbeatFrame(3));
     const before = server.counters.bytesIn;
@@ -569,7 +569,7 @@ describe('memory of all connections together (queued.max.request.bytes)', () => 
     expect(correlationIds(await third.frames(1))).toEqual([4]);
   });
 
-  it('a client that goes away gives back what its half request took', async () => {
+  it('releases the memory of a partial request when its client disconnects', async () => {
     const { server } = await start({}, { queuedRequestBytesMax: 10_000 });
     const slow = await byteClient(server.port);
     slow.send(largeFrame(1, 50_000).head);

@@ -1,4 +1,4 @@
-// The request server of one listener: serves the connections that are let in, closes idle ones, counts.
+// The request server of one listener. It serves admitted connections, closes idle ones and keeps counters.
 
 import {
   NetworkError,
@@ -30,13 +30,16 @@ import type { ListenerTls } from './tls/listener-tls.ts';
 export type ServerLimits = ConnectionLimits &
   AdmissionLimits &
   ConnectionQuotaLimits & {
-    /** `connections.max.idle.ms`: no byte in either direction for so long; negative: connections may rest for ever. */
+    /**
+     * `connections.max.idle.ms`: closes a connection with no traffic for this long. A negative value disables the
+     * timeout.
+     */
     readonly connectionIdleMsMax: number;
-    /** `queued.max.request.bytes`: of all connections together; −1: no bound. */
+    /** `queued.max.request.bytes`, across all connections. −1 means unlimited. */
     readonly queuedRequestBytesMax: number;
   };
 
-/** Kafka's defaults where it has the setting. */
+/** Kafka's defaults, for the limits that Kafka also has. */
 export const defaultServerLimits: ServerLimits = {
   requestBytesMax: 104_857_600,
   connectionInFlightMax: 64,
@@ -60,31 +63,37 @@ export type ServerOptions = {
   readonly host: string;
   readonly port: number;
   readonly listener: ListenerKind;
-  /** As in `listeners`. Default: Kafka's for the kind. */
+  /** The listener's name in `listeners`. Defaults to PLAINTEXT or CONTROLLER, by kind. */
   readonly name?: string;
-  /** Absent: every client is served at once, as anonymous. */
+  /** If absent, clients are served without a SASL login. */
   readonly authentication?: Authentication | null;
-  /** Absent: plaintext. */
+  /** If absent, the listener uses plaintext. */
   readonly tls?: ListenerTls | null;
   readonly routes: readonly Route[];
   readonly limits?: Partial<ServerLimits>;
-  /** Shared with the node's other listeners; absent: of this one alone. */
+  /** Connection quotas shared with the node's other listeners. If absent, the server creates its own. */
   readonly quotas?: ConnectionQuotas;
-  /** The same. */
+  /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
   readonly answers?: AnswerMemory;
-  /** Other nodes come by this listener, and others have one of their own. */
+  /**
+   * Exempts the listener from node-wide connection limits. Set it when other nodes use this listener and clients have
+   * their own.
+   */
   readonly isProtected?: boolean;
-  /** Clients that are slowed down: until when (monotonic) a connection's requests wait; 0: not at all. */
+  /** Returns the monotonic time until which a connection is throttled, or 0 if it is not. */
   readonly mutedUntilMs?: (connectionId: string) => number;
-  /** For what was bound to it. */
+  /** Lets the owner release any state associated with the connection. */
   readonly onConnectionClosed?: (connectionId: string) => void;
-  /** A connection was closed over a bad request or a failed handler: for the log, or for `fatal`. */
+  /**
+   * Reports a connection that was closed because of a bad request or a failed handler, to be logged or treated as
+   * fatal.
+   */
   onProblem(problem: ConnectionProblem): void;
 };
 
 const defaultNames = { client: 'PLAINTEXT', controller: 'CONTROLLER' } as const;
 
-/** Idle connections are looked for so many times within the time that makes them idle. */
+/** The number of idle checks per idle timeout. */
 const idleLooksPerPeriod = 4;
 const idleLookMsMin = 100;
 
@@ -92,11 +101,11 @@ export class RpcServer {
   readonly counters = new ServerCounters();
   readonly router: Router;
   readonly #options: ServerOptions;
-  /** One object that connections share: what changes at run time holds for all of them. */
+  /** All connections share this object, so changes at run time apply to all of them. */
   readonly #limits: { -readonly [K in keyof ServerLimits]: ServerLimits[K] };
   readonly #environment: ConnectionEnvironment;
   readonly #memory = new RequestMemory();
-  /** With the address that each is counted under. */
+  /** Maps each connection to the address that it is counted under in the quotas. */
   readonly #connections = new Map<ServerConnection, string>();
   readonly #admission: ConnectionAdmission;
   readonly #quotas: ConnectionQuotas;
@@ -139,7 +148,7 @@ export class RpcServer {
     };
   }
 
-  /** From now on `tap` sees every request; null: nobody does. */
+  /** Installs an observer for all subsequent requests. Pass null to remove it. */
   set tap(tap: RequestTap | null) {
     this.#environment.tap = tap;
   }
@@ -148,7 +157,7 @@ export class RpcServer {
     return this.#connections.keys();
   }
 
-  /** Holds from now on. Connections that are open stay open, unless there are more than may be. */
+  /** Applies new limits immediately. Open connections are closed only if they exceed `max.connections`. */
   updateLimits(limits: Partial<ServerLimits>): void {
     Object.assign(this.#limits, limits);
     this.#memory.setBound(this.#limits.queuedRequestBytesMax);
@@ -156,13 +165,13 @@ export class RpcServer {
     this.#closeExcess();
   }
 
-  /** Who connects from now on is shown another certificate, or judged by other authorities. */
+  /** Replaces the certificate and trusted authorities for new connections. */
   changeTls(tls: TlsContext): void {
     this.#tls = tls;
     this.#listener?.changeTls?.(tls);
   }
 
-  /** Those that were silent for longest go first, as in Kafka. */
+  /** Closes the connections that have been idle longest first, as Kafka does. */
   #closeExcess(): void {
     const { excessCount } = this.#admission;
     if (excessCount === 0) return;
@@ -170,7 +179,7 @@ export class RpcServer {
     for (const connection of bySilence.slice(0, excessCount)) connection.destroy();
   }
 
-  /** Opens the port; NetworkError when it can't be had. */
+  /** Opens the port. Throws NetworkError if it cannot be bound. */
   async listen(): Promise<void> {
     const { host, port, network } = this.#options;
     this.#listener = await network.listen({ host, port, tls: this.#tls }, (connection) =>
@@ -179,18 +188,18 @@ export class RpcServer {
     this.#lookForIdle();
   }
 
-  /** The port in use; differs from the one asked for when that was 0. */
+  /** The bound port, which the system chooses if the requested port was 0. */
   get port(): number {
     if (this.#listener === null) throw new NetworkError('closed', 'the server does not listen');
     return this.#listener.port;
   }
 
-  /** Lets nobody in any more; open connections are served on. */
+  /** Stops accepting connections. Open connections are still served. */
   async stopAccepting(): Promise<void> {
     await this.#listener?.close();
   }
 
-  /** Closes the port and every connection; what runs is not answered. */
+  /** Closes the port and all connections. Requests in flight get no response. */
   async close(): Promise<void> {
     this.#idleTimer?.cancel();
     this.#admission.close();
@@ -200,7 +209,7 @@ export class RpcServer {
 
   #serve(connection: Connection, address: string): void {
     const { host } = this.#options;
-    // As Kafka names them: local-remote-processor-number.
+    // Kafka's connection id format: local-remote-processor-number.
     const id = `${host}:${this.port}-${connection.remoteAddress}:${connection.remotePort}-0-${this.#nextConnectionNumber++}`;
     this.counters.connectionsAccepted++;
     const served = new ServerConnection(connection, id, this.#environment);

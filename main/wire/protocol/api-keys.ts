@@ -1,5 +1,5 @@
-// Every API of Apache Kafka 4.3.1 by key, and the versions that a live broker and a live controller advertise.
-// Facts about Kafka: what we serve is computed from the handler tables.
+// Every API of Apache Kafka 4.3.1 by key, with the versions that a real Kafka broker and controller advertise. This
+// file describes Kafka. The versions that Highwater serves are computed from its handler tables.
 
 import { produceApi } from './messages/produce.ts';
 import { fetchApi } from './messages/fetch.ts';
@@ -190,7 +190,8 @@ export type ApiKey = (typeof ApiKey)[keyof typeof ApiKey];
 
 type Row = readonly [api: Api, broker: string | null, controller: string | null];
 
-// The broker's Produce range begins at 0 although 0 to 2 are refused: librdkafka looks for them.
+// The broker advertises Produce from version 0, although it rejects versions 0 to 2, because librdkafka checks for
+// them.
 const rows: readonly Row[] = [
   [produceApi, '0-13', null],
   [fetchApi, '4-18', '4-18'],
@@ -283,7 +284,7 @@ const rows: readonly Row[] = [
   [deleteShareGroupOffsetsApi, '0-0', null],
 ];
 
-/** All defined APIs in order of their key. */
+/** All defined APIs, sorted by key. */
 export const apis: readonly Api[] = rows.map(([api]) => api);
 
 const apisByKey: ReadonlyMap<number, Api> = new Map(apis.map((api) => [api.key, api]));
@@ -298,14 +299,14 @@ export function apiOf(key: number): Api {
   return api;
 }
 
-/** Newest version that may be used: an unstable newest one is left out. */
+/** The latest version of an API, excluding an unstable one. */
 export function latestStableVersion(api: Api): number {
   return api.latestVersionUnstable ? api.versions.max - 1 : api.versions.max;
 }
 
 export type AdvertisedRange = { readonly api: Api; readonly versions: VersionRange };
 
-/** What a Kafka 4.3.1 node advertises on such a listener, in order of the key. */
+/** The versions that a Kafka 4.3.1 node advertises on the given kind of listener, sorted by key. */
 export function advertisedByKafka(listener: ListenerKind): readonly AdvertisedRange[] {
   return rows.flatMap(([api, broker, controller]) => {
     const versions = listener === 'broker' ? broker : controller;

@@ -1,15 +1,16 @@
-// SASL OAUTHBEARER (RFC 7628) as Kafka's OAuthBearerSaslServer (KIP-255): the client shows a token, and is whom it names
-// for as long as it is good. One that is refused is told why in JSON, acknowledges that, and fails then.
+// The server side of SASL OAUTHBEARER (RFC 7628), modeled on Kafka's OAuthBearerSaslServer (KIP-255). The client
+// presents a token and is authenticated as the token's principal until it expires. If the token is rejected, the server
+// sends the reason as JSON, the client acknowledges it, and only then does authentication fail.
 
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
 
 export type BearerToken = {
   readonly user: string;
-  /** Wall time. */
+  /** Wall-clock time at which the token expires. */
   readonly endsMs: number;
 };
 
-/** Why a token is not taken. `reason` is for the log, `status` and `scope` for the client. */
+/** A token was rejected. The message is only logged. The client is sent a status and the required `scope`, if any. */
 export class TokenRefused extends Error {
   override readonly name = 'TokenRefused';
   readonly scope: string | null;
@@ -39,7 +40,7 @@ const authorization = /^(?<scheme>\w+) +(?<token>[-_~+/.a-zA-Z0-9]+=*)$/;
 
 class BearerExchange implements SaslExchange {
   readonly #options: OauthbearerOptions;
-  /** Told to the client, which has yet to say that it knows. */
+  /** The rejection that was sent to the client and has not been acknowledged yet. */
   #refusal: string | null = null;
 
   constructor(options: OauthbearerOptions) {

@@ -1,4 +1,5 @@
-// SASL PLAIN (RFC 4616) as Kafka's PlainSaslServer: name and password in clear, so only for a line that nobody reads.
+// The server side of SASL PLAIN (RFC 4616), modeled on Kafka's PlainSaslServer. The user name and password are sent in
+// clear text, so it is only safe on a connection that cannot be intercepted.
 
 import type { SaslExchange, SaslMechanism } from './sasl-mechanism.ts';
 import { SaslError } from './sasl-mechanism.ts';
@@ -10,7 +11,7 @@ export type PlainMechanismOptions = {
   readonly sessionMsMax: number;
 };
 
-/** Kafka looks no further than this many parts. */
+/** Kafka splits the message into at most this many parts. */
 const partsMax = 4;
 
 export function plainMechanism({ users, sessionMsMax }: PlainMechanismOptions): SaslMechanism {
@@ -20,7 +21,7 @@ export function plainMechanism({ users, sessionMsMax }: PlainMechanismOptions): 
   return { name: 'PLAIN', sessionMsMax, begin: () => exchange };
 }
 
-/** `[authzid] NUL user NUL password`. */
+/** Checks a message of the form `[authzid] NUL user NUL password` and returns the user. */
 function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
   const parts = token.toString('utf8').split('\0').slice(0, partsMax);
   const [authorizationId = '', user = '', password = ''] = parts;

@@ -1,4 +1,4 @@
-// SASL as clients see it: what is answered in which state, Kafka's words for what fails, sessions that end.
+// Tests SASL from the client's side: the responses in each state, Kafka's error messages, and session expiry.
 
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../core/assert.ts';
@@ -20,7 +20,7 @@ import { hmac, saltedPassword, scramMechanisms, serverKeyOf, storedKeyOf } from 
 import { scramMechanism } from './scram-mechanism.ts';
 
 const sha256 = present(scramMechanisms[0], 'SCRAM-SHA-256');
-/** The example of RFC 7677. */
+/** The example exchange from RFC 7677. */
 const rfc = {
   salt: Buffer.from('W22ZaJ0SNY7soEsUEjb6gQ==', 'base64'),
   nonce: '%hvYDpWUa2RaTCAfuxFIlj)hNlF$k0',
@@ -91,7 +91,7 @@ class Client {
     return this.send(heartbeatApi, 4, { groupId: 'g', memberId: 'm' });
   }
 
-  /** A bare token, as clients send after SaslHandshake 0. */
+  /** Sends a raw token, as clients do after SaslHandshake version 0. */
   bare(text: string): AuthenticationStep {
     return this.authenticator.take(Buffer.from(text), this.source);
   }
@@ -100,8 +100,8 @@ class Client {
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256'];
 const refused = (isDelayed: boolean) => expect.objectContaining({ kind: 'refuse', isDelayed });
 
-describe('the states of a connection', () => {
-  it('ApiVersions, SaslHandshake and SaslAuthenticate make the client known; then all is served', () => {
+describe('SaslAuthenticator states', () => {
+  it('serves all requests after ApiVersions, SaslHandshake and SaslAuthenticate', () => {
     const client = new Client();
     expect(client.send(apiVersionsApi, 3, {}).step).toEqual({ kind: 'serve' });
     expect(client.handshake('PLAIN').response).toMatchObject({ errorCode: ErrorCode.NONE, mechanisms });
@@ -110,11 +110,11 @@ describe('the states of a connection', () => {
     expect(response).toMatchObject({ errorCode: ErrorCode.NONE, errorMessage: '', sessionLifetimeMs: 0 });
     expect(client.source.principal).toBe('User:alice');
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
-    // The routes say ILLEGAL_SASL_STATE, as on a plaintext listener.
+    // The request goes to its handler, which returns ILLEGAL_SASL_STATE as on a plaintext listener.
     expect(client.handshake('PLAIN').step).toEqual({ kind: 'serve' });
   });
 
-  it('an ApiVersions from the future may be asked again, one that was answered may not', () => {
+  it('allows a second ApiVersions only if the first had an unsupported version', () => {
     const client = new Client();
     const future = Buffer.concat(encodeRequest(apiVersionsApi, 4, { correlationId: 7, clientId: 'c' }, {}).chunks);
     future.writeInt16BE(99, 6);
@@ -123,7 +123,7 @@ describe('the states of a connection', () => {
     expect(client.send(apiVersionsApi, 3, {}).step).toEqual(refused(false));
   });
 
-  it('any other request first closes the connection without an answer', () => {
+  it('closes the connection without a response on any other first request', () => {
     const { step, response } = new Client().send(metadataApi, 12, { topics: [] });
     expect(step).toEqual(refused(false));
     expect(response).toBe(null);
@@ -131,7 +131,7 @@ describe('the states of a connection', () => {
     expect(new Client().bare('GET / HTTP/1.1\r\n')).toEqual(refused(false));
   });
 
-  it('another request in the middle is told ILLEGAL_SASL_STATE in its own response, where that has a place', () => {
+  it('returns ILLEGAL_SASL_STATE for another request during the exchange if its response has an error code', () => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.heartbeat();
@@ -142,13 +142,13 @@ describe('the states of a connection', () => {
     expect(other.send(metadataApi, 12, { topics: [] }).response).toBe(null);
   });
 
-  it('a mechanism that is not enabled is refused with those that are', () => {
+  it('rejects a disabled mechanism and lists the enabled ones', () => {
     const { step, response } = new Client().handshake('GSSAPI');
     expect(step).toEqual(refused(true));
     expect(response).toMatchObject({ errorCode: ErrorCode.UNSUPPORTED_SASL_MECHANISM, mechanisms });
   });
 
-  it('after SaslHandshake 0 tokens come bare, and failure has no answer', () => {
+  it('accepts raw tokens after SaslHandshake version 0 and sends no response on failure', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256', 0);
     const text = (step: AuthenticationStep) =>
@@ -174,7 +174,7 @@ describe('PLAIN', () => {
       'bob\0alice\0secret',
       'Authentication failed: Client requested an authorization id that is different from username',
     ],
-  ])('%j fails in Kafka’s words', (token, errorMessage) => {
+  ])('rejects %j with Kafka’s error message', (token, errorMessage) => {
     const client = new Client();
     client.handshake('PLAIN');
     const { step, response } = client.token(token);
@@ -183,7 +183,7 @@ describe('PLAIN', () => {
     expect(client.authenticator.isAuthenticated).toBe(false);
   });
 
-  it('takes an authorization id that is the user', () => {
+  it('accepts an authorization id equal to the user name', () => {
     const client = new Client();
     client.handshake('PLAIN');
     client.token('alice\0alice\0secret');
@@ -192,7 +192,7 @@ describe('PLAIN', () => {
 });
 
 describe('SCRAM', () => {
-  it('is the exchange of RFC 7677, byte for byte', () => {
+  it('reproduces the RFC 7677 example byte for byte', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     expect(client.token(rfc.clientFirst).response?.authBytes.toString()).toBe(rfc.serverFirst);
@@ -201,7 +201,7 @@ describe('SCRAM', () => {
     expect(client.source.principal).toBe('User:user');
   });
 
-  it('with a delegation token is its owner, for as long as the token lasts', () => {
+  it('authenticates a delegation token as its owner until the token expires', () => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const bare = 'n=token,r=rOprNGfwEbeRWgbNEkqO,tokenauth=true';
@@ -233,7 +233,7 @@ describe('SCRAM', () => {
     ['a short proof', rfc.clientFirst, rfc.clientFinal.replace(/p=.*/, 'p=AAAA'), generic],
     ['a nonce of its own', rfc.clientFirst, rfc.clientFinal.replace('$k0', '$k1'), generic],
     ['a second message that is none', rfc.clientFirst, 'c=biws', generic],
-  ])('%s fails without telling what was wrong', (_name, first, final, errorMessage) => {
+  ])('rejects %s without revealing the cause', (_name, first, final, errorMessage) => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const last = final === null ? client.token(first) : (client.token(first), client.token(final));
@@ -243,7 +243,7 @@ describe('SCRAM', () => {
   });
 });
 
-describe('sessions that end (KIP-368)', () => {
+describe('re-authentication (KIP-368)', () => {
   async function loggedIn(): Promise<Client> {
     const client = new Client({ sessionMsMax: 5000 });
     client.handshake('PLAIN');
@@ -252,7 +252,7 @@ describe('sessions that end (KIP-368)', () => {
     return client;
   }
 
-  it('whoever logs in again in time goes on', async () => {
+  it('keeps serving a client that re-authenticates before its session expires', async () => {
     const client = await loggedIn();
     expect(client.handshake('PLAIN').step.kind).toBe('answer');
     expect(client.token('\0alice\0secret').response).toMatchObject({ errorCode: 0, sessionLifetimeMs: 5000 });
@@ -260,14 +260,14 @@ describe('sessions that end (KIP-368)', () => {
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
   });
 
-  it('whoever does not is closed at the next request', async () => {
+  it('closes the connection at the first request after the session expires', async () => {
     const client = await loggedIn();
     expect(client.heartbeat().step).toEqual({ kind: 'serve' });
     await client.world.runFor(1000);
     expect(client.heartbeat().step).toEqual(refused(false));
   });
 
-  it('nobody becomes somebody else', async () => {
+  it('rejects a change of principal', async () => {
     const client = await loggedIn();
     client.handshake('PLAIN');
     const { step, response } = client.token('\0bob\0secret');
@@ -276,7 +276,7 @@ describe('sessions that end (KIP-368)', () => {
     expect(client.source.principal).toBe('User:alice');
   });
 
-  it('another mechanism fails at the token, as in Kafka', async () => {
+  it('rejects a change of mechanism at the first token, as Kafka does', async () => {
     const client = await loggedIn();
     expect(client.handshake('SCRAM-SHA-256').response?.errorCode).toBe(ErrorCode.NONE);
     expect(client.token(rfc.clientFirst).step).toMatchObject({
@@ -287,7 +287,7 @@ describe('sessions that end (KIP-368)', () => {
     });
   });
 
-  it('a second time within a second is for the routes, which refuse it', async () => {
+  it('passes a second handshake within one second to the ordinary handler', async () => {
     const client = await loggedIn();
     client.handshake('PLAIN');
     client.token('\0alice\0secret');

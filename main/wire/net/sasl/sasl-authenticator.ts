@@ -1,10 +1,12 @@
-// SASL on one connection, as Kafka's SaslServerAuthenticator and KafkaChannel (KIP-43, 152, 368):
+// The SASL state machine of one connection, modeled on Kafka's SaslServerAuthenticator and KafkaChannel (KIP-43,
+// KIP-152, KIP-368).
 //
-//   first → (ApiVersions → named) → SaslHandshake → exchanging → done
-//   done → SaslHandshake, when sessions end → exchanging again, as the same user with the same mechanism
+// - First login: an optional ApiVersions, then SaslHandshake, then the token exchange.
+// - Re-authentication, if sessions expire: SaslHandshake and a new exchange with the same user and mechanism.
 //
-// Whatever else comes before `done` closes the connection. SaslHandshake 0 is followed by bare tokens, 1 by
-// SaslAuthenticate. When a session is over, any request but a new handshake closes the connection.
+// Any other request before the exchange completes closes the connection. SaslHandshake version 0 is followed by raw
+// tokens, and version 1 by SaslAuthenticate requests. Once a session has expired, any request except a new handshake
+// closes the connection.
 
 import { ApiKey } from '../../protocol/api-keys.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
@@ -23,7 +25,7 @@ import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from 
 
 export type SaslOptions = {
   readonly clock: Clock;
-  /** Those enabled on the listener. */
+  /** The mechanisms enabled on the listener. */
   readonly mechanisms: readonly SaslMechanism[];
 };
 
@@ -31,21 +33,21 @@ type Login = { readonly user: string; readonly mechanism: string };
 
 type State =
   | { readonly kind: 'first' }
-  /** ApiVersions was answered: only a handshake may follow. */
+  /** ApiVersions has been served. Only a handshake may follow. */
   | { readonly kind: 'named' }
   | {
       readonly kind: 'exchanging';
       readonly mechanism: SaslMechanism;
       readonly exchange: SaslExchange;
       readonly isFramed: boolean;
-      /** Who logged in before; null: nobody. */
+      /** The previous login during re-authentication, or null for the first login. */
       readonly before: Login | null;
     }
-  /** Another mechanism than at first was asked for: what comes next fails, as in Kafka. */
+  /** The client tried to re-authenticate with a different mechanism. Its next frame fails, as in Kafka. */
   | { readonly kind: 'spoilt'; readonly message: string }
   | { readonly kind: 'done'; readonly login: Login; readonly expiresMs: number | null };
 
-/** No client may log in again more often. */
+/** Minimum interval between re-authentications on one connection. */
 const againAfterMs = 1000;
 
 export class SaslAuthenticator implements Authenticator {
@@ -87,7 +89,7 @@ export class SaslAuthenticator implements Authenticator {
   #begin(frame: Buffer, mayAskVersions: boolean): AuthenticationStep {
     const { header, reader } = open(frame);
     if (header.api.key === ApiKey.ApiVersions && mayAskVersions) {
-      // One from the future is told which versions there are, and asks again.
+      // After an unsupported version the client receives the supported range and may retry.
       if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'named' };
       return { kind: 'serve' };
     }
@@ -146,7 +148,7 @@ export class SaslAuthenticator implements Authenticator {
     }
   }
 
-  /** After SaslHandshake 0: the token is the frame. Who fails gets no answer. */
+  /** Handles a raw token, as sent after SaslHandshake version 0. A failure gets no response. */
   #bare(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
     try {
       const step = this.#evaluate(frame, state);
@@ -172,7 +174,7 @@ export class SaslAuthenticator implements Authenticator {
     return step;
   }
 
-  /** How long the session lasts, for clients that are told; 0: for ever. */
+  /** Completes the login and returns the session lifetime to report to the client. Zero means unlimited. */
   #finish(
     user: string,
     { endsMs, isByToken = false }: SaslStep,
@@ -209,7 +211,9 @@ function open(frame: Buffer): { header: RequestHeader; reader: WireReader } {
   return { header: readRequestHeader(reader), reader };
 }
 
-/** The request's own response with the error, where it has a place for one. */
+/**
+ * Encodes an ILLEGAL_SASL_STATE response to the request, or returns null if its response has no top-level error code.
+ */
 function illegalState({ api, apiVersion, correlationId }: RequestHeader): EncodedChunks | null {
   const place = api.response.fields['errorCode'];
   const hasPlace =

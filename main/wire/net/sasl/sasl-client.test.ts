@@ -1,4 +1,4 @@
-// Both sides of SCRAM against each other, and a server that only pretends.
+// Tests the SCRAM client against the real server side, and against a server that does not know the password.
 
 import { describe, expect, test } from 'vitest';
 import { ScramLogin } from './sasl-client.ts';
@@ -26,7 +26,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
       sessionMsMax: 0,
     }).begin();
 
-  test('a user whose name holds what separates fields logs in, and the server proves itself', () => {
+  test('authenticates both sides when the user name contains separator characters', () => {
     const login = new ScramLogin(mechanism, 'a,b=c', 'secret', 'client-part');
     const exchange = server('a,b=c', 'secret');
     const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
@@ -35,14 +35,14 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     expect(() => login.verify(token.toString())).not.toThrow();
   });
 
-  test('a wrong password does not fit the stored key', () => {
+  test('the server rejects a wrong password', () => {
     const login = new ScramLogin(mechanism, 'alice', 'wrong', 'client-part');
     const exchange = server('alice', 'secret');
     const challenge = exchange.evaluate(Buffer.from(login.first)).token.toString();
     expect(() => exchange.evaluate(Buffer.from(login.answer(challenge)))).toThrow('Invalid client credentials');
   });
 
-  test('a server that does not know the password is told from one that does', () => {
+  test('the client rejects a forged server signature', () => {
     const login = new ScramLogin(mechanism, 'alice', 'secret', 'client-part');
     const first = `r=client-partX,s=${salt.toString('base64')},i=4096`;
     login.answer(first);
@@ -54,7 +54,7 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
     ['that adds nothing', `r=client-part,s=${salt.toString('base64')},i=4096`],
     ['that is cheap to break', `r=client-partX,s=${salt.toString('base64')},i=1`],
     ['that never ends', `r=client-partX,s=${salt.toString('base64')},i=999999999`],
-  ])('a challenge %s is not answered', (_, challenge) => {
+  ])('the client rejects a challenge %s', (_, challenge) => {
     expect(() => new ScramLogin(mechanism, 'alice', 'secret', 'client-part').answer(challenge)).toThrow(
       'did not prove',
     );

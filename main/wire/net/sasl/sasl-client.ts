@@ -1,5 +1,5 @@
-// The client's side of a login on a Kafka connection: SaslHandshake, then the mechanism's tokens in SaslAuthenticate.
-// PLAIN, OAUTHBEARER and SCRAM; with SCRAM the server must show that it knows the password, too.
+// The client side of SASL: SaslHandshake, followed by the mechanism's tokens in SaslAuthenticate requests. Supports
+// PLAIN, OAUTHBEARER and SCRAM. With SCRAM, the server must also prove that it knows the password.
 
 import { ErrorCode, errorName } from '../../protocol/errors.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/sasl-authenticate.ts';
@@ -22,24 +22,29 @@ export type PasswordCredentials = {
   readonly password: string;
 };
 
-/** What OAUTHBEARER shows (RFC 7628); `extensions` (KIP-342) are the server's own matter. */
+/** An OAUTHBEARER token (RFC 7628). The `extensions` (KIP-342) are passed to the server uninterpreted. */
 export type BearerToken = { readonly value: string; readonly extensions: Readonly<Record<string, string>> };
 
 export type TokenCredentials = {
   readonly mechanism: 'OAUTHBEARER';
-  /** Whom the token is for, as far as that is known here. */
+  /** The token's user, as far as the client knows it. */
   readonly user: string;
-  /** One that is good now. Throws LoginError. */
+  /** Returns a currently valid token. Throws LoginError. */
   token(): Promise<BearerToken>;
 };
 
 export type SaslCredentials = PasswordCredentials | TokenCredentials;
 
-/** `refused`: name or password; `mechanism`: the listener does not take it; `server`: it did not prove who it is. */
+/**
+ * A failed login. The code is one of:
+ * - `refused`: the credentials were rejected.
+ * - `mechanism`: the listener does not support the mechanism.
+ * - `server`: the server did not prove its identity.
+ */
 export class LoginError extends Error {
   override readonly name = 'LoginError';
   readonly code: 'refused' | 'mechanism' | 'server';
-  /** What the listener takes, where it said so. */
+  /** The mechanisms that the listener supports, if it reported them. */
   readonly mechanisms: readonly string[];
   constructor(code: LoginError['code'], message: string, mechanisms: readonly string[] = []) {
     super(message);
@@ -48,14 +53,17 @@ export class LoginError extends Error {
   }
 }
 
-/** A server that asks for more would keep us computing; Kafka takes 16,384 at most. */
+/** Stops a server from making the client compute indefinitely. Kafka allows at most 16,384 iterations. */
 const iterationsMax = 100_000;
 const nonceBytes = 18;
 
-/** Resolves to how long the login holds in milliseconds, 0: for ever. Throws LoginError, NetworkError, ProtocolError. */
+/**
+ * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited). Throws LoginError, NetworkError or
+ * ProtocolError.
+ */
 export async function logIn(client: LoginLine, credentials: SaslCredentials, random: Random): Promise<number> {
   const { mechanism } = credentials;
-  // Before anything is said: a token may take longer to come than a listener waits.
+  // Get the token before the handshake, because that may take longer than the listener is willing to wait.
   const token = mechanism === 'OAUTHBEARER' ? await credentials.token() : null;
   const handshake = await client.send(saslHandshakeApi, { mechanism });
   if (handshake.errorCode !== ErrorCode.NONE) {
@@ -76,7 +84,7 @@ export async function logIn(client: LoginLine, credentials: SaslCredentials, ran
   if (mechanism === 'OAUTHBEARER') {
     const refusal = await exchange(bearerMessage(token ?? { value: '', extensions: {} }));
     if (refusal === '') return sessionMs;
-    // The server waits for a word before it refuses for good.
+    // The server expects an acknowledgement of its error message before it fails the login.
     await exchange(separator).catch((error: unknown) => {
       if (!(error instanceof LoginError)) throw error;
     });
@@ -125,7 +133,7 @@ export class ScramLogin {
     const parts = /^r=(?<nonce>[^,]+),s=(?<salt>[A-Za-z0-9+/=]+),i=(?<iterations>\d+)/.exec(challenge)?.groups;
     const nonce = parts?.['nonce'] ?? '';
     const iterations = Number(parts?.['iterations'] ?? 0);
-    // A nonce that does not go on from ours answers somebody else's login.
+    // The server's nonce must extend the client's. Otherwise the challenge belongs to a different login.
     if (!nonce.startsWith(this.#nonce) || nonce === this.#nonce) throw notProved('its challenge does not match');
     if (iterations < this.#mechanism.iterationsMin || iterations > iterationsMax) {
       throw notProved(`it asks for ${iterations} iterations`);

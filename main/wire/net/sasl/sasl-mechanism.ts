@@ -1,20 +1,22 @@
-// What the authenticator wants of a SASL mechanism: a fresh exchange for each attempt, which takes tokens and gives
-// tokens until it knows who the client is.
+// The interface between the authenticator and a SASL mechanism. Each login attempt gets a new exchange, which consumes
+// and produces tokens until the client is authenticated.
 
 export type SaslMechanism = {
   readonly name: string;
-  /** `connections.max.reauth.ms`: how long a login holds before the client must repeat it; 0: for ever. */
+  /**
+   * `connections.max.reauth.ms`: how long a session lasts before the client must re-authenticate. Zero means unlimited.
+   */
   readonly sessionMsMax: number;
   begin(): SaslExchange;
 };
 
 export type SaslStep = {
   readonly token: Buffer;
-  /** Who the client is, once it has proved it; null: it has another token to send. */
+  /** The authenticated user, or null if the client must send another token. */
   readonly user: string | null;
-  /** What it was proved with ends at this wall time: so does the login. */
+  /** Wall-clock time at which the client's credential expires, which also ends the session. */
   readonly endsMs?: number;
-  /** It was proved with a delegation token (KIP-48). */
+  /** True if the client authenticated with a delegation token (KIP-48). */
   readonly isByToken?: boolean;
 };
 
@@ -23,10 +25,10 @@ export type SaslExchange = {
   evaluate(token: Buffer): SaslStep;
 };
 
-/** The client has not proved who it is. */
+/** The client failed to authenticate. */
 export class SaslError extends Error {
   override readonly name = 'SaslError';
-  /** The client may read the message; otherwise it might tell, for example, which users there are. */
+  /** Whether the message may be sent to the client. Some messages would reveal, for example, which users exist. */
   readonly isForClient: boolean;
   constructor(message: string, options: { readonly isForClient: boolean }) {
     super(message);

@@ -1,14 +1,14 @@
-// The arithmetic of SCRAM (RFC 5802, RFC 7677) as Kafka's ScramFormatter does it: keys from passwords, proofs and
-// signatures from keys. Pure: the same bytes give the same bytes; salts and nonces come from whoever calls.
+// The cryptography of SCRAM (RFC 5802, RFC 7677), matching Kafka's ScramFormatter: keys from passwords, and proofs and
+// signatures from keys. All functions are deterministic, and the caller supplies salts and nonces.
 
 import { createHash, createHmac, pbkdf2Sync, timingSafeEqual } from 'node:crypto';
 
 export type ScramMechanism = {
-  /** As SaslHandshake names it. */
+  /** The mechanism's name in SaslHandshake. */
   readonly name: string;
-  /** As the metadata log and the admin APIs number it. */
+  /** The mechanism's number in the metadata log and the admin APIs. */
   readonly type: number;
-  /** As Node names its hash. */
+  /** The name of the hash function in Node. */
   readonly hash: 'sha256' | 'sha512';
   readonly iterationsMin: number;
 };
@@ -26,10 +26,10 @@ export function scramMechanismNamed(name: string): ScramMechanism | null {
   return scramMechanisms.find((each) => each.name === name) ?? null;
 }
 
-/** Kafka's ScramControlManager takes no more. */
+/** The highest iteration count that Kafka's ScramControlManager accepts. */
 export const scramIterationsMax = 16_384;
 
-/** What a server keeps of a password: enough to check a proof of it, too little to make one. */
+/** The server's stored form of a password. It is enough to verify a client's proof but not to forge one. */
 export type ScramCredential = {
   readonly salt: Buffer;
   readonly storedKey: Buffer;
@@ -45,7 +45,7 @@ function digest({ hash }: ScramMechanism, bytes: Uint8Array): Buffer {
   return createHash(hash).update(bytes).digest();
 }
 
-/** What a client computes of a password, and an administrator sends: the password itself never travels. */
+/** Derives the salted password. Clients compute it to log in, and admin clients send it in place of the password. */
 export function saltedPassword(
   { hash }: ScramMechanism,
   password: string,
@@ -56,12 +56,12 @@ export function saltedPassword(
   return pbkdf2Sync(Buffer.from(password, 'utf8'), salt, iterations, keyBytes, hash);
 }
 
-/** What proves that one has a delegation token, and is its password (KIP-48): HMAC-SHA-512 of its id. */
+/** The HMAC-SHA-512 of a delegation token's id, which serves as the token's password (KIP-48). */
 export function tokenHmac(secret: string, tokenId: string): Buffer {
   return createHmac('sha512', secret).update(tokenId, 'utf8').digest();
 }
 
-/** Keys of a password, with the fewest rounds that the mechanism takes. */
+/** Derives a stored credential from a password, using the mechanism's minimum iteration count. */
 export function credentialOfPassword(mechanism: ScramMechanism, password: string, salt: Buffer): ScramCredential {
   const iterations = mechanism.iterationsMin;
   const salted = saltedPassword(mechanism, password, salt, iterations);
@@ -76,13 +76,15 @@ export function serverKeyOf(mechanism: ScramMechanism, salted: Uint8Array): Buff
   return hmac(mechanism, salted, 'Server Key');
 }
 
-/** The stored key that a client's proof stands for: equal to the one kept only if the client knows the password. */
+/**
+ * Recovers the stored key from a client's proof. It matches the server's copy only if the client knows the password.
+ */
 export function storedKeyOfProof(mechanism: ScramMechanism, clientSignature: Buffer, proof: Buffer): Buffer | null {
   if (proof.length !== clientSignature.length) return null;
   return digest(mechanism, xor(clientSignature, proof));
 }
 
-/** What a client shows instead of the password (RFC 5802, ClientProof). */
+/** Computes the ClientProof (RFC 5802), which the client sends instead of the password. */
 export function proofOf(mechanism: ScramMechanism, salted: Uint8Array, said: string): Buffer {
   const clientKey = hmac(mechanism, salted, 'Client Key');
   return xor(clientKey, hmac(mechanism, digest(mechanism, clientKey), said));
@@ -92,7 +94,7 @@ function xor(one: Buffer, other: Buffer): Buffer {
   return Buffer.from(one.map((byte, index) => byte ^ (other[index] ?? 0)));
 }
 
-/** Takes as long whether they differ early or late: an answer's time must not tell how much of a secret was right. */
+/** Compares in constant time, so that response times do not reveal how much of a secret was correct. */
 export function isSameSecret(one: Uint8Array, other: Uint8Array): boolean {
   const [first, second] = [one, other].map((each) => createHash('sha256').update(each).digest());
   return first !== undefined && second !== undefined && timingSafeEqual(first, second);

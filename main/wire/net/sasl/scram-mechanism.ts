@@ -1,6 +1,8 @@
-// The server's side of SCRAM (RFC 5802, RFC 7677) as Kafka's ScramSaslServer: the client proves that it knows the
-// password, and is shown that the server knows the keys made of it. No channel binding. With `tokenauth=true` the name is
-// that of a delegation token, whose HMAC is the password (KIP-48): the client becomes the token's owner.
+// The server side of SCRAM (RFC 5802, RFC 7677), modeled on Kafka's ScramSaslServer. The client proves that it knows
+// the password, and the server proves that it has the keys derived from it. Channel binding is not supported.
+//
+// With `tokenauth=true`, the user name is a delegation token's id and the password is its HMAC (KIP-48). The client is
+// then authenticated as the token's owner.
 
 import { otherAuthorizationId } from './plain-mechanism.ts';
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
@@ -8,11 +10,11 @@ import { hmac, isSameSecret, storedKeyOfProof, type ScramCredential, type ScramM
 
 export type ScramMechanismOptions = {
   readonly mechanism: ScramMechanism;
-  /** Null: there is no such user. */
+  /** Returns null if the user does not exist. */
   readonly credentialOf: (user: string) => ScramCredential | null;
-  /** Null: there is no such delegation token, or there are none here. */
+  /** Returns null if the delegation token does not exist or tokens are not available on this node. */
   readonly tokenOf: (tokenId: string) => TokenLogin | null;
-  /** Printable without a comma, different each time. */
+  /** Returns a new nonce of printable characters without commas. */
   readonly nonce: () => string;
   readonly sessionMsMax: number;
 };
@@ -21,7 +23,7 @@ export type TokenLogin = {
   /** The owner's name, without `User:`. */
   readonly owner: string;
   readonly credential: ScramCredential;
-  /** Wall time. */
+  /** Wall-clock time at which the token expires. */
   readonly endsMs: number;
 };
 
@@ -47,10 +49,10 @@ const clientFinal = new RegExp(
   `^(?<unproved>c=(?:${base64}),r=(?<nonce>${printable})${extensions}),p=(?<proof>${base64})$`,
 );
 
-/** After the first message: what both sides have said so far, and what the proof is checked with. */
+/** The state after the first message: the messages exchanged so far, and the credential for checking the proof. */
 type Challenged = {
   readonly user: string;
-  /** Null: it is a password that is asked for. */
+  /** Expiry time of the delegation token, or null for a password login. */
   readonly tokenEndsMs: number | null;
   readonly credential: ScramCredential;
   readonly nonce: string;
@@ -126,12 +128,12 @@ class ScramExchange implements SaslExchange {
   }
 }
 
-/** `=2C` and `=3D` stand for what would end a field. */
+/** Unescapes `=2C` and `=3D`, which encode the separators `,` and `=`. */
 function decodedName(name: string): string {
   return name.replaceAll('=2C', ',').replaceAll('=3D', '=');
 }
 
-/** Never told to the client in these words: it could learn which users there are. */
+/** Creates an error whose message is hidden from the client, because it could reveal which users exist. */
 function failure(message: string): SaslError {
   return new SaslError(message, { isForClient: false });
 }

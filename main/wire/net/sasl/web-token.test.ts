@@ -1,4 +1,4 @@
-// Tokens that Kafka's brokers would take, and those that they would not.
+// Checks that tokens are accepted and rejected as Kafka's brokers would.
 
 import { createSign, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
@@ -15,14 +15,14 @@ const nowSeconds = nowMs / 1000;
 const part = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 const claims = { sub: 'alice', iat: nowSeconds - 10, exp: nowSeconds + 600, scope: ['read', 'write'] };
 
-describe('an unsecured token', () => {
+describe('readUnsecuredToken', () => {
   const rules: UnsecuredRules = { principalClaim: 'sub', scopeClaim: 'scope', requiredScope: [], clockSkewMs: 0 };
   const token = (changes: object = {}, header: object = { alg: 'none' }): string =>
     `${part(header)}.${part({ ...claims, ...changes })}.`;
   const read = (text: string, changes: Partial<UnsecuredRules> = {}) =>
     readUnsecuredToken(text, { ...rules, ...changes }, nowMs);
 
-  it('makes its client whom it names, until it ends', () => {
+  it('returns the principal and expiry time of a valid token', () => {
     expect(read(token())).toEqual({ user: 'alice', endsMs: nowMs + 600_000 });
     expect(read(token({ email: 'a@b' }), { principalClaim: 'email' }).user).toBe('a@b');
     expect(read(token(), { requiredScope: ['write'] }).user).toBe('alice');
@@ -39,18 +39,18 @@ describe('an unsecured token', () => {
     [`${token()}c2ln`, /must not contain a digital signature/],
     ['a.b', /three parts/],
     ['x.y.', /malformed JSON/],
-  ])('%s is refused', (text, message) => {
+  ])('rejects %s', (text, message) => {
     expect(() => read(text)).toThrow(message);
   });
 
-  it('without a scope that is asked for is refused, and says which', () => {
+  it('rejects a token that lacks a required scope and reports the required scopes', () => {
     expect(() => read(token(), { requiredScope: ['read', 'admin'] })).toThrow(
       expect.objectContaining({ scope: '[read, admin]' }) as Error,
     );
   });
 });
 
-describe('a signed token', () => {
+describe('readSignedToken', () => {
   const rsa = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const curve = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const edwards = generateKeyPairSync('ed25519');
@@ -75,7 +75,7 @@ describe('a signed token', () => {
     return `${text}.${createSign('sha256').update(text).sign(rsa.privateKey, 'base64url')}`;
   }
 
-  it('is good with any key that the issuer publishes', () => {
+  it("accepts a signature from any key in the issuer's key set", () => {
     expect(read(token())).toEqual({ user: 'alice', endsMs: nowMs + 600_000 });
     expect(read(token({}, { alg: 'RS256' })).user).toBe('alice');
     const byCurve = `${part({ alg: 'ES256', kid: 'two' })}.${part(claims)}`;
@@ -86,7 +86,7 @@ describe('a signed token', () => {
     expect(read(`${byEdwards}.${signature}`).user).toBe('alice');
   });
 
-  it('is for whom and from whom the broker wants', () => {
+  it('enforces the expected audience and issuer', () => {
     const wanted = { audiences: ['kafka'], issuer: 'https://issuer' };
     expect(read(token({ aud: ['kafka', 'x'], iss: 'https://issuer' }), wanted).user).toBe('alice');
     expect(() => read(token({ iss: 'https://issuer' }), wanted)).toThrow(/for nobody/);
@@ -108,11 +108,11 @@ describe('a signed token', () => {
     ['its beginning before it', () => token({ nbf: nowSeconds + 31 }), /not valid yet/],
     ['nobody’s name', () => token({ sub: 7 }), /names nobody/],
     ['no time of issue', () => token({ iat: undefined }), /iat/],
-  ])('with %s is refused', (_, make, message) => {
+  ])('rejects a token with %s', (_, make, message) => {
     expect(() => read(make())).toThrow(message);
   });
 
-  it('needs a key set that is one', () => {
+  it('readWebKeys rejects a malformed key set and skips unusable keys', () => {
     expect(() => readWebKeys('[]')).toThrow(/malformed JSON/);
     expect(() => readWebKeys('{}')).toThrow(/no keys/);
     expect(keys.map(({ id }) => id)).toEqual(['one', 'two', 'three']);

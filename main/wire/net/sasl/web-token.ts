@@ -1,5 +1,5 @@
-// JSON web tokens as Kafka's brokers check them: unsecured ones, which anybody can write, for development (KIP-255), and
-// signed ones, with the keys of whoever issues them (KIP-768). Pure: time and keys come from the caller.
+// Validates JSON web tokens as Kafka's brokers do. Unsecured tokens (KIP-255) have no signature and are meant for
+// development. Signed tokens (KIP-768) are verified with the issuer's keys. The caller supplies the time and the keys.
 
 import { constants, createPublicKey, verify, type JsonWebKey, type KeyObject } from 'node:crypto';
 import { TokenRefused, type BearerToken } from './oauthbearer-mechanism.ts';
@@ -43,14 +43,14 @@ export function readUnsecuredToken(token: string, rules: UnsecuredRules, nowMs: 
 
 export type SignedRules = {
   readonly subjectClaim: string;
-  /** Empty: the token may name none. */
+  /** Accepted audiences. If the list is empty, the token must not name an audience. */
   readonly audiences: readonly string[];
-  /** Null: anybody's. */
+  /** The required issuer, or null to accept any. */
   readonly issuer: string | null;
   readonly clockSkewMs: number;
 };
 
-/** Of an issuer, as its JWKS has it. */
+/** A public key from an issuer's JSON Web Key Set. */
 export type WebKey = {
   readonly id: string | null;
   readonly algorithm: string | null;
@@ -58,10 +58,10 @@ export type WebKey = {
   readonly key: KeyObject;
 };
 
-/** No key of those that are known has signed it: the issuer may have new ones. */
+/** The token's signing key is not in the key set. The issuer may have published new keys since it was loaded. */
 export class UnknownKey extends TokenRefused {}
 
-/** Throws TokenRefused, of which UnknownKey is one. */
+/** Throws TokenRefused or its subclass UnknownKey. */
 export function readSignedToken(
   token: string,
   keys: readonly WebKey[],
@@ -79,7 +79,7 @@ export function readSignedToken(
   if (notBeforeMs !== null && nowMs + clockSkewMs < notBeforeMs) throw new TokenRefused('it is not valid yet (nbf)');
   if (issuer !== null && claims['iss'] !== issuer) throw new TokenRefused(`it is not issued by ${issuer} (iss)`);
   const named = textsOf(claims['aud']);
-  // Kafka's library refuses a token that is for somebody where nobody said who is meant.
+  // Like Kafka's JWT library, reject a token that names an audience when no expected audience is configured.
   if (named.length + audiences.length > 0 && !named.some((each) => audiences.includes(each))) {
     throw new TokenRefused(`it is for ${named.join(', ') || 'nobody'} (aud), see sasl.oauthbearer.expected.audience`);
   }
@@ -90,7 +90,10 @@ export function readSignedToken(
 
 type Algorithm = { readonly type: string; readonly hash: string | null; readonly options: object };
 
-/** By the names of RFC 7518 and 8037. None that a secret signs: a broker would need it, and could sign itself. */
+/**
+ * Looks up a signature algorithm by its name in RFC 7518 or RFC 8037. Shared-secret algorithms are not supported,
+ * because a broker that held the secret could issue tokens itself.
+ */
 function algorithmNamed(name: unknown): Algorithm | null {
   const [, family = '', bits = ''] = /^(RS|PS|ES)(256|384|512)$/.exec(typeof name === 'string' ? name : '') ?? [];
   const hash = `sha${bits}`;
@@ -116,7 +119,10 @@ function checkSignature(header: Claims, signed: string, signature: Buffer, keys:
   if (!isSigned) throw new TokenRefused('its signature is wrong');
 }
 
-/** A JSON Web Key Set (RFC 7517); what can't verify anything is left out. Throws TokenRefused when it is none. */
+/**
+ * Parses a JSON Web Key Set (RFC 7517), skipping keys that cannot verify signatures. Throws TokenRefused if the text is
+ * not a key set.
+ */
 export function readWebKeys(text: string): WebKey[] {
   const set = jsonObject(text);
   if (!Array.isArray(set['keys'])) throw new TokenRefused('the key set has no keys');
@@ -147,12 +153,12 @@ function jsonObject(text: string): Claims {
     const value = JSON.parse(text) as unknown;
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Claims;
   } catch {
-    // Told below.
+    // Falls through to the error below.
   }
   throw new TokenRefused('malformed JSON');
 }
 
-/** Seconds, maybe with a fraction, as milliseconds. */
+/** Reads a time claim, given in possibly fractional seconds, as milliseconds. */
 function timeOf(claims: Claims, name: string): number | null {
   const value = claims[name];
   if (value === undefined) return null;

@@ -1,13 +1,13 @@
-// DER, which certificates and key stores are written in: elements of a tag, a length and a content. Pure.
+// A minimal reader for DER, the tag-length-value encoding of certificates and key stores.
 
-/** The bytes are not what they should be. */
+/** The input is not valid DER or does not have the expected structure. */
 export class DerError extends Error {
   override readonly name = 'DerError';
 }
 
 export type DerElement = { readonly tag: number; readonly content: Buffer; readonly whole: Buffer };
 
-/** The elements of a content one after the other, so many at most. Throws DerError. */
+/** Parses up to `countMax` consecutive elements. Throws DerError. */
 export function derElements(content: Buffer | undefined, countMax = Infinity): DerElement[] {
   const found: DerElement[] = [];
   if (content === undefined) throw new DerError('an element is missing');
@@ -29,14 +29,14 @@ function readLength(content: Buffer, at: number, count: number): number {
   return at + count > content.length ? Infinity : content.readUIntBE(at, count);
 }
 
-/** `1.2.840.113549.1.7.1` */
+/** Decodes an object identifier into dotted form, such as `1.2.840.113549.1.7.1`. */
 export function objectIdentifier(content: Buffer): string {
   const arcs: number[] = [];
   let arc = 0;
   for (const byte of content) {
     arc = arc * 128 + (byte & 0x7f);
     if (byte >= 0x80) continue;
-    // The first two share a number.
+    // The first two arcs are packed into one number.
     if (arcs.length === 0) arcs.push(Math.min(Math.floor(arc / 40), 2), arc - 40 * Math.min(Math.floor(arc / 40), 2));
     else arcs.push(arc);
     arc = 0;

@@ -1,10 +1,10 @@
-// Distinguished names beside those that Java 21 prints of the same certificates (made by OpenSSL).
+// Compares distinguished names with those that Java 21 prints for the same certificates, which were made with OpenSSL.
 
 import { expect, it } from 'vitest';
 import { DerError } from './der.ts';
 import { subjectOf } from './distinguished-name.ts';
 
-/** What `X509Certificate.getSubjectX500Principal().getName()` says, and the certificate. */
+/** Pairs of the result of `X509Certificate.getSubjectX500Principal().getName()` and the certificate. */
 const javaNames: readonly (readonly [string, string])[] = [
   [
     'CN=alice,OU=Ops,O=Acme\\, Inc,L=Mitte,ST=Berlin,C=DE',
@@ -32,11 +32,11 @@ const javaNames: readonly (readonly [string, string])[] = [
   ],
 ];
 
-it.each(javaNames)('is %s, as Java writes it', (name, certificate) => {
+it.each(javaNames)('subjectOf formats %s as Java does', (name, certificate) => {
   expect(subjectOf(Buffer.from(certificate, 'base64'))).toBe(name);
 });
 
-it('of a certificate that was cut anywhere is an error and nothing else', () => {
+it('subjectOf throws DerError for a certificate truncated at any length', () => {
   const whole = Buffer.from(javaNames[0]?.[1] ?? '', 'base64');
   for (let length = 0; length < whole.length; length++) {
     expect(() => subjectOf(whole.subarray(0, length))).toThrow(DerError);

@@ -1,9 +1,10 @@
-// The subject of a certificate as Java's X500Principal.getName() writes it (RFC 2253), since that is what ACLs and
-// mapping rules name: the most specific part first, only ten attributes by keyword, all others as numbers and hex.
+// Formats a certificate's subject as Java's X500Principal.getName() does (RFC 2253), because ACLs and mapping rules
+// match on that form. The most specific part comes first. Only the RFC's attributes have keywords, and all others are
+// written as an object identifier and hex.
 
 import { DerError, derElements, objectIdentifier, type DerElement } from './der.ts';
 
-/** Those that RFC 2253 knows; Java writes no other keyword here, not even emailAddress. */
+/** The keywords defined by RFC 2253. Java uses no others here, not even emailAddress. */
 const keywords: Readonly<Record<string, string>> = {
   '2.5.4.3': 'CN',
   '2.5.4.6': 'C',
@@ -21,12 +22,12 @@ const textTags: readonly number[] = [0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e];
 
 const explicitVersionTag = 0xa0;
 
-/** `certificate`: X.509, DER. Throws DerError. */
+/** Returns the subject of a DER-encoded X.509 certificate. Throws DerError. */
 export function subjectOf(certificate: Uint8Array): string {
   const [whole] = derElements(Buffer.from(certificate));
   const [toBeSigned] = derElements(whole?.content);
   const fields = derElements(toBeSigned?.content);
-  // version?, serialNumber, signature, issuer, validity, subject.
+  // The fields are: version (optional), serialNumber, signature, issuer, validity, subject.
   const subject = fields[fields[0]?.tag === explicitVersionTag ? 5 : 4];
   return derElements(subject?.content)
     .map((set) => derElements(set.content).map(attribute).join('+'))
@@ -43,7 +44,7 @@ function attribute(sequence: DerElement): string {
   return `${keyword ?? oid}=${isText ? escaped(value.content.toString('utf8')) : `#${value.whole.toString('hex')}`}`;
 }
 
-/** Spaces at either end are escaped, signs that mean something in names, and zeros. */
+/** Escapes special characters, NUL, and leading or trailing spaces. */
 function escaped(text: string): string {
   const inner = text.replaceAll(/[,=+<>#;"\\]/g, String.raw`\$&`).replaceAll('\0', String.raw`\00`);
   const escapeEach = (spaces: string): string => spaces.replaceAll(/./gs, String.raw`\$&`);

@@ -1,4 +1,4 @@
-// A listener whose connections are encrypted, and what its clients are called by their certificates.
+// The TLS configuration of a listener, and the mapping from client certificates to principals.
 
 import type { TlsContext, TlsPeer } from '../../../runtime/tls.ts';
 import { anonymousPrincipal } from '../handler.ts';
@@ -6,11 +6,11 @@ import { subjectOf } from './distinguished-name.ts';
 
 export type ListenerTls = {
   readonly context: TlsContext;
-  /** Throws what closes the connection: its certificate can't be read or named. */
+  /** Throws if the certificate cannot be parsed or no mapping rule matches. The connection is then closed. */
   principalOf(peer: TlsPeer | null): string;
 };
 
-/** `nameOf`: of a distinguished name, by the mapping rules. */
+/** `nameOf` maps a distinguished name to a user name, using the mapping rules. */
 export function principalBy(nameOf: (distinguishedName: string) => string): ListenerTls['principalOf'] {
   return (peer) => {
     const certificate = peer?.certificate ?? null;

@@ -1,13 +1,13 @@
-// `ssl.principal.mapping.rules` (KIP-371): what a client with a certificate is called, from its distinguished name.
-// `RULE:pattern/replacement/[L|U]` and `DEFAULT`, separated by commas; the first rule whose pattern matches the whole
-// name decides.
+// `ssl.principal.mapping.rules` (KIP-371) maps the distinguished name in a client's certificate to a user name. It is a
+// comma-separated list of `RULE:pattern/replacement/[L|U]` and `DEFAULT`. The first rule whose pattern matches the
+// whole name applies.
 
-/** What is wrong with a rule. */
+/** A mapping rule has invalid syntax. */
 export class MappingRuleError extends Error {
   override readonly name = 'MappingRuleError';
 }
 
-/** No rule says what a name becomes: its client can't be served. */
+/** No rule matches the distinguished name, so the client cannot be served. */
 export class NoMatchingRuleError extends Error {
   override readonly name = 'NoMatchingRuleError';
 }
@@ -15,10 +15,10 @@ export class NoMatchingRuleError extends Error {
 type Rule = (name: string) => string | null;
 
 const ruleParts = /^RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?)/;
-/** One rule up to the comma behind it. Commas within its two parts are part of it. */
+/** Matches one rule and its trailing comma. Commas inside the pattern or the replacement belong to the rule. */
 const nextRule = /\s*(DEFAULT|RULE:(?:\\.|[^\\/])*\/(?:\\.|[^\\/])*\/[^,]*?|[^,]*?)\s*(?:,|$)/y;
 
-/** Throws MappingRuleError; the function that it gives throws NoMatchingRuleError. */
+/** Throws MappingRuleError. The returned function throws NoMatchingRuleError. */
 export function principalMapping(text: string): (distinguishedName: string) => string {
   const rules = splitRules(text).map(parseRule);
   return (name) => {
@@ -37,7 +37,7 @@ function splitRules(text: string): string[] {
   while (nextRule.lastIndex < trimmed.length) {
     const rule = nextRule.exec(trimmed)?.[1];
     if (rule === undefined) throw new MappingRuleError(`Invalid rule: ${trimmed}`);
-    // Empty ones are left out, as by Kafka.
+    // Skip empty rules, as Kafka does.
     if (rule !== '') rules.push(rule);
   }
   return rules;
@@ -74,14 +74,20 @@ function expressions(given: string, rule: string): { whole: RegExp; anywhere: Re
 
 const ignoresCase = /^\(\?i\)/;
 
-/** Java lets any sign be escaped, as in `CN\=(.*)\,`; JavaScript those only that mean something. */
+/**
+ * Java allows escaping any punctuation, as in `CN\=(.*)\,`. JavaScript's Unicode mode allows it only for syntax
+ * characters.
+ */
 function withoutNeedlessEscapes(pattern: string): string {
   return pattern.replaceAll(/\\([^A-Za-z\d])/gsu, (escaped, sign: string) =>
     sign === '-' ? String.raw`\x2d` : String.raw`^$\.*+?()[]{}|/`.includes(sign) ? escaped : sign,
   );
 }
 
-/** `$n` stands for a group, with as many digits as make one that exists; otherwise for itself. `\` quotes. */
+/**
+ * Expands a replacement string. `$n` refers to a group, using the longest digit prefix that names an existing one, and
+ * is literal if there is none. A backslash escapes the next character.
+ */
 function substituted(replacement: string, groups: readonly (string | undefined)[]): string {
   return replacement.replaceAll(/\\(.)|\$(\d+)/gs, (all, quoted: string | undefined, digits: string | undefined) => {
     if (digits === undefined) return quoted ?? '';

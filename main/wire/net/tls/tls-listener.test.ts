@@ -1,4 +1,4 @@
-// A listener with TLS over sockets: who gets in, as whom, and what becomes of those who do not.
+// Tests a TLS listener over real sockets: which clients are accepted, their principals, and how others are rejected.
 
 import { connect as connectPlain } from 'node:net';
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
@@ -93,7 +93,7 @@ async function open(server: RpcServer, options: ConnectionOptions = {}): Promise
   return socket;
 }
 
-/** Asks once; rejects with what the client sees when it is not served. */
+/** Sends one request. Rejects with the client-side error if it is not served. */
 async function ask(server: RpcServer, options: ConnectionOptions = {}): Promise<Buffer> {
   const socket = await open(server, options);
   return new Promise((resolve, reject) => {
@@ -109,8 +109,8 @@ const asClient = ({ certificate, privateKey }: { certificate: string; privateKey
   key: privateKey,
 });
 
-describe('a client', () => {
-  it('without a certificate is anonymous', async () => {
+describe('TLS listener', () => {
+  it('treats a client without a certificate as anonymous', async () => {
     const { server, principals } = await start();
     expect((await ask(server)).length).toBeGreaterThan(4);
     expect(principals).toEqual(['User:ANONYMOUS']);
@@ -120,15 +120,15 @@ describe('a client', () => {
     ['required', 'DEFAULT', 'User:CN=alice,OU=Ops,O=Acme'],
     ['requested', 'DEFAULT', 'User:CN=alice,OU=Ops,O=Acme'],
     ['required', 'RULE:^CN=(.*?),.*$/$1/U', 'User:ALICE'],
-    // A certificate that nobody asked for says nothing.
+    // The certificate is ignored if the server does not request one.
     ['none', 'DEFAULT', 'User:ANONYMOUS'],
-  ] as const)('with a certificate, where it is %s, by %s, is %s', async (clientAuth, rules, principal) => {
+  ] as const)('with client auth %s and rules %s, maps a certificate to %s', async (clientAuth, rules, principal) => {
     const { server, principals } = await start({ clientAuth }, rules);
     await ask(server, asClient((await testCertificates()).client));
     expect(principals).toEqual([principal]);
   });
 
-  it('that resumes its session is still whom its certificate names', async () => {
+  it("keeps the certificate's principal when a session is resumed", async () => {
     const { client } = await testCertificates();
     const { server, principals } = await start({ clientAuth: 'required' });
     const first = await open(server, asClient(client));
@@ -145,7 +145,7 @@ describe('a client', () => {
     expect(principals.at(-1)).toBe('User:CN=alice,OU=Ops,O=Acme');
   });
 
-  it('without a certificate is served where one is requested, and not where one is required', async () => {
+  it('serves a client without a certificate when one is requested, but not when one is required', async () => {
     const requested = await start({ clientAuth: 'requested' });
     await ask(requested.server);
     expect(requested.principals).toEqual(['User:ANONYMOUS']);
@@ -156,7 +156,7 @@ describe('a client', () => {
   });
 
   it.each(['requested', 'required'] as const)(
-    'whose certificate another authority signed is not served where one is %s',
+    'rejects a certificate from an untrusted authority when client auth is %s',
     async (clientAuth) => {
       const { server, principals, problem } = await start({ clientAuth });
       await expect(ask(server, asClient((await testCertificates()).stranger))).rejects.toThrow();
@@ -166,26 +166,26 @@ describe('a client', () => {
     },
   );
 
-  it('whose name no rule maps is let go', async () => {
+  it('closes the connection when no mapping rule matches the certificate', async () => {
     const { server, principals, problem } = await start({ clientAuth: 'required' }, 'RULE:^CN=bob$/bob/');
     await expect(ask(server, asClient((await testCertificates()).client))).rejects.toThrow();
     expect(await problem()).toBe('No rules apply to CN=alice,OU=Ops,O=Acme, rules RULE:^CN=bob$/bob/');
     expect(principals).toEqual([]);
   });
 
-  it('that trusts another authority sees that it is not its broker', async () => {
+  it('fails verification in a client that trusts a different authority', async () => {
     const { server } = await start();
     const { stranger } = await testCertificates();
     await expect(ask(server, { ca: stranger.certificate })).rejects.toThrow(/unable to verify the first certificate/);
   });
 
-  it('that speaks no version which is enabled is refused', async () => {
+  it('rejects a client that supports none of the enabled TLS versions', async () => {
     const { server, problem } = await start({ oldestVersion: 'TLSv1.3' });
     await expect(ask(server, { maxVersion: 'TLSv1.2' })).rejects.toThrow(/protocol version/);
     expect(await problem()).toBe('TLS handshake failed: unsupported protocol');
   });
 
-  it('uses one of the ciphers that are listed', async () => {
+  it('negotiates one of the configured ciphers', async () => {
     const { server } = await start({ ciphers: ['ECDHE-ECDSA-AES128-GCM-SHA256'] });
     const socket = await open(server);
     await new Promise((resolve) => socket.once('secureConnect', resolve));
@@ -194,8 +194,8 @@ describe('a client', () => {
   });
 });
 
-describe('those who can’t or won’t shake hands', () => {
-  it('in plaintext are closed, and others are served', async () => {
+describe('incomplete TLS handshakes', () => {
+  it('closes a plaintext connection and keeps serving other clients', async () => {
     const { server, problem } = await start();
     const plain = await byteClient(server.port);
     plain.send(heartbeat());
@@ -205,7 +205,7 @@ describe('those who can’t or won’t shake hands', () => {
     await ask(server);
   });
 
-  it('are no failure when they only connect and leave', async () => {
+  it('reports no problem when a client connects and disconnects without sending data', async () => {
     const { server, problems } = await start();
     const socket = connectPlain({ host: '127.0.0.1', port: server.port }, () => socket.end());
     await new Promise((resolve) => socket.once('close', resolve));
@@ -213,7 +213,7 @@ describe('those who can’t or won’t shake hands', () => {
     expect(problems).toEqual([]);
   });
 
-  it('give way, the oldest first, when they are too many', async () => {
+  it('closes a pending handshake when too many are in progress', async () => {
     const { server, problem } = await start();
     const silent = await Promise.all(Array.from({ length: 256 }, () => byteClient(server.port)));
     sockets.push(...silent.map(({ socket }) => socket));
@@ -222,7 +222,7 @@ describe('those who can’t or won’t shake hands', () => {
     await Promise.race(silent.map((client) => client.untilClosed()));
   });
 
-  it('count as connections from the beginning', async () => {
+  it('counts a connection against the limits before its handshake completes', async () => {
     const { server } = await start({}, 'DEFAULT', { connectionsPerAddressMax: 1 });
     const silent = await byteClient(server.port);
     sockets.push(silent.socket);
@@ -231,7 +231,7 @@ describe('those who can’t or won’t shake hands', () => {
   });
 });
 
-it('carries more than buffers hold, both ways, in order', async () => {
+it('a TLS connection serves 20,000 pipelined requests, more than its buffers hold', async () => {
   const { server, principals } = await start();
   const socket = await open(server);
   const requests = 20_000;

@@ -1,27 +1,27 @@
-// BER, in which Bouncy Castle (KeyStore Explorer) and Firefox write key stores: a length may be left open until a mark ends
-// the element, and a string of bytes may come in parts. Here it becomes DER, which all others read. Pure.
+// Converts BER to DER, which the other modules read. Bouncy Castle (KeyStore Explorer) and Firefox write key stores in
+// BER, where an element may have an indefinite length ended by a marker, and an octet string may be split into parts.
 
 import { DerError, derElements, type DerElement } from '../der.ts';
 
 const constructed = 0x20;
 const octets = 0x04;
 const openLength = 0x80;
-/** Key stores have a dozen levels. */
+/** Real key stores are nested about a dozen levels deep. */
 const depthMax = 50;
 
 type Read = { readonly der: Buffer; readonly end: number };
 
-/** The elements of a content, one after the other. Throws DerError. */
+/** Converts a sequence of BER elements to DER. Throws DerError. */
 export function derOfBer(ber: Buffer): Buffer {
   return elements(ber, 0, ber.length, 0).der;
 }
 
-/** A string of bytes, also where it came in parts. */
+/** Returns the bytes of an octet string, joining its parts if it is constructed. */
 export function octetsOf({ tag, content }: Pick<DerElement, 'tag' | 'content'>): Buffer {
   return (tag & constructed) === 0 ? content : Buffer.concat(derElements(content).map(octetsOf));
 }
 
-/** `end` null: until the mark. */
+/** If `end` is null, reads until the end-of-contents marker. */
 function elements(ber: Buffer, start: number, end: number | null, depth: number): Read {
   if (depth > depthMax) throw new DerError('elements lie too deep within each other');
   const found: Buffer[] = [];

@@ -1,5 +1,6 @@
-// JKS, the key stores of Java before 9: entries one after the other, then a digest that only the password's owner can make.
-// Keys are hidden under a stream of digests, which is weak, and the reason why keytool makes PKCS #12 today.
+// Reads JKS, Java's default key store format before Java 9: a list of entries followed by a digest keyed with the
+// password. Private keys are XORed with a stream of SHA-1 digests. That is weak, which is why keytool now writes PKCS
+// #12.
 
 import { createHash } from 'node:crypto';
 import { WireReader } from '../../../protocol/wire-reader.ts';
@@ -9,10 +10,10 @@ import { KeyStoreError, type KeyStore, type StoredKey } from './stored.ts';
 const magic = 0xfeed_feed;
 const keyTag = 1;
 const trustedTag = 2;
-/** Each certificate names its type from here on. */
+/** From this format version on, each certificate is preceded by its type. */
 const typedFrom = 2;
 const digestBytes = 20;
-/** Java puts it between password and entries. */
+/** Java hashes this string between the password and the entries. */
 const digestSalt = 'Mighty Aphrodite';
 
 export function isJks(store: Buffer): boolean {
@@ -34,7 +35,7 @@ export function openJks(store: Buffer, password: string | null): KeyStore {
   const trusted: Buffer[] = [];
   for (let left = reader.uint32(); left > 0; left--) {
     const tag = reader.uint32();
-    // Its alias, and when it was made.
+    // Skip the alias and the creation time.
     reader.take(reader.uint16());
     reader.take(8);
     if (tag === keyTag) {
@@ -58,7 +59,10 @@ function bytes(reader: WireReader): Buffer {
   return reader.buffer.subarray(start, start + count);
 }
 
-/** `hidden`: EncryptedPrivateKeyInfo with an algorithm of Sun's: salt, key, and a digest of both password and key. */
+/**
+ * Decrypts an EncryptedPrivateKeyInfo that uses Sun's proprietary algorithm. It holds a salt, the encrypted key, and a
+ * digest of the password and the key.
+ */
 function revealed(hidden: Buffer, password: string): Buffer {
   const [info] = derElements(hidden);
   const [, data] = derElements(info?.content);

@@ -1,4 +1,5 @@
-// Key stores that keytool of Java 17, OpenSSL 3 and Bouncy Castle made: CN=broker, signed by CN=Test authority.
+// The fixtures were made with keytool from Java 17, OpenSSL 3 and Bouncy Castle: CN=broker, signed by CN=Test
+// authority.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -12,13 +13,13 @@ const open = (name: string, given: string | null = password): KeyStore => openKe
 const names = (certificates: readonly Buffer[]): string[] =>
   certificates.map((each) => new X509Certificate(each).subject);
 
-describe('a key with its certificates', () => {
+describe('openKeyStore with a private key', () => {
   it.each([
     ['JKS, with a password of its own for the key', 'broker.jks', 'other1'],
     ['PKCS #12', 'broker.p12', password],
     ['PKCS #12 as Java 15 wrote it', 'broker-older.p12', password],
     ['PKCS #12 in pieces, as Bouncy Castle writes it', 'broker-bouncy.p12', password],
-  ])('comes out of %s', (_kind, file, keyPassword) => {
+  ])('reads the key and its certificate chain from %s', (_kind, file, keyPassword) => {
     const [key, ...more] = open(file).keys;
     if (key === undefined) throw new Error('no key');
     expect(more).toEqual([]);
@@ -29,17 +30,17 @@ describe('a key with its certificates', () => {
   });
 });
 
-describe('a trust store', () => {
-  it.each(['trust.jks', 'trust.p12', 'trust-older.p12'])('%s vouches for the authority', (file) => {
+describe('trustedBy', () => {
+  it.each(['trust.jks', 'trust.p12', 'trust-older.p12'])('finds the trusted authority in %s', (file) => {
     expect(names(trustedBy(open(file)))).toEqual(['CN=Test authority']);
   });
 
-  it('of JKS may be read without its password; PKCS #12 then shows nothing', () => {
+  it('finds certificates without the password in JKS but not in PKCS #12', () => {
     expect(names(trustedBy(open('trust.jks', null)))).toEqual(['CN=Test authority']);
     expect(trustedBy(open('trust.p12', null))).toEqual([]);
   });
 
-  it('of OpenSSL looks empty, as it does to Java', () => {
+  it('finds no trusted certificates in a store made by OpenSSL, like Java', () => {
     expect(trustedBy(open('trust-openssl.p12'))).toEqual([]);
   });
 });
@@ -52,7 +53,7 @@ it.each([
   'trust.jks',
   'trust.p12',
   'trust-older.p12',
-])('%s with a wrong password, or cut anywhere, is refused', (file) => {
+])('rejects %s with a wrong password or when truncated', (file) => {
   const whole = fixture(file);
   expect(() => openKeyStore(whole, 'guess')).toThrow(/password was incorrect/);
   for (let length = 0; length < whole.length; length += 7) {

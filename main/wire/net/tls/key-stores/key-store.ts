@@ -1,5 +1,5 @@
-// Key stores as Java's keytool makes them: JKS, Java's own format, and PKCS #12. As in Java the first bytes tell which it
-// is, whatever the settings call it: most files named `.jks` have long been PKCS #12.
+// Reads the key stores that Java's keytool creates: JKS and PKCS #12. As in Java, the format is detected from the first
+// bytes regardless of the configured type, because most files named `.jks` are PKCS #12 today.
 
 import { ProtocolError } from '../../../protocol/protocol-error.ts';
 import { DerError } from '../der.ts';
@@ -7,7 +7,7 @@ import { isJks, openJks } from './jks.ts';
 import { openPkcs12 } from './pkcs12.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
-/** Without a password the store is taken as it is, and what is encrypted in it is not seen. Throws KeyStoreError. */
+/** Without a password, the integrity check and encrypted contents are skipped. Throws KeyStoreError. */
 export function openKeyStore(bytes: Uint8Array, password: string | null): KeyStore {
   const store = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   try {
@@ -18,7 +18,10 @@ export function openKeyStore(bytes: Uint8Array, password: string | null): KeySto
   }
 }
 
-/** Whom a store vouches for when it is used as a trust store. As in Java the own certificates of its keys count, too. */
+/**
+ * The certificates that a store trusts when used as a trust store. As in Java, they include the leaf certificate of
+ * each key.
+ */
 export function trustedBy({ keys, trusted }: KeyStore): readonly Buffer[] {
   return [...trusted, ...keys.flatMap(({ chain }) => chain.slice(0, 1))];
 }

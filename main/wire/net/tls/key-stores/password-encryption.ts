@@ -1,12 +1,12 @@
-// What is encrypted with a password in PKCS #12: today by PBES2 (RFC 8018), in stores of Java 15 and before by the
-// schemes of RFC 7292, which derive keys in a way of their own and take RC2 for certificates.
+// Password-based decryption for PKCS #12. Current stores use PBES2 (RFC 8018). Stores from Java 15 and earlier use the
+// schemes of RFC 7292, which have their own key derivation and encrypt certificates with RC2.
 
 import { createDecipheriv, hash, pbkdf2Sync } from 'node:crypto';
 import { derElements, objectIdentifier, type DerElement } from '../der.ts';
 import { decryptRc2 } from './rc2.ts';
 import { KeyStoreError } from './stored.ts';
 
-/** `blockBytes`: what the hash takes in at once. */
+/** `blockBytes` is the hash function's input block size. */
 type Digest = { readonly name: string; readonly bytes: number; readonly blockBytes: number };
 
 const sha1: Digest = { name: 'sha1', bytes: 20, blockBytes: 64 };
@@ -18,7 +18,7 @@ const digests: Readonly<Record<string, Digest>> = {
   '2.16.840.1.101.3.4.2.3': { name: 'sha512', bytes: 64, blockBytes: 128 },
 };
 
-/** Of PBKDF2, which is why they are called by HMAC. */
+/** The hash functions for PBKDF2, by the object identifier of their HMAC. */
 const pseudoRandomFunctions: Readonly<Record<string, string>> = {
   '1.2.840.113549.2.7': 'sha1',
   '1.2.840.113549.2.8': 'sha224',
@@ -38,7 +38,7 @@ const ciphers: Readonly<Record<string, Cipher>> = {
 
 const pbes2 = '1.2.840.113549.1.5.13';
 const rc2 = 'rc2';
-/** Their keys come from the password as RFC 7292 says. */
+/** The legacy schemes, which derive their keys as specified in RFC 7292. */
 const olderSchemes: Readonly<Record<string, Cipher>> = {
   '1.2.840.113549.1.12.1.3': { name: 'des-ede3-cbc', keyBytes: 24 },
   '1.2.840.113549.1.12.1.5': { name: rc2, keyBytes: 16 },
@@ -46,7 +46,7 @@ const olderSchemes: Readonly<Record<string, Cipher>> = {
 };
 const olderBlockBytes = 8;
 
-/** Throws KeyStoreError when the password is wrong or the algorithm is none of these. */
+/** Throws KeyStoreError if the password is wrong or the algorithm is not supported. */
 export function decrypted(algorithm: DerElement | undefined, encrypted: Buffer | undefined, password: string): Buffer {
   const [type, parameters] = derElements(algorithm?.content);
   const scheme = objectIdentifier(type?.content ?? Buffer.alloc(0));
@@ -72,7 +72,7 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
   const [salt, iterations, ...optional] = derElements(derivationParameters?.content);
   const [cipherType, iv] = derElements(encryption?.content);
   const cipher = ciphers[objectIdentifier(cipherType?.content ?? Buffer.alloc(0))];
-  // A key length may stand before it; without one it is SHA-1.
+  // An optional key length may precede the hash function, which defaults to SHA-1.
   const [hashType] = derElements(optional.find(({ tag }) => tag === sequenceTag)?.content ?? Buffer.alloc(0));
   const prf = hashType === undefined ? 'sha1' : pseudoRandomFunctions[objectIdentifier(hashType.content)];
   if (cipher === undefined || prf === undefined || salt === undefined || iterations === undefined) {
@@ -98,7 +98,7 @@ const purposes = { key: 1, iv: 2, mac: 3 } as const;
 
 type KeySource = { readonly salt: Buffer; readonly iterations: number; readonly keyBytes: number };
 
-/** RFC 7292, appendix B.2. */
+/** The key derivation of RFC 7292, appendix B.2. */
 export function derivedKey(
   { name, bytes, blockBytes }: Digest,
   purpose: keyof typeof purposes,
@@ -118,12 +118,12 @@ export function derivedKey(
   return Buffer.concat(parts).subarray(0, keyBytes);
 }
 
-/** Repeated to whole blocks. */
+/** Repeats `bytes` up to a whole number of blocks. */
 function filled(bytes: Buffer, blockBytes: number): Buffer {
   return Buffer.alloc(Math.ceil(bytes.length / blockBytes) * blockBytes, bytes);
 }
 
-/** block + addend + 1, as numbers of that many bytes. */
+/** Sets block to block + addend + 1, treating both as big-endian integers. */
 function addOneMore(block: Buffer, addend: Buffer): void {
   let carry = 1;
   for (let at = block.length - 1; at >= 0; at--) {
@@ -133,7 +133,7 @@ function addOneMore(block: Buffer, addend: Buffer): void {
   }
 }
 
-/** Of an AlgorithmIdentifier. */
+/** Returns the digest that an AlgorithmIdentifier names. */
 export function digestOf(algorithm: DerElement | undefined): Digest {
   const [type] = derElements(algorithm?.content);
   const name = objectIdentifier(type?.content ?? Buffer.alloc(0));
@@ -142,7 +142,7 @@ export function digestOf(algorithm: DerElement | undefined): Digest {
   return digest;
 }
 
-/** Of an INTEGER that fits. */
+/** Reads an INTEGER of up to six bytes. Returns 0 for any other length. */
 export function numberOf({ content }: DerElement): number {
   return content.length > 0 && content.length <= 6 ? content.readUIntBE(0, content.length) : 0;
 }

@@ -1,5 +1,5 @@
-// PKCS #12 (RFC 7292), the key stores of keytool and OpenSSL: bags of keys and certificates, plain or encrypted, with
-// attributes that say which belong together.
+// Reads PKCS #12 (RFC 7292), the key store format of keytool and OpenSSL. It holds plain or encrypted bags of keys and
+// certificates, with attributes that link each key to its certificate.
 
 import { createHmac, X509Certificate } from 'node:crypto';
 import { derElements, objectIdentifier, type DerElement } from '../der.ts';
@@ -13,13 +13,16 @@ const keyBag = '1.2.840.113549.1.12.10.1.1';
 const encryptedKeyBag = '1.2.840.113549.1.12.10.1.2';
 const certificateBag = '1.2.840.113549.1.12.10.1.3';
 const localKeyId = '1.2.840.113549.1.9.21';
-/** Oracle's: without it Java does not trust a certificate, and a store made by OpenSSL looks empty. */
+/**
+ * Oracle's attribute for trusted certificates. Java requires it, which is why a trust store made by OpenSSL appears
+ * empty.
+ */
 const trustedKeyUsage = '2.16.840.1.113894.746875.1.1';
 
 type Bag = {
   readonly type: string;
   readonly value: DerElement;
-  /** By type, each with its values, DER. */
+  /** The DER-encoded values of each attribute, by object identifier. */
   readonly attributes: ReadonlyMap<string, Buffer>;
 };
 
@@ -46,7 +49,7 @@ export function openPkcs12(store: Buffer, password: string | null): KeyStore {
   };
 }
 
-/** SEQUENCE of a type and, in a wrapping of its own, what is of that type: ContentInfo, SafeBag and CertBag are such. */
+/** Parses a SEQUENCE of an object identifier and a wrapped value, the shape of ContentInfo, SafeBag and CertBag. */
 function typed(element: DerElement | undefined): { type: string; value: DerElement; more: DerElement | undefined } {
   const [type, wrapping, more] = derElements(element?.content);
   const [value] = derElements(wrapping?.content);
@@ -82,7 +85,7 @@ function attributesOf(set: DerElement | undefined): Bag['attributes'] {
   );
 }
 
-/** The certificate that shares the key's mark, and then who signed whom. */
+/** Builds a key's chain: the certificate with the same localKeyId, followed by its issuers. */
 function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buffer[] {
   const mark = attributes.get(localKeyId);
   const own = certificates.find((each) => mark !== undefined && each.attributes.get(localKeyId)?.equals(mark));
@@ -91,14 +94,14 @@ function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buf
   for (let last = chain[0]; last !== undefined; last = chain.at(-1)) {
     const signed = last;
     const above = left.findIndex((each) => signed.checkIssued(each));
-    // Whoever signed itself has nobody above.
+    // A self-signed certificate ends the chain.
     if (above < 0 || signed.checkIssued(signed)) break;
     chain.push(...left.splice(above, 1));
   }
   return chain.map(({ raw }) => raw);
 }
 
-/** `value`: EncryptedPrivateKeyInfo. */
+/** `value` is an EncryptedPrivateKeyInfo. */
 function decryptedKey(value: DerElement, password: string): Buffer {
   const [algorithm, encrypted] = derElements(value.content);
   return decrypted(algorithm, encrypted?.content, password);

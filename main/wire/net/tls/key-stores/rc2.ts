@@ -1,10 +1,11 @@
-// RC2 in CBC mode (RFC 2268), decryption only: certificates in key stores of Java 15 and before, and of OpenSSL 1, are
-// encrypted with it, and OpenSSL 3 does not know it any more. It protects nothing; what is in them is public.
+// RC2 decryption in CBC mode (RFC 2268). Key stores from Java 15 and earlier and from OpenSSL 1 encrypt their
+// certificates with it, and OpenSSL 3 no longer provides it. Its weakness does not matter here, because certificates
+// are public.
 
 const blockBytes = 8;
 const rotations = [1, 2, 3, 5] as const;
 
-/** The digits of π, shuffled (RFC 2268, section 2). */
+/** A permutation derived from the digits of π (RFC 2268, section 2). */
 const piTable = Buffer.from(
   [
     'd978f9c419ddb5ed28e9fd794aa0d89dc67e37832b76538e624c6488448bfba2',
@@ -19,7 +20,7 @@ const piTable = Buffer.from(
   'hex',
 );
 
-/** Throws RangeError when what comes out has no padding: the key is wrong. */
+/** Throws RangeError if the result has invalid padding, which indicates a wrong key. */
 export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
   const words = expanded(key);
   const plain = Buffer.alloc(encrypted.length);
@@ -38,7 +39,7 @@ export function decryptRc2(key: Buffer, iv: Buffer, encrypted: Buffer): Buffer {
   return plain.subarray(0, -padding);
 }
 
-/** 64 words of a key whose bits all count. */
+/** Expands a key to 64 words, with an effective key length equal to its full length. */
 function expanded(key: Buffer): Uint16Array {
   const bytes = Buffer.alloc(128);
   key.copy(bytes);
@@ -50,7 +51,7 @@ function expanded(key: Buffer): Uint16Array {
   return Uint16Array.from({ length: 64 }, (_, index) => bytes.readUInt16LE(2 * index));
 }
 
-/** Sixteen mixing rounds backwards, and a mashing one after two of them. */
+/** Reverses the sixteen mixing rounds and the two mashing rounds between them. */
 function decryptBlock(words: Uint16Array, block: Buffer, into: Buffer): void {
   const state = Uint16Array.from({ length: 4 }, (_, index) => block.readUInt16LE(2 * index));
   const at = (index: number): number => state[index & 3] ?? 0;

@@ -1,19 +1,19 @@
-// What a key store holds, whichever its format.
+// The contents of a key store, independent of its format.
 
 export type StoredKey = {
-  /** Its certificates, DER: the own one first, then those that signed it. */
+  /** The DER-encoded certificate chain, leaf first. */
   readonly chain: readonly Buffer[];
-  /** PKCS #8, DER. Throws KeyStoreError. */
+  /** Decrypts the key and returns it as DER-encoded PKCS #8. Throws KeyStoreError. */
   privateKey(password: string): Buffer;
 };
 
 export type KeyStore = {
   readonly keys: readonly StoredKey[];
-  /** Certificates without a key, DER: of those whom the store's owner trusts. */
+  /** The DER-encoded trusted certificates, which have no key. */
   readonly trusted: readonly Buffer[];
 };
 
-/** The file is no key store, or the password is not its own. The words are Java's where it has any. */
+/** The file is not a key store, or the password is wrong. Messages match Java's where it has an equivalent. */
 export class KeyStoreError extends Error {
   override readonly name = 'KeyStoreError';
   constructor(message: string, cause?: unknown) {
