@@ -4,17 +4,8 @@ import { makeTemporaryDirectory } from '../../main/cluster/supervisor/ephemeral-
 import type { BrokerEnd } from '../../main/cluster/supervisor/supervisor.ts';
 import type { FirstTopic } from '../../main/cluster/topics/first-topic.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
-import {
-  configs,
-  hostNames,
-  integer,
-  ownHostName,
-  profile,
-  securedAccess,
-  text,
-  texts,
-  type Parsed,
-} from './options.ts';
+import { configs, hostNames, integer, ownHostName, profile, securedAccess, text, texts } from './options.ts';
+import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /** `keptDir`: where the cluster is when neither --data nor --ephemeral was given. */

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { faultKindNames } from '../../main/core/fault-kinds.ts';
 import type { Fault } from '../../main/core/faults.ts';
-import { faultOf, faultOptionTypes, kindOf } from './fault-options.ts';
+import { commands } from './command-table.ts';
+import { faultOf, kindOf } from './fault-options.ts';
 import { helpFor } from './help.ts';
-import { parse } from './options.ts';
+import { parse } from './parse-options.ts';
 
 function faultFrom(command: string): Fault | string {
-  const parsed = parse(command.split(' '), faultOptionTypes, true);
+  const parsed = parse(command.split(' '), commands.fault);
   const kind = kindOf(parsed.positionals[0] ?? '', parsed);
   return kind === 'power-loss' ? kind : faultOf(kind, 1, parsed);
 }
@@ -75,8 +76,7 @@ test.each([
   expect(() => faultFrom(command)).toThrow(message);
 });
 
-test('the help names every kind with its options', () => {
+test('the help names every kind', () => {
   const help = helpFor('fault');
   for (const kind of faultKindNames) expect(help).toMatch(new RegExp(`^  ${kind} `, 'm'));
-  for (const name of Object.keys(faultOptionTypes)) expect(help).toContain(`--${name}`);
 });

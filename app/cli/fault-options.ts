@@ -10,7 +10,8 @@ import {
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
 import { nearest } from '../../main/core/nearest.ts';
-import { text, type Parsed } from './options.ts';
+import { text } from './options.ts';
+import { flag, value, type Options, type Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 
 /** Happens once and leaves nothing to heal, so that it is no fault that can be on. */
@@ -25,18 +26,25 @@ const placeOptions = {
   clock: [],
 } as const;
 
-/** For `parseArgs`. */
-export const faultOptionTypes = Object.fromEntries([
-  ...['peer', 'direction'].map((name) => [name, { type: 'string' }] as const),
-  ...faultKindNames.flatMap((kind) =>
-    Object.values(rowOf(kind).amounts).map(({ option }) => [option, { type: 'string' }] as const),
+/** The options that only some kinds of faults take. `faultKindsHelp` explains them kind by kind. */
+export const faultKindOptions: Options = {
+  peer: value('PEER', `add: for ${kindsWith('peer')}`),
+  direction: value('both|in|out', `add: for ${kindsWith('direction')}`),
+  ...Object.fromEntries(
+    faultKindNames
+      .flatMap((kind) => Object.values(rowOf(kind).amounts))
+      .map((amount) => [amount.option, value(placeholderOf(amount), `add: for ${kindsWith(amount.option)}`)]),
   ),
-  ['torn', { type: 'boolean' }] as const,
-]);
+  torn: flag(`add: for ${powerLoss}`),
+};
+
+function kindsWith(option: string): string {
+  return faultKindNames.filter((kind) => optionNames(kind).includes(option)).join(', ');
+}
 
 /** Each kind with its options and what it does. */
 export const faultKindsHelp = [
-  '\nKinds of faults:',
+  'Kinds of faults:',
   ...faultKindNames.map((kind) => entry(kind, optionsText(kind), rowOf(kind).does)),
   entry(powerLoss, '[--torn]', 'at once: the process dies and loses what it had not synced; takes --broker 1,2 or all'),
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
@@ -135,15 +143,15 @@ function numberOf({ option, unit }: NumberAmount, given: string): number {
 }
 
 function peerOf(kind: FaultKind, parsed: Parsed): FaultPeer {
-  const value = text(parsed, 'peer');
-  if (value === undefined) return usualPeer(kind);
-  if (value === 'brokers' || value === 'clients' || value === 'everyone') return value;
-  if (/^\d+$/.test(value)) return Number(value);
-  throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${value}"`);
+  const given = text(parsed, 'peer');
+  if (given === undefined) return usualPeer(kind);
+  if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
+  if (/^\d+$/.test(given)) return Number(given);
+  throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);
 }
 
 function directionOf(parsed: Parsed): FaultDirection {
-  const value = text(parsed, 'direction') ?? 'both';
-  if (value === 'both' || value === 'in' || value === 'out') return value;
-  throw new UsageError(`--direction must be both, in or out (as the broker sees it), not "${value}"`);
+  const given = text(parsed, 'direction') ?? 'both';
+  if (given === 'both' || given === 'in' || given === 'out') return given;
+  throw new UsageError(`--direction must be both, in or out (as the broker sees it), not "${given}"`);
 }

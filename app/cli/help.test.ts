@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { completion, helpFor } from './help.ts';
-import { clusterOptions, parse } from './options.ts';
+import { commands, type Command } from './command-table.ts';
+import { completion, helpFor, usageErrorText } from './help.ts';
+import { parse } from './parse-options.ts';
+import { UsageError } from './usage.ts';
 
 test('a command’s help has all its parts and no others, and an unknown one gives the whole', () => {
   const broker = helpFor('broker');
@@ -11,20 +13,39 @@ test('a command’s help has all its parts and no others, and an unknown one giv
   expect(helpFor('brokr')).toContain('highwater up');
 });
 
-test('every option that starts a cluster is in the help of up', () => {
-  const help = helpFor('up');
-  for (const name of Object.keys(clusterOptions)) expect(help).toContain(`--${name}`);
+test.each<[string, Command]>(Object.entries(commands))(
+  'the help of %s names exactly the options it accepts',
+  (name, command) => {
+    const named = new Set(helpFor(name).match(/(?<=--)[a-z][a-z-]*/g));
+    expect(named).toEqual(new Set(Object.keys(command.options)));
+  },
+);
+
+test('app accepts every option of up', () => {
+  expect(Object.keys(commands.app.options)).toEqual(expect.arrayContaining(Object.keys(commands.up.options)));
 });
 
-test('an option that is written wrong is named with the one that was meant', () => {
-  expect(() => parse(['--brokres', '3'], clusterOptions)).toThrow(
-    'there is no option --brokres; did you mean --brokers?',
+test.each([
+  ['--brokres 3', 'there is no option --brokres; did you mean --brokers?'],
+  ['-json', 'there is no option -json; did you mean --json?'],
+  ['--constructor', 'there is no option --constructor'],
+  ['--port', '--port needs a value: --port PORT'],
+  ['--port --json', '--port needs a value; write --port=--json if that is the value'],
+  ['--json=yes', '--json takes no value'],
+  ['3', 'unexpected argument "3"'],
+])('up %s is a usage error', (args, message) => {
+  expect(() => parse(args.split(' '), commands.up)).toThrow(new UsageError(message));
+});
+
+test('a usage error is two lines even if it quotes a value with a line break', () => {
+  expect(usageErrorText(new UsageError('not "a\nb"'), 'up')).toBe(
+    'highwater: not "a b"\n  Run "highwater help up" for its usage.',
   );
 });
 
 test('bash completes commands, their verbs and their options', () => {
   const complete = (...words: string[]) => {
-    const script = `${completion('bash', ['up', 'broker', 'drill', 'generate'])}
+    const script = `${completion('bash')}
       COMP_WORDS=(${words.map((each) => `'${each}'`).join(' ')}); COMP_CWORD=${words.length - 1}; _highwater; echo "\${COMPREPLY[@]}"`;
     return execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim().split(' ');
   };

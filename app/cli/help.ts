@@ -1,62 +1,80 @@
-// The usage of one command, and what shells complete: both are read from the usage of all.
+// Formats the command table as help and as shell completion.
 
-import { faultKindsHelp } from './fault-options.ts';
-import { UsageError, usage } from './usage.ts';
+import { commands, isCommandName, type Command } from './command-table.ts';
+import type { Option } from './parse-options.ts';
+import { unknownSubcommand, type UsageError } from './usage.ts';
 
-const [title = '', ...lines] = usage.split('\n');
+const title = 'highwater: a real multi-broker, Kafka-compatible cluster on this machine';
+const lineWidth = 120;
+const descriptionColumn = 6;
+const optionHelpColumn = 32;
 
-/** A part begins with a command, two blanks from the margin; explanations are further in. */
-const parts = lines
-  .join('\n')
-  .split(/\n(?= {2}highwater )/)
-  .map((text) => text.replace(/^\n/, ''));
+const table: readonly (readonly [string, Command])[] = Object.entries(commands);
 
-const commandOf = (part: string): string => /^ {2}highwater (\S+)/.exec(part)?.[1] ?? '';
-
-/** What one command's help has and the overview has not. */
-const details: Readonly<Record<string, string>> = { fault: faultKindsHelp };
-
-/** The usage of all commands where there is none of that name. */
-export function helpFor(command: string | undefined): string {
-  const own = ownParts(command);
-  return own.length === 0 ? usage : `${title}\n\n${own.join('\n')}`;
+/** The help of one command, or the list of all commands if `name` is not one. */
+export function helpFor(name: string | undefined): string {
+  if (!isCommandName(name)) {
+    return [title, '', ...table.flatMap(([each, command]) => formLines(each, command))].join('\n');
+  }
+  const command: Command = commands[name];
+  const options = Object.entries(command.options).flatMap(([each, option]) => optionLines(each, option));
+  return [
+    title,
+    '',
+    ...formLines(name, command),
+    ...(options.length === 0 ? [] : ['', 'Options:', ...options]),
+    ...(command.appendix === undefined ? [] : ['', command.appendix]),
+  ].join('\n');
 }
 
-function ownParts(command: string | undefined): readonly string[] {
-  const own = parts.filter((part) => commandOf(part) === command);
-  const more = command === undefined ? undefined : details[command];
-  return more === undefined ? own : [...own, more];
+/** Two lines: what is wrong, and where to get help. */
+export function usageErrorText({ message }: UsageError, name: string | undefined): string {
+  const help = isCommandName(name) ? `"highwater help ${name}" for its usage` : '"highwater help" for the commands';
+  return `highwater: ${message.replaceAll(/\s*\n\s*/g, ' ')}\n  Run ${help}.`;
 }
 
-function wordsOf(command: string): string[] {
-  const own = ownParts(command);
-  const others = own.flatMap((text) => [...text.matchAll(/options of ([a-z]+)/g)].map(([, name]) => name));
-  const texts = [...own, ...others.flatMap(ownParts)];
-  const options = texts.join('\n').match(/--[a-z][a-z-]+/g) ?? [];
-  const verbs = texts.flatMap((text) => {
-    // The first line's words outside of brackets, which hold options and their values: `broker start|stop ID`.
-    const line = (/^ {2}highwater \S+ ([^\n]*)/.exec(text)?.[1] ?? '').replaceAll(/\[[^\]]*\]/g, '');
-    return /^[a-z]/.test(line) ? (line.match(/(?<=^|[| ])[a-z][a-z-]+(?=[| ]|$)/g) ?? []) : [];
-  });
-  return [...new Set([...verbs, ...options])];
+function formLines(name: string, { forms }: Command): string[] {
+  return forms.flatMap(([synopsis, description]) => [
+    `  highwater ${name} ${synopsis}`.trimEnd(),
+    ...wrap(description, descriptionColumn),
+  ]);
+}
+
+function optionLines(name: string, option: Option): string[] {
+  const head = `  --${name}${option.type === 'boolean' ? '' : ` ${option.placeholder}${option.multiple ? '…' : ''}`}  `;
+  const [first = '', ...rest] = wrap(option.help, optionHelpColumn);
+  return head.length > optionHelpColumn ? [head.trimEnd(), first, ...rest] : [head + first.slice(head.length), ...rest];
+}
+
+function wrap(text: string, indent: number): string[] {
+  const lines = text.match(new RegExp(`\\S.{0,${lineWidth - indent - 1}}(?= |$)`, 'g')) ?? [];
+  return lines.map((line) => ' '.repeat(indent) + line);
+}
+
+/** The subcommands and options of a command. Subcommands are the lower-case words of its synopses. */
+function wordsOf({ forms, options }: Command): string {
+  const subcommands = forms.flatMap(([synopsis]) => synopsis.split(/[ |]/)).filter((word) => /^[a-z]/.test(word));
+  return [...subcommands, ...Object.keys(options).map((name) => `--${name}`)].join(' ');
 }
 
 /** `eval "$(highwater completion bash)"`, or zsh, or fish with `| source`. */
-export function completion(shell: string | undefined, commands: readonly string[]): string {
-  const all = [...commands, 'completion', 'help', 'version'];
+export function completion(shell: string | undefined): string {
+  const names = Object.keys(commands).join(' ');
   if (shell === 'fish') {
-    const first = `complete -c highwater -f -n __fish_use_subcommand -a '${all.join(' ')}'`;
-    const others = commands.map(
-      (each) => `complete -c highwater -n '__fish_seen_subcommand_from ${each}' -a '${wordsOf(each).join(' ')}'`,
+    const first = `complete -c highwater -f -n __fish_use_subcommand -a '${names}'`;
+    const others = table.map(
+      ([name, command]) => `complete -c highwater -n '__fish_seen_subcommand_from ${name}' -a '${wordsOf(command)}'`,
     );
     return [first, ...others].join('\n');
   }
-  if (shell !== 'bash' && shell !== 'zsh') throw new UsageError('completion needs bash, zsh or fish');
-  const cases = commands.map((each) => `    ${each}) words="${wordsOf(each).join(' ')}" ;;`);
+  if (shell !== 'bash' && shell !== 'zsh') throw unknownSubcommand('completion', shell, ['bash', 'zsh', 'fish']);
+  const cases = table.flatMap(([name, command]) =>
+    name === 'help' ? [] : [`    ${name}) words="${wordsOf(command)}" ;;`],
+  );
   return [
     ...(shell === 'zsh' ? ['autoload -U +X bashcompinit && bashcompinit'] : []),
     '_highwater() {',
-    `  local words="${all.join(' ')}"`,
+    `  local words="${names}"`,
     '  [ "$COMP_CWORD" -gt 1 ] && case "${COMP_WORDS[1]}" in',
     ...cases,
     '  esac',

@@ -3,13 +3,13 @@
 
 import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { keepTerminalSafe } from './output/terminal.ts';
-import { nearest } from '../../main/core/nearest.ts';
-import { completion, helpFor } from './help.ts';
-import { isRefusal, UsageError } from './usage.ts';
+import { commands, isCommandName, type CommandName } from './command-table.ts';
+import { completion, helpFor, usageErrorText } from './help.ts';
+import { didYouMean, isRefusal, UsageError } from './usage.ts';
 
-type Command = (args: string[]) => Promise<number>;
+type Load = () => Promise<{ run(args: string[]): Promise<number> }>;
 
-const commands: Readonly<Record<string, () => Promise<{ run: Command }>>> = {
+const modules: Readonly<Record<Exclude<CommandName, 'completion' | 'help' | 'version'>, Load>> = {
   up: () => import('./commands/up.ts'),
   app: () => import('./commands/app.ts'),
   broker: () => import('./commands/broker.ts'),
@@ -36,35 +36,29 @@ async function main(argv: string[]): Promise<void> {
 }
 
 async function runCommand(argv: string[]): Promise<number> {
-  const [name, ...args] = argv;
+  const [first, ...args] = argv;
+  const name = first === '--version' ? 'version' : first;
   // What comes after `--` is another program's.
   const own = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv;
-  const isHelp = name === 'help' || own.includes('--help') || own.includes('-h');
-  if (name === undefined || isHelp) {
+  if (name === undefined || own.includes('--help') || own.includes('-h')) {
     console.log(helpFor(name === 'help' ? args[0] : name));
-    return isHelp ? 0 : 2;
+    return name === undefined ? 2 : 0;
   }
-  if (name === 'completion') {
-    console.log(completion(args[0], Object.keys(commands)));
-    return 0;
+  if (!isCommandName(name)) {
+    throw new UsageError(`there is no command "${name}"${didYouMean(name.replace(/^-+/, ''), Object.keys(commands))}`);
   }
-  if (name === '--version' || name === 'version') {
-    console.log(__HIGHWATER_VERSION__);
-    return 0;
-  }
-  const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
-  if (load === undefined) {
-    const near = nearest(name, Object.keys(commands));
-    throw new UsageError(`there is no command "${name}"${near === null ? '' : `; did you mean "${near}"?`}`);
-  }
-  return (await load()).run(args);
+  if (name === 'help') console.log(helpFor(args[0]));
+  else if (name === 'completion') console.log(completion(args[0]));
+  else if (name === 'version') console.log(__HIGHWATER_VERSION__);
+  else return (await modules[name]()).run(args);
+  return 0;
 }
 
 declare const __HIGHWATER_VERSION__: string;
 
 function refuse(error: unknown): void {
   if (error instanceof UsageError) {
-    console.error(`highwater: ${error.message}\n\n${helpFor(process.argv[2])}`);
+    console.error(usageErrorText(error, process.argv[2]));
     process.exitCode = 2;
   } else if (isRefusal(error)) {
     console.error(`highwater: ${error.message}${error.advice === null ? '' : `\n  ${error.advice}`}`);

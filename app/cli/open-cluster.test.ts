@@ -1,11 +1,11 @@
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { connectionOptions } from './commands/doctor.ts';
+import { commands } from './command-table.ts';
 import { openCluster } from './open-cluster.ts';
-import { parse } from './options.ts';
+import { parse } from './parse-options.ts';
 
 test('a login without an address is not taken for the cluster of this machine', async () => {
-  const parsed = parse(['--user', 'ann'], { ...connectionOptions, data: { type: 'string' } });
+  const parsed = parse(['--user', 'ann'], commands.mcp);
   await expect(openCluster(parsed, { readOnly: false })).rejects.toThrow('--user needs --bootstrap HOST:PORT');
 });
 
@@ -14,7 +14,7 @@ test('where nobody answers, the command that tells why is named', async () => {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   await new Promise((resolve) => server.close(resolve));
-  const parsed = parse(['--bootstrap', address], { ...connectionOptions, data: { type: 'string' } });
+  const parsed = parse(['--bootstrap', address], commands.mcp);
   await expect(openCluster(parsed, { readOnly: false })).rejects.toMatchObject({
     advice: `find out why with: highwater doctor --bootstrap ${address}`,
   });

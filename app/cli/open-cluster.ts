@@ -8,8 +8,10 @@ import { ClusterError } from '../../main/cluster/cluster-error.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import type { PrivateSockets } from '../../main/runtime/node/private-sockets.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
-import { connectionOptions, settingsOf } from './commands/doctor.ts';
-import { dataDir, text, type Parsed } from './options.ts';
+import { connectionOptions } from './command-table.ts';
+import { settingsOf } from './commands/doctor.ts';
+import { dataDir, text } from './options.ts';
+import type { Parsed } from './parse-options.ts';
 import { askRunning, runningIn } from './running.ts';
 import { UsageError } from './usage.ts';
 

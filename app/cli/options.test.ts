@@ -2,7 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { clusterOptions, dataDir, parse, securedAccess, workspacesDir } from './options.ts';
+import { commands } from './command-table.ts';
+import { dataDir, securedAccess, workspacesDir } from './options.ts';
+import { parse } from './parse-options.ts';
 
 let folder = '';
 beforeAll(() => {
@@ -12,7 +14,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 afterEach(() => vi.unstubAllEnvs());
 
-const accessOf = (...args: string[]) => securedAccess(parse(args, clusterOptions));
+const accessOf = (...args: string[]) => securedAccess(parse(args, commands.up));
 
 it('users come from the command line, from a file, or from both, and the command line has the last word', () => {
   const file = join(folder, 'users');
@@ -47,12 +49,12 @@ it('a users file is read as Windows programs save it, and one that names nobody 
 });
 
 it('a cluster never lies in the root or in the folder at hand because a variable is empty', () => {
-  const none = parse([], clusterOptions);
+  const none = parse([], commands.up);
   vi.stubEnv('HIGHWATER_DATA', '');
   vi.stubEnv('HIGHWATER_HOME', '');
   expect(dataDir(none)).toMatch(/\.highwater.default$/);
   expect(workspacesDir()).toMatch(/\.highwater$/);
-  expect(() => dataDir(parse(['--data', ''], clusterOptions))).toThrow('--data needs a directory');
+  expect(() => dataDir(parse(['--data', ''], commands.up))).toThrow('--data needs a directory');
   // The same directory from wherever it is asked for.
   vi.stubEnv('HIGHWATER_DATA', 'kafka-data');
   expect(dataDir(none)).toBe(resolve('kafka-data'));

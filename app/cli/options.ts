@@ -1,57 +1,15 @@
-// Options that several commands share, parsed and checked.
+// Reads and checks the values of options that several commands share.
 
 import { readFileSync } from 'node:fs';
 import { homedir, hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isHostName } from '../../main/core/host-name.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { SecuredAccess } from '../../main/cluster/security/secured-access.ts';
 import { textOfFile } from '../../main/core/file-text.ts';
-import { nearest } from '../../main/core/nearest.ts';
+import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
-
-export type Parsed = {
-  readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
-  readonly positionals: string[];
-};
-
-export const clusterOptions = {
-  brokers: { type: 'string' },
-  data: { type: 'string' },
-  port: { type: 'string' },
-  config: { type: 'string', multiple: true },
-  'log-dirs': { type: 'string' },
-  profile: { type: 'string' },
-  ephemeral: { type: 'boolean' },
-  sasl: { type: 'boolean' },
-  user: { type: 'string', multiple: true },
-  'users-file': { type: 'string' },
-  tls: { type: 'boolean' },
-  'client-auth': { type: 'string' },
-  'tls-host': { type: 'string', multiple: true },
-  'secure-internal': { type: 'boolean' },
-  'schema-registry': { type: 'boolean' },
-  plaintext: { type: 'string' },
-  advertise: { type: 'string' },
-  topic: { type: 'string', multiple: true },
-  'offsets-topic': { type: 'boolean' },
-  'start-timeout': { type: 'string' },
-} as const satisfies ParseArgsConfig['options'];
-
-export function parse(args: string[], options: NonNullable<ParseArgsConfig['options']>, positionals = false): Parsed {
-  try {
-    const parsed = parseArgs({ args, options, allowPositionals: positionals, strict: true });
-    return { values: parsed.values as Parsed['values'], positionals: parsed.positionals };
-  } catch (error) {
-    const message = errorMessage(error);
-    const unknown = /^Unknown option '(?:--)?([^']+)'/.exec(message)?.[1];
-    if (unknown === undefined) throw new UsageError(message);
-    const near = nearest(unknown, Object.keys(options));
-    throw new UsageError(`there is no option --${unknown}${near === null ? '' : `; did you mean --${near}?`}`);
-  }
-}
 
 export function text(parsed: Parsed, name: string): string | undefined {
   const value = parsed.values[name];

@@ -2,8 +2,10 @@
 // on the same line, so that unknown ones are no error.
 
 import { parseArgs } from 'node:util';
+import { commands } from '../cli/command-table.ts';
 import { engineOptions } from '../cli/engine-options.ts';
-import { clusterOptions, dataDir, type Parsed } from '../cli/options.ts';
+import { dataDir } from '../cli/options.ts';
+import type { Parsed } from '../cli/parse-options.ts';
 import type { EngineOptions } from '../../main/host/engine.ts';
 
 export type StartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'>; readonly demo: boolean };
@@ -11,7 +13,7 @@ export type StartOptions = { readonly engine: Omit<EngineOptions, 'brokerScript'
 export function startOptions(args: readonly string[], defaultDataDir: string): StartOptions {
   const { values, positionals } = parseArgs({
     args: [...args],
-    options: { ...clusterOptions, 'no-demo': { type: 'boolean' }, 'cluster-port': { type: 'string' } },
+    options: commands.app.options,
     allowPositionals: true,
     strict: false,
   });

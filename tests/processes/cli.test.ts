@@ -229,7 +229,7 @@ test.each([
   [['up', '--brokers', '0'], '--brokers'],
   [['up', '--profile', 'fast'], '--profile'],
   [['up', '--nonsense'], '--nonsense'],
-  [['broker', 'explode', '1'], 'broker start|stop|kill|pause|resume'],
+  [['broker', 'explode', '1'], 'it has add, start, stop, kill, pause, resume'],
   [['fly'], 'fly'],
 ])('%j is refused, naming what is wrong', async (args, named) => {
   const result = await highwater(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));
@@ -260,4 +260,29 @@ test('broker stop, start, pause and resume show in status', async () => {
   await cluster.until('it is back', ({ brokers }) => brokers[2]?.registration === 'active');
   await broker('kill', 1, 'killed');
   expect(await process(1)).toBe('killed');
+});
+
+test('app --json prints only the ready line, with the address of the app', async () => {
+  const options = ['--json', '--no-open', '--no-demo', '--ephemeral', '--with-parent', '--brokers', '1'];
+  const app = await TestCluster.start('app', ...options, '--cluster-port', '0');
+  cleanUps.push(() => app.end('SIGKILL'));
+  expect(app.ready.brokers).toHaveLength(1);
+  expect((await fetch(app.ready.uiUrl ?? '')).status).toBe(200);
+  expect(await app.down()).toBe(0);
+  expect(app.output).toBe(`${JSON.stringify(app.ready)}\n`);
+});
+
+test('app --json reports a failure as one line of JSON', async () => {
+  const { code, stdout } = await highwater('app', '--json', '--port', 'any');
+  expect(code).toBe(2);
+  expect(JSON.parse(stdout)).toMatchObject({ error: { code: 'BAD_OPTION' } });
+});
+
+test.each([
+  ['staus', 'there is no command "staus"; did you mean "status"?', '"highwater help" for the commands'],
+  ['status --jsn', 'there is no option --jsn; did you mean --json?', '"highwater help status" for its usage'],
+  ['broker kil 1', 'broker has no "kil"; did you mean "kill"?', '"highwater help broker" for its usage'],
+])('the usage error of "%s" is two lines', async (args, problem, help) => {
+  const stderr = `highwater: ${problem}\n  Run ${help}.\n`;
+  expect(await highwater(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
 });

@@ -68,8 +68,12 @@ export class TestCluster {
   }
 
   /** Starts on free ports unless told otherwise; rejects with what was printed when it does not get ready. */
-  static async up(...args: string[]): Promise<TestCluster> {
-    const all = ['up', '--json', ...(args.includes('--port') ? [] : ['--port', '0']), ...args];
+  static up(...args: string[]): Promise<TestCluster> {
+    return TestCluster.start('up', '--json', ...(args.includes('--port') ? [] : ['--port', '0']), ...args);
+  }
+
+  /** Runs any command line that prints the ready line. */
+  static async start(...all: string[]): Promise<TestCluster> {
     const supervisor = spawn(process.execPath, [cliPath, ...all], { stdio: ['ignore', 'pipe', 'pipe'] });
     const output = { text: '' };
     supervisor.stderr?.on('data', (chunk: Buffer) => (output.text += chunk.toString()));

@@ -1,27 +1,34 @@
 // `highwater app`: a cluster with the UI in a browser and a demo workload, so that there is something to see; or only the
-// app, for clusters elsewhere.
+// app, for clusters elsewhere. With --json it prints the same single line as `up`.
 
 import { openInBrowser } from '../../browser/open-page.ts';
 import { serveUi } from '../../browser/server.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runtime/node/idle-memory.ts';
-import { endSignal } from '../end-signal.ts';
-import { clusterOptions, integer, parse, rendererDir } from '../options.ts';
-import { isEphemeral, prepareClusters, readyText } from './up.ts';
+import { commands } from '../command-table.ts';
+import { integer, rendererDir } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
+import {
+  isEphemeral,
+  prepareClusters,
+  processFields,
+  readyLine,
+  readyText,
+  shutdownSignal,
+  withFailureLine,
+} from './up.ts';
 
 const demoMessagesPerSecond = 200;
 
-export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, {
-    ...clusterOptions,
-    'no-open': { type: 'boolean' },
-    'no-demo': { type: 'boolean' },
-    'no-cluster': { type: 'boolean' },
-    'cluster-port': { type: 'string' },
-  });
+export function run(args: string[]): Promise<number> {
+  return withFailureLine(args, () => runApp(parse(args, commands.app)));
+}
+
+async function runApp(parsed: Parsed): Promise<number> {
+  const asJson = parsed.values['json'] === true;
   const port = integer(parsed, 'port') ?? 0;
-  const end = endSignal();
+  const end = shutdownSignal(parsed);
   // Here --port is the UI's; the brokers' is --cluster-port.
   const { port: _uiPort, ...values } = parsed.values;
   const given = { ...parsed, values: { ...values, port: parsed.values['cluster-port'] } };
@@ -46,17 +53,22 @@ export async function run(args: string[]): Promise<number> {
       // Prepared, as the others in the list are: somebody may start it there.
       await workspaces.handlers['workspaces.stop']({ id: workspaces.homeId });
       forgetEntry = open('#/workspaces');
-      console.log(`Highwater is at ${ui.url}#/workspaces`);
+      console.log(
+        asJson ? JSON.stringify({ ...processFields(), uiUrl: ui.url }) : `Highwater is at ${ui.url}#/workspaces`,
+      );
       await end.whenAsked;
       return 0;
     }
     const started = workspaces.startHome();
     workspaces.setUiUrl(ui.url);
     forgetEntry = open();
-    console.log(`Highwater is at ${ui.url}`);
+    if (!asJson) console.log(`Highwater is at ${ui.url}`);
     const ready = await Promise.race([started, end.whenAsked.then(() => null)]);
     if (ready !== null) {
-      console.log(readyText(engine, ready.readyMs, ui.url, isEphemeral(parsed)));
+      const { readyMs } = ready;
+      console.log(
+        asJson ? readyLine(engine, readyMs, ui.url) : readyText(engine, readyMs, ui.url, isEphemeral(parsed)),
+      );
       if (parsed.values['no-demo'] !== true) {
         await engine
           .startWorkload(demoMessagesPerSecond)
@@ -64,7 +76,7 @@ export async function run(args: string[]): Promise<number> {
       }
       await end.whenAsked;
     }
-    console.log('Shutting down…');
+    if (!asJson) console.log('Shutting down…');
     return 0;
   } finally {
     forgetEntry();

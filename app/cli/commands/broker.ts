@@ -2,8 +2,10 @@
 // directory.
 
 import { askRunning } from '../running.ts';
-import { dataDir, parse, text, type Parsed } from '../options.ts';
-import { UsageError } from '../usage.ts';
+import { commands } from '../command-table.ts';
+import { dataDir, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
+import { unknownSubcommand, UsageError } from '../usage.ts';
 
 const past = {
   start: 'started',
@@ -15,22 +17,17 @@ const past = {
 } as const;
 const verbs = Object.keys(past) as readonly (keyof typeof past)[];
 
-const optionTypes = {
-  data: { type: 'string' },
-  json: { type: 'boolean' },
-  rack: { type: 'string' },
-  empty: { type: 'boolean' },
-} as const;
-
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, optionTypes, true);
+  const parsed = parse(args, commands.broker);
   const [verbName, idText, ...rest] = parsed.positionals;
-  if (verbName === 'add' && idText === undefined) return add(parsed);
+  if (verbName === 'add') {
+    if (idText !== undefined) throw new UsageError(`broker add takes options only, not "${idText}"`);
+    return add(parsed);
+  }
   const verb = verbs.find((each) => each === verbName);
-  if (verb === undefined || idText === undefined || rest.length > 0 || !/^\d+$/.test(idText)) {
-    throw new UsageError(
-      'highwater broker start|stop|kill|pause|resume|remove ID, or highwater broker add [--rack NAME] [--empty]',
-    );
+  if (verb === undefined) throw unknownSubcommand('broker', verbName, ['add', ...verbs]);
+  if (idText === undefined || rest.length > 0 || !/^\d+$/.test(idText)) {
+    throw new UsageError(`broker ${verb} needs the id of one broker`);
   }
   const brokerId = Number(idText);
   await askRunning(dataDir(parsed), { verb, brokerId });

@@ -12,18 +12,13 @@ import {
   TlsDirectory,
 } from '../../../main/cluster/security/tls-material.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { dataDir, hostNames, ownHostName, parse, text, texts } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { dataDir, hostNames, ownHostName, text, texts } from '../options.ts';
+import { parse } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, {
-    data: { type: 'string' },
-    out: { type: 'string' },
-    host: { type: 'string', multiple: true },
-    client: { type: 'string', multiple: true },
-    force: { type: 'boolean' },
-    json: { type: 'boolean' },
-  });
+  const parsed = parse(args, commands.certs);
   const { disk, clock } = nodeRuntime();
   const out = text(parsed, 'out');
   const directory =

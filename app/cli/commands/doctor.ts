@@ -17,27 +17,13 @@ import { certificatesOf, privateKeyOf } from '../../../main/cluster/external/giv
 import { textOfFile } from '../../../main/core/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { integer, parse, text, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { integer, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
 
-/** Where a cluster is, and how one logs in there. */
-export const connectionOptions = {
-  bootstrap: { type: 'string' },
-  protocol: { type: 'string' },
-  mechanism: { type: 'string' },
-  user: { type: 'string' },
-  'password-file': { type: 'string' },
-  ca: { type: 'string' },
-  cert: { type: 'string' },
-  key: { type: 'string' },
-} as const;
-
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, {
-    ...connectionOptions,
-    timeout: { type: 'string' },
-    json: { type: 'boolean' },
-  });
+  const parsed = parse(args, commands.doctor);
   const isJson = parsed.values['json'] === true;
   const timeoutMs = integer(parsed, 'timeout');
   const report = await testConnection({

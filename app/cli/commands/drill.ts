@@ -17,23 +17,15 @@ import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { endSignal } from '../end-signal.ts';
 import { OnCallDesk } from '../on-call-desk.ts';
-import { brokerScript, drillDirectory, integer, parse, text, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { brokerScript, drillDirectory, integer, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { table } from '../output/table.ts';
 import { writeFile } from '../output/write-file.ts';
-import { UsageError } from '../usage.ts';
-
-const options = {
-  seed: { type: 'string' },
-  json: { type: 'boolean' },
-  junit: { type: 'string' },
-  report: { type: 'string' },
-  journal: { type: 'string' },
-  level: { type: 'string' },
-  incidents: { type: 'boolean' },
-} as const;
+import { unknownSubcommand, UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, options, true);
+  const parsed = parse(args, commands.drill);
   const [verb, subject, ...rest] = parsed.positionals;
   if (rest.length > 0)
     throw new UsageError(`drill ${verb ?? ''} takes one name or file; unexpected: "${rest.join(' ')}"`);
@@ -49,7 +41,7 @@ export async function run(args: string[]): Promise<number> {
       if (subject === undefined) throw new UsageError('drill replay needs the journal file of a run');
       return replay(subject, parsed);
     default:
-      throw new UsageError('drill list | run NAME|FILE | incident [NAME|FILE] | replay FILE');
+      throw unknownSubcommand('drill', verb, ['list', 'run', 'incident', 'replay']);
   }
 }
 

@@ -3,22 +3,16 @@
 import { describeActive, describeFault } from '../../../main/core/fault-text.ts';
 import type { ActiveFault, ClusterView } from '../../../main/contract/views.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import { faultOf, faultOptionTypes, kindOf } from '../fault-options.ts';
+import { faultOf, kindOf } from '../fault-options.ts';
 import { askRunning } from '../running.ts';
-import { dataDir, parse, text, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { dataDir, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { table } from '../output/table.ts';
-import { UsageError } from '../usage.ts';
-
-const optionTypes = {
-  data: { type: 'string' },
-  json: { type: 'boolean' },
-  all: { type: 'boolean' },
-  broker: { type: 'string' },
-  ...faultOptionTypes,
-} as const;
+import { unknownSubcommand, UsageError } from '../usage.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, optionTypes, true);
+  const parsed = parse(args, commands.fault);
   const [verb, ...rest] = parsed.positionals;
   const asJson = parsed.values['json'] === true;
   switch (verb) {
@@ -33,11 +27,7 @@ export async function run(args: string[]): Promise<number> {
     case 'drop':
       return drop(parsed, rest, asJson);
     default:
-      throw new UsageError(
-        verb === undefined
-          ? 'fault needs add, list, heal or drop'
-          : `fault has no "${verb}"; it has add, list, heal, drop`,
-      );
+      throw unknownSubcommand('fault', verb, ['add', 'list', 'heal', 'drop']);
   }
 }
 

@@ -12,32 +12,16 @@ import { templateExample } from '../../../main/core/generator/text-template.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { endSignal } from '../end-signal.ts';
 import { openCluster, type OpenedCluster } from '../open-cluster.ts';
-import { integer, parse, text, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { integer, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { UsageError } from '../usage.ts';
-import { connectionOptions } from './doctor.ts';
-
-const options = {
-  data: { type: 'string' },
-  ...connectionOptions,
-  registry: { type: 'string' },
-  subject: { type: 'string' },
-  schema: { type: 'string' },
-  template: { type: 'string' },
-  message: { type: 'string' },
-  rate: { type: 'string' },
-  count: { type: 'string' },
-  'key-field': { type: 'string' },
-  keys: { type: 'string' },
-  skew: { type: 'string' },
-  seed: { type: 'string' },
-  json: { type: 'boolean' },
-} as const;
 
 type Plan = InputOf<'messages.generate'>['plan'];
 type Result = { written: number; failed: number; problem: string | null; tookMs: number };
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, options, true);
+  const parsed = parse(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
   const pace = { perSecond: atLeastOne(parsed, 'rate') ?? 100, total: atLeastOne(parsed, 'count') ?? null };

@@ -6,21 +6,15 @@ import { endSignal } from '../end-signal.ts';
 import { assistantServer, type OpenCluster } from '../mcp/assistant-server.ts';
 import { KeptCluster } from '../mcp/kept-cluster.ts';
 import { openCluster } from '../open-cluster.ts';
-import { dataDir, parse, text, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { dataDir, text } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { askRunning } from '../running.ts';
-import { connectionOptions } from './doctor.ts';
-
-const options = {
-  data: { type: 'string' },
-  ...connectionOptions,
-  'allow-changes': { type: 'boolean' },
-  'allow-programs': { type: 'boolean' },
-} as const;
 
 declare const __HIGHWATER_VERSION__: string;
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, options);
+  const parsed = parse(args, commands.mcp);
   const mayChange = parsed.values['allow-changes'] === true;
   const cluster = new KeptCluster(() => open(parsed, !mayChange));
   const server = assistantServer({

@@ -11,34 +11,18 @@ import { programPlan, type ProgramPlan } from '../../../main/rehearsal/probe/pro
 import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { reportText, resultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { endSignal } from '../end-signal.ts';
-import { brokerScript, integer, parse, text, texts, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { brokerScript, integer, text, texts } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { writeFile } from '../output/write-file.ts';
 import { UsageError } from '../usage.ts';
-
-const options = {
-  in: { type: 'string' },
-  out: { type: 'string' },
-  expect: { type: 'string' },
-  match: { type: 'string' },
-  check: { type: 'string' },
-  record: { type: 'string' },
-  ready: { type: 'string' },
-  save: { type: 'string' },
-  report: { type: 'string' },
-  env: { type: 'string', multiple: true },
-  partitions: { type: 'string' },
-  for: { type: 'string' },
-  only: { type: 'string' },
-  json: { type: 'boolean' },
-  output: { type: 'boolean' },
-} as const;
 
 const forDefault = '5m';
 const partitionsDefault = 2;
 
 export async function run(args: string[]): Promise<number> {
   const border = args.indexOf('--');
-  const parsed = parse(border < 0 ? args : args.slice(0, border), options);
+  const parsed = parse(border < 0 ? args : args.slice(0, border), commands.probe);
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
   const promise = promises.find((each) => each === (text(parsed, 'expect') ?? 'at-least-once'));
   if (promise === undefined) throw new UsageError(`--expect must be one of ${promises.join(', ')}`);

@@ -13,20 +13,24 @@ import {
   removeController,
 } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { dataDir, parse } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { dataDir } from '../options.ts';
+import { parse } from '../parse-options.ts';
 import { table } from '../output/table.ts';
 import { askRunning, runningIn } from '../running.ts';
-import { UsageError } from '../usage.ts';
+import { unknownSubcommand, UsageError } from '../usage.ts';
 
-const form = 'highwater quorum status | add-controller ID | remove-controller ID | upgrade  [--data DIR] [--json]';
+const verbs = ['status', 'add-controller', 'remove-controller', 'upgrade'];
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, { data: { type: 'string' }, json: { type: 'boolean' } }, true);
+  const parsed = parse(args, commands.quorum);
   const [verb = 'status', idText, ...rest] = parsed.positionals;
   const takesId = verb === 'add-controller' || verb === 'remove-controller';
-  const isKnown = takesId || verb === 'status' || verb === 'upgrade';
-  const hasId = idText !== undefined && /^\d+$/.test(idText);
-  if (!isKnown || rest.length > 0 || (takesId ? !hasId : idText !== undefined)) throw new UsageError(form);
+  if (!verbs.includes(verb)) throw unknownSubcommand('quorum', verb, verbs);
+  if (!takesId && idText !== undefined) throw new UsageError(`quorum ${verb} takes options only, not "${idText}"`);
+  if (takesId && (rest.length > 0 || !/^\d+$/.test(idText ?? ''))) {
+    throw new UsageError(`quorum ${verb} needs the id of one node`);
+  }
   const view = (await askRunning(dataDir(parsed), { verb: 'view' })) as ClusterView;
   const client = clientOf(view, runningIn(dataDir(parsed))?.socketDirectory);
   try {

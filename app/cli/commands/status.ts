@@ -3,14 +3,16 @@
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { nodeProcesses } from '../../../main/runtime/node/node-processes.ts';
 import { askRunning } from '../running.ts';
-import { dataDir, parse } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { dataDir } from '../options.ts';
+import { parse } from '../parse-options.ts';
 import { faultTable } from './fault.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { securedLines } from '../output/secured.ts';
 import { table } from '../output/table.ts';
 
 export async function run(args: string[]): Promise<number> {
-  const parsed = parse(args, { data: { type: 'string' }, json: { type: 'boolean' } });
+  const parsed = parse(args, commands.status);
   const view = (await askRunning(dataDir(parsed), { verb: 'view' })) as ClusterView;
   console.log(parsed.values['json'] === true ? JSON.stringify(statusOf(view)) : statusText(view));
   return 0;

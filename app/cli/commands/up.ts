@@ -17,34 +17,39 @@ import { releaseMemoryWhenIdle, supervisorFloorBytes } from '../../../main/runti
 import { endSignal } from '../end-signal.ts';
 import { engineOptions } from '../engine-options.ts';
 import { followInput, followParent } from '../lifeline.ts';
-import { brokerScript, clusterOptions, dataDir, parse, rendererDir, workspacesDir, type Parsed } from '../options.ts';
+import { commands } from '../command-table.ts';
+import { brokerScript, dataDir, rendererDir, workspacesDir } from '../options.ts';
+import { parse, type Parsed } from '../parse-options.ts';
 import { metricsUrl } from '../output/metrics-url.ts';
 import { plaintextLines, securedLines } from '../output/secured.ts';
 import { externalLines } from '../output/external.ts';
 import { isRefusal, UsageError } from '../usage.ts';
 
-export async function run(args: string[]): Promise<number> {
+export function run(args: string[]): Promise<number> {
+  return withFailureLine(args, () => runCluster(parse(args, commands.up)));
+}
+
+/** With --json, also prints a failure as a line on stdout. The message for people still goes to stderr. */
+export async function withFailureLine(args: string[], action: () => Promise<number>): Promise<number> {
   try {
-    return await runCluster(args);
+    return await action();
   } catch (error) {
-    // Beside the words for people, which go to stderr.
     if (args.includes('--json')) console.log(failureLine(error));
     throw error;
   }
 }
 
-async function runCluster(args: string[]): Promise<number> {
-  const parsed = parse(args, {
-    ...clusterOptions,
-    ui: { type: 'boolean' },
-    json: { type: 'boolean' },
-    'with-parent': { type: 'boolean' },
-    'with-stdin': { type: 'boolean' },
-  });
-  const asJson = parsed.values['json'] === true;
+/** The signal to shut down: Ctrl-C, and the events that --with-parent and --with-stdin add. */
+export function shutdownSignal(parsed: Parsed): ReturnType<typeof endSignal> {
   const end = endSignal();
   if (parsed.values['with-parent'] === true) followParent(() => end.now());
   if (parsed.values['with-stdin'] === true) followInput(() => end.now());
+  return end;
+}
+
+async function runCluster(parsed: Parsed): Promise<number> {
+  const asJson = parsed.values['json'] === true;
+  const end = shutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(parsed);
   workspaces.onShutdownAsked(() => end.now());
   let ui: UiServer | null = null;
@@ -106,13 +111,16 @@ function failureLine(error: unknown): string {
   return JSON.stringify({ error: { code, message, advice: null } });
 }
 
+/** The fields of the ready line that do not depend on a cluster. */
+export function processFields(): { version: string; kafkaVersion: string; supervisorPid: number } {
+  return { version: __HIGHWATER_VERSION__, kafkaVersion, supervisorPid: process.pid };
+}
+
 /** The line that other programs depend on. */
-function readyLine(engine: Engine, readyMs: number, uiUrl: string | null): string {
+export function readyLine(engine: Engine, readyMs: number, uiUrl: string | null): string {
   const view = engine.view();
   return JSON.stringify({
-    version: __HIGHWATER_VERSION__,
-    kafkaVersion,
-    supervisorPid: process.pid,
+    ...processFields(),
     clusterId: view.clusterId,
     bootstrap: view.bootstrap,
     securedBootstrap: view.secured?.bootstrap ?? null,

@@ -1,0 +1,52 @@
+// Parses a command line against the options of one command. An option cannot be declared without its help text.
+
+import { parseArgs } from 'node:util';
+import { didYouMean, UsageError } from './usage.ts';
+
+export type Option =
+  | { readonly type: 'boolean'; readonly help: string }
+  | { readonly type: 'string'; readonly placeholder: string; readonly multiple: boolean; readonly help: string };
+export type Options = Readonly<Record<string, Option>>;
+
+export type Parsed = {
+  readonly values: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
+  readonly positionals: string[];
+};
+
+export const flag = (help: string): Option => ({ type: 'boolean', help });
+
+export function value(placeholder: string, help: string): Option {
+  return { type: 'string', placeholder, multiple: false, help };
+}
+
+export function repeated(placeholder: string, help: string): Option {
+  return { type: 'string', placeholder, multiple: true, help };
+}
+
+/** Throws UsageError. The checks are those of `parseArgs` in strict mode, whose own messages take up to three lines. */
+export function parse(
+  args: string[],
+  { options, takesArguments = false }: { readonly options: Options; readonly takesArguments?: boolean },
+): Parsed {
+  const { values, positionals, tokens } = parseArgs({ args, options, strict: false, tokens: true });
+  for (const token of tokens) {
+    if (token.kind === 'positional' && !takesArguments) throw new UsageError(`unexpected argument "${token.value}"`);
+    if (token.kind !== 'option') continue;
+    const option = Object.hasOwn(options, token.name) ? options[token.name] : undefined;
+    if (option === undefined) {
+      // `parseArgs` splits `-json` into four short options: report the whole word.
+      const [written = ''] = (args[token.index] ?? '').split('=');
+      const near = didYouMean(written.replace(/^-+/, ''), Object.keys(options), (name) => `--${name}`);
+      throw new UsageError(`there is no option ${written}${near}`);
+    }
+    const { rawName, value: given } = token;
+    if (option.type === 'boolean') {
+      if (given !== undefined) throw new UsageError(`${rawName} takes no value`);
+    } else if (given === undefined) {
+      throw new UsageError(`${rawName} needs a value: ${rawName} ${option.placeholder}`);
+    } else if (!token.inlineValue && /^-./s.test(given)) {
+      throw new UsageError(`${rawName} needs a value; write ${rawName}=${given} if that is the value`);
+    }
+  }
+  return { values: values as Parsed['values'], positionals };
+}
