@@ -14,7 +14,7 @@
   import NoticeList from './features/shell/NoticeList.svelte';
   import ProductionDialog from './features/shell/ProductionDialog.svelte';
   import Rail from './features/shell/Rail.svelte';
-  import ScreenFrame from './features/shell/ScreenFrame.svelte';
+  import ScreenFrame from './views/ScreenFrame.svelte';
   import StatusBar from './features/shell/StatusBar.svelte';
   import type { ClusterModel } from './state/cluster-model.ts';
   import { scopedLink } from './engine/scoped-link.ts';
@@ -40,7 +40,7 @@
   import { setRowRoom } from './ui/row-room.ts';
   import TooltipLayer from './ui/TooltipLayer.svelte';
   import { openMenuAt } from './ui/context-menu.ts';
-  import { screens } from './views/screens.ts';
+  import { screens } from './features/shell/screens.ts';
   import WaitingScreen from './views/WaitingScreen.svelte';
 
   const { owners, workspace }: { owners: AppOwners; workspace: string | null } = $props();

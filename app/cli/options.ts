@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { isHostName } from '../../main/core/host-name.ts';
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { SecuredAccess } from '../../main/cluster/security/secured-access.ts';
-import { textOfFile } from '../../main/core/file-text.ts';
+import { textOfFile } from '../../main/serde/file-text.ts';
 import type { Parsed } from './parse-options.ts';
 import { UsageError } from './usage.ts';
 

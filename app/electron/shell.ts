@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { app, dialog, Menu, Notification, powerMonitor, shell } from 'electron';
 import type { Engine } from '../../main/host/engine.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
-import { textOfFile } from '../../main/core/file-text.ts';
+import { textOfFile } from '../../main/serde/file-text.ts';
 import { drillCharactersMax, isDrillFile } from '../../main/contract/drill-source.ts';
 import type { Workspaces } from '../../main/host/workspaces/workspaces.ts';
 import { AppWindows } from './app-windows.ts';

@@ -3,17 +3,17 @@
 
 import { toOffset, toPartitionId, type TopicId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
-import { shareGroupConfig } from './share-groups/membership/share-group-config.ts';
-import { ShareCoordinator } from './share-groups/state/share-coordinator.ts';
-import { shareCoordinatorConfig } from './share-groups/state/share-coordinator-config.ts';
+import { shareGroupConfig } from './coordinators/group/share/share-group-config.ts';
+import { ShareCoordinator } from './coordinators/share/share-coordinator.ts';
+import { shareCoordinatorConfig } from './coordinators/share/share-coordinator-config.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import type { MetadataDelta } from './metadata/metadata-delta.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { NodeConnections } from '../wire/net/node-connections.ts';
 import type { ReplicaManager } from './replication/replica-manager.ts';
 import type { Clock } from '../runtime/runtime.ts';
-import { ShareLeader } from './share-groups/delivery/share-leader.ts';
-import { ShareRequests } from './share-groups/delivery/share-requests.ts';
+import { ShareLeader } from './share-delivery/share-leader.ts';
+import { ShareRequests } from './share-delivery/share-requests.ts';
 import { ShareStateClient } from './share-state-client.ts';
 
 export type ShareServicesOptions = {

@@ -1,9 +1,9 @@
 // Reads and writes the state of share partitions at their share coordinators (KIP-932, Kafka's DefaultStatePersister).
 // Finds the coordinator, which can be this broker, and retries while coordinators move. Never rejects.
 
-import type { ShareCoordinator } from './share-groups/state/share-coordinator.ts';
-import { shareStateTopic } from './share-groups/state/share-coordinator.ts';
-import type { ShareStateStore } from './share-groups/state/share-state-store.ts';
+import type { ShareCoordinator } from './coordinators/share/share-coordinator.ts';
+import { shareStateTopic } from './coordinators/share/share-coordinator.ts';
+import type { ShareStateStore } from './coordinators/share/share-state-store.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { NodeConnections } from '../wire/net/node-connections.ts';
 import { ErrorCode, errorName } from '../wire/protocol/errors.ts';

@@ -13,7 +13,7 @@ import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.t
 import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
 import type { FirstTopic } from '../cluster/topics/first-topic.ts';
 import { Engine } from './engine.ts';
-import { programPlan } from '../rehearsal/probe/program-plan.ts';
+import { programPlan } from '../rehearsal/program/program-plan.ts';
 import { runDrillOnFreshCluster } from './run-drill.ts';
 import { runProbeOnFreshCluster, runProbeOnUsedCluster } from './run-probe.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';

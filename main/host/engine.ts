@@ -16,14 +16,14 @@ import { serveControl, type ControlRequest } from '../cluster/supervisor/control
 import { provideScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
-import { schemaHandlersOf } from '../cluster/schema-registry/absent-registry.ts';
-import type { SchemaRegistry } from '../cluster/schema-registry/schema-registry.ts';
+import { schemaHandlersOf } from '../registry/schema-handlers.ts';
+import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { bootstrapOf } from '../cluster/supervisor/topology.ts';
 import { placeOfRegistry } from './schema-registry-place.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
-import type { DrillWorld } from '../rehearsal/drills/drill-world.ts';
+import type { DrillWorld } from '../rehearsal/drill-world.ts';
 import type { ClusterNeeds, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
-import { faultHandlers } from '../cluster/faults/fault-handlers.ts';
+import { faultHandlers } from '../cluster/supervisor/fault-handlers.ts';
 import { ProbeHost } from '../rehearsal/probe/probe-host.ts';
 import { KeyLab } from '../rehearsal/labs/key-lab.ts';
 import { nodePrograms } from '../runtime/node/node-programs.ts';
@@ -218,7 +218,7 @@ export class Engine implements HostedCluster {
   async #provideSchemaRegistry(started: Promise<unknown>): Promise<void> {
     const { topology } = this.supervisor;
     if (topology.schemaRegistryPort === undefined) return;
-    const { SchemaRegistry } = await import('../cluster/schema-registry/schema-registry.ts');
+    const { SchemaRegistry } = await import('../registry/server/schema-registry.ts');
     await started;
     const place = placeOfRegistry(this.#runtime, topology, this.directory.tls);
     this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place });

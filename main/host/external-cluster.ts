@@ -25,8 +25,8 @@ import { TransactionAdmin } from '../cluster/admin/transaction-admin.ts';
 import { ClusterWatch } from '../cluster/external/cluster-watch.ts';
 import { connectionOf } from '../cluster/external/connection-settings.ts';
 import { encryptedNetwork } from '../cluster/external/tls-handshake.ts';
-import { schemaHandlersOf } from '../cluster/schema-registry/absent-registry.ts';
-import type { SchemaHandlers } from '../cluster/schema-registry/schema-screens.ts';
+import { schemaHandlersOf } from '../registry/schema-handlers.ts';
+import type { SchemaHandlers } from '../registry/schema-handlers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { presetViews } from '../rehearsal/presets/preset-measurements.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
@@ -233,7 +233,7 @@ export class ExternalCluster implements HostedCluster {
 /** The parsers of schemas are loaded for connections that have a registry. Throws ClusterError. */
 async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
-  const { openRegistry } = await import('../cluster/schema-registry/remote/open-registry.ts');
+  const { openRegistry } = await import('../registry/client/open-registry.ts');
   const clusterTls = connectionOf(settings, secrets).tls;
   return openRegistry({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }

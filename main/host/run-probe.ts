@@ -3,7 +3,7 @@
 import type { ProbeReport } from '../contract/probe-views.ts';
 import { ProbeRun, type ProbeRunOptions } from '../rehearsal/probe/probe-run.ts';
 import { makeProbeTopics, probeCluster } from '../rehearsal/probe/probe-topics.ts';
-import type { DrillWorld } from '../rehearsal/drills/drill-world.ts';
+import type { DrillWorld } from '../rehearsal/drill-world.ts';
 import { OwnChanges } from '../rehearsal/drills/own-changes.ts';
 import { Engine } from './engine.ts';
 

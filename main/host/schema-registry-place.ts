@@ -1,6 +1,6 @@
 // The address of a cluster's schema registry, the brokers that it uses, and its logins and certificates.
 
-import type { SchemaRegistryOptions, SecuredAddress } from '../cluster/schema-registry/schema-registry.ts';
+import type { SchemaRegistryOptions, SecuredAddress } from '../registry/server/schema-registry.ts';
 import { defaultClient, type TlsDirectory } from '../cluster/security/tls-material.ts';
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Runtime } from '../runtime/runtime.ts';

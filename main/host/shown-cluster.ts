@@ -7,7 +7,7 @@ import type { ActiveFault, ClusterDelta, ClusterView } from '../contract/views.t
 import type { WorkspaceFigures } from '../contract/workspace-views.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { externalBootstrapOf } from '../cluster/supervisor/topology.ts';
-import type { DrillWorld } from '../rehearsal/drills/drill-world.ts';
+import type { DrillWorld } from '../rehearsal/drill-world.ts';
 import { Veil } from '../rehearsal/incidents/veil.ts';
 import type { Clock, Timer } from '../runtime/runtime.ts';
 

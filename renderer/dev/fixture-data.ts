@@ -11,7 +11,7 @@ import { importAnswer } from '../../main/cluster/messages/import-records.ts';
 import { messageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
 import { configError } from '../../main/broker/metadata/configs/config-definition.ts';
-import { unpackRecords } from '../../main/core/packed-records.ts';
+import { unpackRecords } from '../../main/serde/records/packed-records.ts';
 import { topicConfigDefinitions } from '../../main/broker/metadata/configs/topic-config-definitions.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { RecordBatch } from '../../main/wire/records/record-batch.ts';

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import type { JournalEntry } from '../../main/contract/views.ts';
 import { families } from '../../main/rehearsal/timeline/journal-sentences.ts';
 import { anEvent } from './fixtures.test-data.ts';
-import { burstSentence } from '../text/burst-sentences.ts';
+import { burstSentence } from '../features/events/burst-sentences.ts';
 import { toBursts } from './bursts.ts';
-import { narrate } from './narrator.ts';
+import { narrate } from '../features/events/narrator.ts';
 
 const all = new Set(families);
 const killed: JournalEntry = { kind: 'process.killed', brokerId: 2, pid: 7 };

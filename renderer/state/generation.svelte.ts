@@ -2,7 +2,7 @@
 // its portion should: no timer of a hidden tab slows a run down, and nothing runs on when the page has gone.
 
 import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
-import { type Portion, runGeneration } from '../../main/core/generator/generation-run.ts';
+import { type Portion, runGeneration } from '../../main/serde/generator/generation-run.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
 export type GenerationChoices = {

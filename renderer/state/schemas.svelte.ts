@@ -1,7 +1,7 @@
 // Schemas that a person pasted or loaded, to read and write messages with. Kept in the browser: they are about the person's own
 // data, and no cluster knows them.
 
-import type { SavedSchema } from '../../main/core/decoders/schema-decoders.ts';
+import type { SavedSchema } from '../../main/serde/decoders/schema-decoders.ts';
 
 const storageKey = 'highwater.schemas';
 const schemasMax = 100;

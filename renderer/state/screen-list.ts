@@ -1,5 +1,5 @@
 // The list of all screens. Addresses, the side bar, the palette, the keyboard shortcuts and the desktop app's menu
-// derive from it. Pure. Icons and code are in views/screens.ts.
+// derive from it. Pure. Icons are in features/shell/screens.ts, loaders in views/screens.ts.
 
 /** What a person is doing: the side bar's groups. */
 export const tasks = [

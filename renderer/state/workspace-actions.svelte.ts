@@ -5,7 +5,7 @@ import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/co
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 import { formatBytes } from '../text/format.ts';
-import { losesDataOnStop } from '../text/workspace-words.ts';
+import { losesDataOnStop } from './workspace-words.ts';
 import { saveFile } from '../ui/save-file.ts';
 import type { Notices } from './notices.svelte.ts';
 

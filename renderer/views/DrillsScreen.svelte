@@ -8,7 +8,7 @@
   import ProbeReportPage from '../features/probe/ProbeReportPage.svelte';
   import ProbeTab from '../features/probe/ProbeTab.svelte';
   import OnCallStart from '../features/incidents/OnCallStart.svelte';
-  import OnCallRun from '../features/incidents/OnCallRun.svelte';
+  import OnCallRun from '../features/drills/OnCallRun.svelte';
   import { getPage } from '../state/context.ts';
   import { isDrillFile } from '../../main/contract/drill-source.ts';
   import { Loaded } from '../state/loaded.svelte.ts';

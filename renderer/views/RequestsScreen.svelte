@@ -17,9 +17,9 @@
   import RequestBar from '../features/requests/RequestBar.svelte';
   import RequestDetails from '../features/requests/RequestDetails.svelte';
   import { getModel, getPage } from '../state/context.ts';
-  import { RequestFeed } from '../state/request-feed.svelte.ts';
+  import { RequestFeed } from '../features/requests/request-feed.svelte.ts';
   import { formatBytes, formatClock, formatCount, formatDuration, plural, unknown } from '../text/format.ts';
-  import { outcomeText, tookMs } from '../text/request-words.ts';
+  import { outcomeText, tookMs } from '../features/requests/request-words.ts';
   import Button from '../ui/Button.svelte';
   import DataTable, { type Column } from '../ui/DataTable.svelte';
   import EmptyState from '../ui/EmptyState.svelte';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import { getPage } from '../state/context.ts';
-  import { workspaceBlocked, workspaceLook } from '../text/workspace-words.ts';
+  import { workspaceBlocked, workspaceLook } from '../state/workspace-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import PageHead from '../ui/PageHead.svelte';

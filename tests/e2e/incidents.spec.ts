@@ -4,7 +4,7 @@
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import { DrillLibrary } from '../../main/rehearsal/drills/drill-library.ts';
-import { chooseIncident } from '../../main/rehearsal/incidents/choose-incident.ts';
+import { chooseIncident } from '../../main/rehearsal/drills/choose-incident.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { goInPage } from '../support/go-in-page.ts';

@@ -4,7 +4,7 @@
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { decodeJson } from '../../main/core/record-text.ts';
+import { decodeJson } from '../../main/serde/records/record-text.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 

@@ -41,7 +41,7 @@ test('lines are imported as the preview shows them, each with what became of it'
 });
 
 const importFile = (name: string): string =>
-  fileURLToPath(new URL(`../../renderer/features/messages/import/fixtures/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 
 test('a file is imported once its open questions are answered', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/payments`);

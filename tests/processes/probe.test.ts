@@ -9,7 +9,7 @@ import type { ProbeReport } from '../../main/contract/probe-views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { runProbeOnUsedCluster } from '../../main/host/run-probe.ts';
 import type { ProbeRun } from '../../main/rehearsal/probe/probe-run.ts';
-import { programPlan } from '../../main/rehearsal/probe/program-plan.ts';
+import { programPlan } from '../../main/rehearsal/program/program-plan.ts';
 import { highwater } from '../support/cluster.ts';
 
 const service = fileURLToPath(new URL('./probed-service.mjs', import.meta.url));

@@ -347,14 +347,14 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'accepted-record-shared-again',
     bug: 'a member is told that a record is accepted before the share coordinator has it (KIP-932)',
-    file: 'main/broker/share-groups/delivery/share-partition.ts',
+    file: 'main/broker/share-delivery/share-partition.ts',
     from: 'const failure = await this.#write(stored);',
     to: 'const failure = noError;\n    void this.#write(stored);',
   },
   {
     name: 'share-state-not-read',
     bug: 'a new leader gives out from the start of the log what the share group is done with',
-    file: 'main/broker/share-groups/delivery/share-partition.ts',
+    file: 'main/broker/share-delivery/share-partition.ts',
     from: 'this.#records.load(start, stored.stateBatches);',
     to: 'this.#records.load(start, []);',
   },

@@ -3,7 +3,7 @@
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';
 import { wholeRecordBytes } from '../../main/contract/endpoints/messages.ts';
-import type { MessageRecord } from '../../main/core/record-text.ts';
+import type { MessageRecord } from '../../main/serde/records/record-text.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { recordOf } from '../../renderer/features/messages/message-parts.ts';
 import type { TestCluster } from './cluster.ts';

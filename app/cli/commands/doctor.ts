@@ -14,7 +14,7 @@ import {
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';
 import { parseBootstrap, type ConnectionSettings } from '../../../main/cluster/external/connection-settings.ts';
 import { certificatesOf, privateKeyOf } from '../../../main/cluster/external/given-certificates.ts';
-import { textOfFile } from '../../../main/core/file-text.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
 import type { PasswordCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
 import { commands } from '../command-table.ts';

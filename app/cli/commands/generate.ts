@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import type { InputOf } from '../../../main/contract/contract.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
-import { savedKindOf } from '../../../main/core/decoders/schema-decoders.ts';
+import { savedKindOf } from '../../../main/serde/decoders/schema-decoders.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { textOfFile } from '../../../main/core/file-text.ts';
-import { runGeneration } from '../../../main/core/generator/generation-run.ts';
-import { keySkews } from '../../../main/core/generator/key-skews.ts';
-import { templateExample } from '../../../main/core/generator/text-template.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
+import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
+import { keySkews } from '../../../main/serde/generator/key-skews.ts';
+import { templateExample } from '../../../main/serde/generator/text-template.ts';
 import { plural } from '../../../main/rehearsal/timeline/format.ts';
 import { endSignal } from '../end-signal.ts';
 import { openCluster, type OpenedCluster } from '../open-cluster.ts';

@@ -7,7 +7,7 @@ import { compileValue } from '../../../main/cluster/messages/filter-expression.t
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
 import { foundDrill } from '../../../main/rehearsal/probe/found-drill.ts';
-import { programPlan, type ProgramPlan } from '../../../main/rehearsal/probe/program-plan.ts';
+import { programPlan, type ProgramPlan } from '../../../main/rehearsal/program/program-plan.ts';
 import { probeHtml } from '../../../main/rehearsal/probe/report-html.ts';
 import { reportText, resultLine } from '../../../main/rehearsal/probe/report-text.ts';
 import { endSignal } from '../end-signal.ts';

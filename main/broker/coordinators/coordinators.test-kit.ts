@@ -30,7 +30,7 @@ import {
 } from '../replication/contract.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import type { ShareStateStore } from '../share-groups/state/share-state-store.ts';
+import type { ShareStateStore } from './share/share-state-store.ts';
 import { groupCoordinatorConfig } from './group/group-config.ts';
 import { GroupCoordinator, type FetchedOffsets } from './group/group-coordinator.ts';
 

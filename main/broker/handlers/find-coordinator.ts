@@ -2,7 +2,7 @@
 // Triggers creation of the internal topic if it is missing.
 
 import { offsetsTopic } from '../coordinators/group/group-coordinator.ts';
-import { shareStateTopic } from '../share-groups/state/share-coordinator.ts';
+import { shareStateTopic } from '../coordinators/share/share-coordinator.ts';
 import { transactionsTopic } from '../coordinators/transaction/transaction-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';

@@ -10,7 +10,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
-import type { ShareAccess } from '../share-groups/delivery/share-requests.ts';
+import type { ShareAccess } from '../share-delivery/share-requests.ts';
 import type { ShareServices } from '../share-services.ts';
 import { servesShareGroups } from './group-protocols.ts';
 import { LeaderHints } from './leader-hints.ts';

@@ -1,6 +1,6 @@
 // ShareGroupDescribe, version 1 (KIP-932). Without an authorizer every operation is allowed.
 
-import type { ShareGroups } from '../share-groups/membership/share-groups.ts';
+import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type {

@@ -3,7 +3,7 @@
 
 import type { Access } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
-import type { ShareGroups } from '../share-groups/membership/share-groups.ts';
+import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { route, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,7 +1,7 @@
 // Where partitions end for readers, asked of their leaders: for the lag of share groups, whose coordinator may lead
 // none of the partitions they read.
 
-import type { PartitionEnd } from '../share-groups/membership/share-groups.ts';
+import type { PartitionEnd } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { textOfFile } from '../../core/file-text.ts';
+import { textOfFile } from '../../serde/file-text.ts';
 import { createAuthority } from '../security/certificates.ts';
 import { certificatesOf, privateKeyOf } from './given-certificates.ts';
 

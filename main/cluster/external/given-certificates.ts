@@ -2,7 +2,7 @@
 // an unreadable file is not blamed on the broker.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { pemOfFile, pemOfText } from '../../core/pem.ts';
+import { pemOfFile, pemOfText } from '../../serde/client-config/pem.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;

@@ -2,7 +2,7 @@
 // with its key.
 
 import { createPrivateKey } from 'node:crypto';
-import { pemOfFile } from '../../core/pem.ts';
+import { pemOfFile } from '../../serde/client-config/pem.ts';
 import { openKeyStore, pemOf, trustedBy } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseExact } from '../../core/exact-json.ts';
+import { parseExact } from '../../serde/json/exact-json.ts';
 import { compileFilter, FilterError, type FilterScope } from './filter-expression.ts';
 
 const exact = parseExact('{"big":1669859068457630241,"price":1.10}') as object;

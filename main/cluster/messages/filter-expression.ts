@@ -4,7 +4,7 @@
 //   or, and, not · == != < <= > >= · contains startsWith endsWith matches in · + - * / % · ( ) [ , ]
 //   key value headers offset partition timestamp size · value.a.b[0] · headers["trace-id"] · exists(x) length(x) lower(x)
 
-import { ExactNumber, numberOf } from '../../core/exact-number.ts';
+import { ExactNumber, numberOf } from '../../serde/json/exact-number.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { compareWithSpan, spanOf } from './filter-moments.ts';
 import { FilterError, type Token, tokensOf } from './filter-tokens.ts';

@@ -1,6 +1,6 @@
 // How values of records are compared in expressions: numbers by all their digits, texts by their characters. Pure.
 
-import { compareNumbers, ExactNumber } from '../../core/exact-number.ts';
+import { compareNumbers, ExactNumber } from '../../serde/json/exact-number.ts';
 
 export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': equal,

@@ -2,9 +2,9 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
-import { messageGenerator, type MadeMessage } from '../../core/generator/message-generator.ts';
-import { InvalidSchema } from '../../core/schemas/invalid-schema.ts';
-import { ValueProblem } from '../../core/schemas/value-problem.ts';
+import { messageGenerator, type MadeMessage } from '../../serde/generator/message-generator.ts';
+import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
+import { ValueProblem } from '../../serde/schemas/value-problem.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';

@@ -8,7 +8,7 @@ import {
   refusalsOfOne,
   type ToldRecord,
 } from '../../contract/endpoints/messages.ts';
-import { type PackedRecord, unpackRecords } from '../../core/packed-records.ts';
+import { type PackedRecord, unpackRecords } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer } from './message-producer.ts';
 

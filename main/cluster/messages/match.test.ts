@@ -1,7 +1,7 @@
 // What the list shows can be found.
 
 import { expect, test } from 'vitest';
-import { decoderNamed } from '../../core/decoders/schema-decoders.ts';
+import { decoderNamed } from '../../serde/decoders/schema-decoders.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileMatch } from './match.ts';
 import { decodersOf } from './record-scope.ts';

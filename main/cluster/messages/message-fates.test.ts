@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { base64Of } from '../../core/bytes.ts';
-import { RecordPacker } from '../../core/packed-records.ts';
+import { RecordPacker } from '../../serde/records/packed-records.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';

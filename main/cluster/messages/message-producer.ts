@@ -4,7 +4,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import { bytesOfName } from '../../core/header-name.ts';
-import type { PackedRecord } from '../../core/packed-records.ts';
+import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
 import { type MessageOutputs, type ProducedRecord, refusalsOfOne } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';

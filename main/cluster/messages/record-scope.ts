@@ -2,11 +2,11 @@
 // are read when they are asked for, once. Pure.
 
 import { readableText } from '../../core/bytes.ts';
-import type { Decoded } from '../../core/decoders/decoders.ts';
-import { headerNaming, readingById, type RegisteredSchema } from '../../core/decoders/registry-decoder.ts';
-import { type Decoder, decoderNamed, type DecoderChoice, decoderOf } from '../../core/decoders/schema-decoders.ts';
-import { ExactNumber } from '../../core/exact-number.ts';
-import { parseExact, plainCharacters } from '../../core/exact-json.ts';
+import type { Decoded } from '../../serde/decoders/decoders.ts';
+import { headerNaming, readingById, type RegisteredSchema } from '../../serde/decoders/registry-decoder.ts';
+import { type Decoder, decoderNamed, type DecoderChoice, decoderOf } from '../../serde/decoders/schema-decoders.ts';
+import { ExactNumber } from '../../serde/json/exact-number.ts';
+import { parseExact, plainCharacters } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
 import { internalRecord } from './internal-records.ts';

@@ -17,7 +17,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { brokersSeeEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
-import { securedView } from '../security/secured-view.ts';
+import { securedView } from './secured-view.ts';
 import type { FreePorts } from './free-ports.ts';
 import { placeFurther } from './places.ts';
 import {

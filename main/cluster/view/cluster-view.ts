@@ -17,7 +17,7 @@ import type {
 import type { WorkspaceFigures } from '../../contract/workspace-views.ts';
 import { figuresOf } from '../../contract/partition-figures.ts';
 import { partitionName } from '../../core/ids.ts';
-import { groupView } from '../groups/group-view.ts';
+import { groupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, SeenGroup, SeenReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';

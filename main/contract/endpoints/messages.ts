@@ -2,8 +2,8 @@
 // answered: a live tail is a question that waits. So nothing in the engine belongs to a screen that has gone.
 
 import * as v from 'valibot';
-import { portionMax } from '../../core/generator/generation-run.ts';
-import { keySkews } from '../../core/generator/key-skews.ts';
+import { portionMax } from '../../serde/generator/generation-run.ts';
+import { keySkews } from '../../serde/generator/key-skews.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 
 const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
@@ -60,7 +60,7 @@ const partPlan = [
   }),
   v.object({ kind: v.literal('template'), template: v.pipe(v.string(), v.maxLength(templateMax)) }),
 ] as const;
-/** See main/core/generator/message-generator.ts. */
+/** See main/serde/generator/message-generator.ts. */
 const messagePlan = v.object({
   value: v.variant('kind', [...partPlan]),
   key: v.variant('kind', [
@@ -167,7 +167,7 @@ export const messageInputs = {
   /** Thousands of records at once, and an answer that does not grow with them. */
   'messages.import': v.object({
     topic,
-    /** Base64 of main/core/packed-records.ts. */
+    /** Base64 of main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
     /** Of so many at the beginning the answer says what became of each. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),

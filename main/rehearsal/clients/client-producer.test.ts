@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClientProducer, type SendOutcome } from './client-producer.ts';
-import { presetNamed, type ProducerSettings } from '../presets/presets.ts';
+import { presetNamed, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker, type Script } from './scripted-broker.test-kit.ts';
 
 /** A broker on node 1 whose answers are scripted, and a producer on node 2 of a simulated world. */

@@ -9,7 +9,7 @@ import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
-import type { ProducerSettings } from '../presets/presets.ts';
+import type { ProducerSettings } from './producer-presets.ts';
 import type { Settled } from './producer/producer-batch.ts';
 import { RecordAccumulator } from './producer/record-accumulator.ts';
 import { Sender, type ProducerEvent } from './producer/sender.ts';

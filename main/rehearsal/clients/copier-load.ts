@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { FinalLog } from '../delivery-checks/history.ts';
-import type { CopierPlan } from '../drills/drill-plan.ts';
+import type { CopierPlan } from './client-plans.ts';
 import { Copier, originOf, type CopierOptions } from './copier.ts';
 
 export type CopyCount = { readonly copies: number; readonly lost: number; readonly duplicated: number };

@@ -20,7 +20,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { Random, Runtime } from '../../runtime/runtime.ts';
-import type { CopierPlan } from '../drills/drill-plan.ts';
+import type { CopierPlan } from './client-plans.ts';
 
 export type CopierOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;

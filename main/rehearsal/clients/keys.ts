@@ -2,7 +2,7 @@
 // a composite key. Pure but for the random numbers it is given.
 
 import type { Random } from '../../runtime/runtime.ts';
-import type { KeysSetting } from '../drills/drill-file.ts';
+import type { KeysSetting } from './client-plans.ts';
 
 export type KeySource = () => Buffer | null;
 

@@ -6,8 +6,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Random, Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer, type ProducerEvent } from './client-producer.ts';
 import { nameToText, type HistoryEvent } from '../delivery-checks/history.ts';
-import type { KeysSetting } from '../drills/drill-file.ts';
-import type { ProducerPlan } from '../drills/drill-plan.ts';
+import type { KeysSetting, ProducerPlan } from './client-plans.ts';
 import { keySource, type KeySource, plainKey } from './keys.ts';
 
 /** One record's fate. Times on the machine's monotonic clock. */

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClientProducer, type ProducerEvent, type SendOutcome } from './client-producer.ts';
-import { presetNamed, type PresetName, type ProducerSettings } from '../presets/presets.ts';
+import { presetNamed, type PresetName, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
 /** Node 1 leads under epoch 3 until the test names another; a producer on node 9 writes a record every 20 ms. */

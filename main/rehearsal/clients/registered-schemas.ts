@@ -1,9 +1,9 @@
 // What a registry that starts anew would know: the schemas topic, read from its first record.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { schemasTopic } from '../../cluster/schema-registry/log/schemas-topic.ts';
-import { readRecord } from '../../cluster/schema-registry/state/records.ts';
-import { RegistryState } from '../../cluster/schema-registry/state/registry-state.ts';
+import { schemasTopic } from '../../registry/server/log/schemas-topic.ts';
+import { readRecord } from '../../registry/server/state/records.ts';
+import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
 import type { Registrar } from './registrar.ts';

@@ -3,9 +3,9 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientMark } from '../../contract/drill-views.ts';
-import { RegistryClient, isObject } from '../../cluster/schema-registry/remote/registry-client.ts';
+import { RegistryClient, isObject } from '../../registry/client/registry-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { RegistrarPlan } from '../drills/drill-plan.ts';
+import type { RegistrarPlan } from './client-plans.ts';
 
 export type RegistrarOptions = {
   readonly clock: Clock;

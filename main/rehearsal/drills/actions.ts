@@ -11,7 +11,7 @@ import type { Action, BrokerVerb, DrillPlan, Peer } from './drill-plan.ts';
 import { removeEarlierTopic } from './earlier-run.ts';
 import type { RunWorld } from './own-changes.ts';
 import type { Role } from './roles.ts';
-import { runTrial } from '../probe/trial.ts';
+import { runTrial } from '../program/trial.ts';
 
 export type Done = { readonly detail: string; readonly brokerId: number | null };
 

@@ -8,9 +8,9 @@ import { CopierLoad } from '../clients/copier-load.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { PacedProducer } from '../clients/paced-producer.ts';
 import { Registrar } from '../clients/registrar.ts';
-import { Subject } from '../probe/subject.ts';
+import { Subject } from '../program/subject.ts';
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillWorld } from './drill-world.ts';
+import type { DrillWorld } from '../drill-world.ts';
 
 /** The same said again within this time is one mark with a count. */
 const sameMarkMs = 1000;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { textOfFile } from '../../core/file-text.ts';
+import { textOfFile } from '../../serde/file-text.ts';
 import { DrillFileError, parseDrillFile } from './drill-file.ts';
 import { planDrill } from './plan-drill.ts';
 

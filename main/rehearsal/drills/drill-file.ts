@@ -260,7 +260,6 @@ export const drillSchema = v.pipe(
 );
 
 export type DrillFile = v.InferOutput<typeof drillSchema>;
-export type KeysSetting = v.InferOutput<typeof keys>;
 export type FileStep = DrillFile['steps'][number];
 export type FileWait = v.InferOutput<typeof wait>;
 export type Bound = v.InferOutput<typeof bound>;

@@ -2,7 +2,7 @@
 
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { textOfFile } from '../../core/file-text.ts';
+import { textOfFile } from '../../serde/file-text.ts';
 import { nearest } from '../../core/nearest.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';

@@ -3,10 +3,10 @@
 
 import type { CauseKind } from '../../contract/incident-views.ts';
 import type { Moment } from '../../contract/probe-views.ts';
-import type { ProgramPlan } from '../probe/program-plan.ts';
+import type { ProgramPlan } from '../program/program-plan.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
-import type { ProducerSettings } from '../presets/presets.ts';
-import type { Bound, DrillFile, KeysSetting } from './drill-file.ts';
+import type { CopierPlan, GroupPlan, KeysSetting, ProducerPlan, RegistrarPlan } from '../clients/client-plans.ts';
+import type { Bound, DrillFile } from './drill-file.ts';
 import type { Role } from './roles.ts';
 
 export type PartitionName = { readonly topic: string; readonly partition: number };
@@ -76,57 +76,6 @@ export type Step = {
   readonly as: string | null;
   /** A sentence; the file's own note where it has one. */
   readonly text: string;
-};
-
-export type ProducerPlan = {
-  readonly name: string;
-  readonly topic: string;
-  readonly preset: string;
-  readonly settings: ProducerSettings;
-  readonly rate: number;
-  readonly keys: KeysSetting;
-  readonly valueBytes: number;
-  readonly atStart: boolean;
-};
-
-export type GroupPlan = {
-  readonly name: string;
-  readonly topic: string;
-  readonly members: number;
-  /** `consumer`: KIP-848, where the coordinator assigns. */
-  readonly protocol: 'classic' | 'consumer';
-  readonly assignor: 'range' | 'cooperative-sticky';
-  readonly sessionTimeoutMs: number;
-  readonly workPerRecordMs: number;
-  readonly isolation: 'read_uncommitted' | 'read_committed';
-  /** auto.offset.reset: where it begins without a committed offset. */
-  readonly offsetReset: 'earliest' | 'latest';
-  /** Another thread does the work: poll and auto-commit go on meanwhile. */
-  readonly worksInBackground: boolean;
-  /** max.poll.interval.ms; null: its application may take as long as it likes. */
-  readonly maxPollIntervalMs: number | null;
-  /** The topic for records that its programs can't handle. */
-  readonly deadLetters: string | null;
-};
-
-/** A read-process-write program. */
-export type CopierPlan = {
-  readonly name: string;
-  readonly from: string;
-  readonly to: string;
-  readonly mode: 'at-most-once' | 'at-least-once' | 'exactly-once';
-  /** Records a turn. */
-  readonly batch: number;
-  readonly transactionTimeoutMs: number;
-  readonly atStart: boolean;
-};
-
-/** A program that registers new versions of its schema. */
-export type RegistrarPlan = {
-  readonly name: string;
-  readonly subject: string;
-  /** Versions a second. */
-  readonly rate: number;
 };
 
 export type TopicPlan = {

@@ -1,7 +1,7 @@
 // A cluster that is made for one drill or probe and gone afterwards, as whoever hosts clusters gives it.
 
 import type { DrillPlan } from './drill-plan.ts';
-import type { DrillWorld } from './drill-world.ts';
+import type { DrillWorld } from '../drill-world.ts';
 
 export type ClusterNeeds = Pick<DrillPlan, 'brokers' | 'profile' | 'configs' | 'schemaRegistry'>;
 

@@ -3,8 +3,7 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
-import { isMomentRun } from '../probe/kept-probes.ts';
-import { runFileEnding, runFromText, runToText } from './run-file.ts';
+import { isMomentRun, runFileEnding, runFromText, runToText } from './run-file.ts';
 
 /** The oldest goes first. */
 const runsKeptMax = 40;

@@ -61,3 +61,7 @@ function parseLine(line: string, where: string, number: number): { type: string;
     throw new ClusterError('BAD_RUN', `${where}, line ${number} can’t be read`, null, error);
   }
 }
+
+/** No drill's name has a dot, so its runs can't be taken for these. */
+export const momentRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
+export const isMomentRun = (runId: string): boolean => runId.startsWith('probe.');

@@ -8,7 +8,7 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { ClientProducer } from '../clients/client-producer.ts';
 import { nameToText } from '../delivery-checks/history.ts';
-import { presetNamed, presets } from '../presets/presets.ts';
+import { presetNamed, presets } from '../clients/producer-presets.ts';
 
 export type StreamProducerOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;

@@ -16,7 +16,7 @@ import {
   propertyNames,
   type ProducerPreset,
   type SettingName,
-} from './presets.ts';
+} from '../clients/producer-presets.ts';
 
 export type PresetMeasurementsOptions = {
   readonly runtime: Runtime;

@@ -10,7 +10,7 @@ import { pause } from '../../runtime/pause.ts';
 import { readTopic } from '../clients/read-topic.ts';
 import { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import { LatencySample } from './latency-sample.ts';
-import type { ProducerPreset } from './presets.ts';
+import type { ProducerPreset } from '../clients/producer-presets.ts';
 import { numberOf, TrialLoad, type TrialLoadOptions } from './trial-load.ts';
 import { createTrialTopic, deleteTrialTopic, minInSyncReplicas, trialPartitions } from './trial-topic.ts';
 

@@ -7,7 +7,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ClientProducer, type SendOutcome } from '../clients/client-producer.ts';
 import type { RecordLedger } from '../delivery-checks/record-ledger.ts';
 import type { LatencySample } from './latency-sample.ts';
-import type { ProducerPreset } from './presets.ts';
+import type { ProducerPreset } from '../clients/producer-presets.ts';
 
 export type TrialLoadOptions = {
   readonly runtime: Runtime;

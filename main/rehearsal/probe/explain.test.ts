@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Moment, RecordFate } from '../../contract/probe-views.ts';
-import type { Commit } from './conversation.ts';
+import type { Commit } from '../program/conversation.ts';
 import { causeOf, habitOf, type Evidence } from './explain.ts';
-import type { FedRecord } from './record-feed.ts';
-import type { Copy } from './results.ts';
+import type { FedRecord } from '../program/record-feed.ts';
+import type { Copy } from '../program/results.ts';
 
 const killed: Moment = { disturbance: 'kill', api: 'OffsetCommit', when: 'after' };
 const fed = (offset: number): FedRecord => ({ id: `r${offset}`, number: offset, partition: 0, sentMs: 0, offset });

@@ -2,11 +2,11 @@
 // evidence does not show is not claimed. Pure.
 
 import type { Finding, Moment, MomentResult, RecordFate } from '../../contract/probe-views.ts';
-import type { Commit } from './conversation.ts';
+import type { Commit } from '../program/conversation.ts';
 import { adviceFor, type CauseName } from './advice.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import type { FedRecord } from './record-feed.ts';
-import type { Copy } from './results.ts';
+import type { FedRecord } from '../program/record-feed.ts';
+import type { Copy } from '../program/results.ts';
 
 /** How the program orders its two writes while nothing disturbs it. */
 export type Habit = 'commits first' | 'writes first' | 'in transactions' | 'never commits';

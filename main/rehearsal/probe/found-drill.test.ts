@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { planDrill } from '../drills/plan-drill.ts';
 import { foundDrill } from './found-drill.ts';
-import { recordDefault, type ProgramPlan } from './program-plan.ts';
+import { recordDefault, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
 import { reportText } from './report-text.ts';
 

@@ -3,7 +3,7 @@
 import { stringify } from 'yaml';
 import type { DeliveryPromise, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
-import { recordDefault, type ProgramPlan } from './program-plan.ts';
+import { recordDefault, type ProgramPlan } from '../program/program-plan.ts';
 
 export const promisedBounds: Readonly<Record<DeliveryPromise, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },

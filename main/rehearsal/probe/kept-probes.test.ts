@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ProbeReport } from '../../contract/probe-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { KeptProbes, momentRunId } from './kept-probes.ts';
-import { programPlan } from './program-plan.ts';
+import { KeptProbes } from './kept-probes.ts';
+import { momentRunId } from '../drills/run-file.ts';
+import { programPlan } from '../program/program-plan.ts';
 
 test('the last ten are kept with their runs; files of others stay', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);

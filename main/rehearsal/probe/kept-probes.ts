@@ -7,7 +7,7 @@ import type { ProbeReport, ProbeSummary } from '../../contract/probe-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { runFileEnding, runToText } from '../drills/run-file.ts';
 import { verdictLine } from '../timeline/probe-words.ts';
-import type { ProgramPlan } from './program-plan.ts';
+import type { ProgramPlan } from '../program/program-plan.ts';
 
 export type KeptProbe = {
   readonly report: ProbeReport;
@@ -20,10 +20,6 @@ const ending = '.hwprobe.json';
 /** The oldest goes first, with its runs. */
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
-
-/** No drill's name has a dot, so its runs can't be taken for these. */
-export const momentRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
-export const isMomentRun = (runId: string): boolean => runId.startsWith('probe.');
 
 export class KeptProbes {
   readonly #disk: Disk;

@@ -12,13 +12,13 @@ import type {
 import type { DeliveryPromise, MomentResult } from '../../contract/probe-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
-import type { DrillWorld } from '../drills/drill-world.ts';
+import type { DrillWorld } from '../drill-world.ts';
 import { electionsOf } from '../drills/verdict/elections.ts';
 import { costText, momentText } from '../timeline/probe-words.ts';
 import { promisedBounds, sentence } from './found-drill.ts';
 import type { ProbeObserver } from './probe-run.ts';
-import type { ProgramPlan } from './program-plan.ts';
-import type { Subject } from './subject.ts';
+import type { ProgramPlan } from '../program/program-plan.ts';
+import type { Subject } from '../program/subject.ts';
 
 export type MomentRecorderOptions = {
   readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;

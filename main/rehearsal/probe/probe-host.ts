@@ -9,11 +9,12 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { OpenFreshCluster } from '../drills/fresh-cluster.ts';
 import { foundDrill, momentDrill } from './found-drill.ts';
-import { KeptProbes, momentRunId } from './kept-probes.ts';
+import { KeptProbes } from './kept-probes.ts';
+import { momentRunId } from '../drills/run-file.ts';
 import { MomentRecorder } from './moment-recorder.ts';
 import { ProbeRun } from './probe-run.ts';
 import { makeProbeTopics, probeCluster } from './probe-topics.ts';
-import { programPlan, type ProgramPlan } from './program-plan.ts';
+import { programPlan, type ProgramPlan } from '../program/program-plan.ts';
 import { probeHtml } from './report-html.ts';
 
 export type ProbeHostOptions = {

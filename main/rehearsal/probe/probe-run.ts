@@ -10,12 +10,12 @@ import type {
   ProbeReport,
 } from '../../contract/probe-views.ts';
 import { causeOf, findingsOf, habitOf, type Habit } from './explain.ts';
-import { keeps } from './judge.ts';
+import { keeps } from '../program/judge.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { momentsOf } from './moments.ts';
-import type { ProgramPlan } from './program-plan.ts';
-import { Subject, type ProbeWorld } from './subject.ts';
-import { runTrial } from './trial.ts';
+import type { ProgramPlan } from '../program/program-plan.ts';
+import { Subject, type ProbeWorld } from '../program/subject.ts';
+import { runTrial } from '../program/trial.ts';
 import { untriedReason } from './untried.ts';
 
 export type ProbeRunOptions = {

@@ -8,7 +8,7 @@ import { apiVersionsApi } from '../../wire/protocol/messages/api-versions.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { makeProbeTopics } from './probe-topics.ts';
-import { programPlan } from './program-plan.ts';
+import { programPlan } from '../program/program-plan.ts';
 
 const address = { host: '127.0.0.1', port: 9092 };
 

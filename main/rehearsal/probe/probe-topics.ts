@@ -8,10 +8,10 @@ import { untilSeen } from '../../cluster/client/until-seen.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';
-import type { DrillWorld } from '../drills/drill-world.ts';
+import type { DrillWorld } from '../drill-world.ts';
 import type { ClusterNeeds } from '../drills/fresh-cluster.ts';
-import type { ProgramPlan } from './program-plan.ts';
-import { probeClientId } from './record-feed.ts';
+import type { ProgramPlan } from '../program/program-plan.ts';
+import { probeClientId } from '../program/record-feed.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
 /** ListOffsets' word for the end of a log. */

@@ -4,7 +4,7 @@
 import { lookup as resolve } from 'node:dns';
 import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { isIP, type LookupFunction } from 'node:net';
-import { isMetadataAddress } from '../../core/metadata-address.ts';
+import { isMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
 import { systemCode } from './disk-errors.ts';
 import { loadTls, messageOf } from './node-tls-context.ts';

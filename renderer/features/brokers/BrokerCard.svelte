@@ -14,7 +14,7 @@
     formatPercent,
     formatRate,
   } from '../../text/format.ts';
-  import { brokerLooks } from '../../text/standings.ts';
+  import { brokerLooks } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import Menu from '../../ui/Menu.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';

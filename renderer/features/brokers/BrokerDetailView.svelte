@@ -5,7 +5,7 @@
   import { isElsewhere } from '../../state/actions.ts';
   import { standingOf } from '../../state/matrix-rows.ts';
   import { formatBytes, plural } from '../../text/format.ts';
-  import { brokerLooks } from '../../text/standings.ts';
+  import { brokerLooks } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import Menu from '../../ui/Menu.svelte';

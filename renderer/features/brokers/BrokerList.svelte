@@ -13,7 +13,7 @@
     plural,
     unknown,
   } from '../../text/format.ts';
-  import { brokerLooks } from '../../text/standings.ts';
+  import { brokerLooks } from '../../state/standings.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

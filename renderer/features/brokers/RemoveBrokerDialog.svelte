@@ -1,7 +1,7 @@
 <!-- A broker leaves for good: what moves before it may go. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { bytesGone } from '../../text/deletion-sums.ts';
+  import { bytesGone } from '../topics/deletion-sums.ts';
   import { plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

@@ -19,9 +19,9 @@ import {
   verbTexts,
 } from '../../state/actions.ts';
 import type { Screen } from '../../state/screen.svelte.ts';
-import { blastRadius } from '../../state/blast-radius.ts';
+import { blastRadius } from './blast-radius.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
-import { blastSentences } from '../../text/blast-sentences.ts';
+import { blastSentences } from './blast-sentences.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 import { faultMenu } from './fault-menu.ts';
 

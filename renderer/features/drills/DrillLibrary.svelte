@@ -6,7 +6,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { levelWords, stateWords } from '../../text/drill-words.ts';
+  import { levelWords, stateWords } from './drill-words.ts';
   import { plural } from '../../text/format.ts';
   import { readText } from '../../text/read-text.ts';
   import Button from '../../ui/Button.svelte';

@@ -6,7 +6,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import type { TimedEvent } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { controllerOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
-  import { stateWords } from '../../text/drill-words.ts';
+  import { stateWords } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import Lanes from './Lanes.svelte';

@@ -3,7 +3,7 @@
   import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatWhen } from '../../text/date-time.ts';
-  import { stateWords } from '../../text/drill-words.ts';
+  import { stateWords } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

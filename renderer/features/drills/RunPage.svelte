@@ -11,10 +11,10 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes.ts';
-  import { RunReplay, storyOf } from '../../state/run-timeline.ts';
+  import { RunReplay, storyOf } from './run-timeline.ts';
   import { outageAt, outagesOf } from '../../../main/rehearsal/timeline/waterfall.ts';
   import { formatWhen } from '../../text/date-time.ts';
-  import { stateWords } from '../../text/drill-words.ts';
+  import { stateWords } from './drill-words.ts';
   import Button from '../../ui/Button.svelte';
   import IconButton from '../../ui/IconButton.svelte';
   import PageHead from '../../ui/PageHead.svelte';

@@ -6,7 +6,7 @@
   import { eventsMax } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type Burst, toBursts } from '../../state/bursts.ts';
-  import { burstSentence } from '../../text/burst-sentences.ts';
+  import { burstSentence } from './burst-sentences.ts';
   import { formatMoment } from '../../text/date-time.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
   import { families, familyNames, readingOf, type Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { timeOf } from '../../state/bursts.ts';
-  import { headlineOf } from '../../state/headline.ts';
-  import { narrate } from '../../state/narrator.ts';
+  import { headlineOf } from './headline.ts';
+  import { narrate } from './narrator.ts';
   import { formatMoment } from '../../text/date-time.ts';
   import { formatAge } from '../../text/format.ts';
   import { familyOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';

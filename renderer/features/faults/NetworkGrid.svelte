@@ -1,8 +1,8 @@
 <!-- Who reaches whom: one cell for each direction of each link. Cells are chosen by pointer or by keyboard, also several. -->
 <script lang="ts">
   import type { LinkCondition, LinkEnd } from '../../../main/core/link-conditions.ts';
-  import type { Link } from '../../state/network-plan.ts';
-  import { conditionText, endName } from '../../text/network-words.ts';
+  import type { Link } from './network-plan.ts';
+  import { conditionText, endName } from './network-words.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   type Props = {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { clearLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { networkOutlook } from '../../state/network-outlook.ts';
+  import { networkOutlook } from './network-outlook.ts';
   import {
     changedLinks,
     conditionOf,
@@ -11,10 +11,10 @@
     linkKey,
     linksOf,
     planFaults,
-  } from '../../state/network-plan.ts';
-  import { networkPresets } from '../../state/network-presets.ts';
+  } from './network-plan.ts';
+  import { networkPresets } from './network-presets.ts';
   import { plural } from '../../text/format.ts';
-  import { outlookSentences } from '../../text/network-words.ts';
+  import { outlookSentences } from './network-words.ts';
   import Button from '../../ui/Button.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';

@@ -1,8 +1,8 @@
 <!-- Fills a topic with made-up messages: by its schema or a template, at a rate, with the keys that one chooses. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { MessagePlan } from '../../../main/core/generator/message-generator.ts';
-  import type { KeySkew } from '../../../main/core/generator/key-skews.ts';
+  import type { MessagePlan } from '../../../main/serde/generator/message-generator.ts';
+  import type { KeySkew } from '../../../main/serde/generator/key-skews.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import CodeEditor from '../../ui/CodeEditor.svelte';

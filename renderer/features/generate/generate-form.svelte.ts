@@ -2,9 +2,9 @@
 
 import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { jsonMembers } from '../../../main/core/exact-json.ts';
-import type { MessagePlan, PartPlan } from '../../../main/core/generator/message-generator.ts';
-import { filledTemplate, templateExample } from '../../../main/core/generator/text-template.ts';
+import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
+import type { MessagePlan, PartPlan } from '../../../main/serde/generator/message-generator.ts';
+import { filledTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import { chance, SchemaWriter } from '../messages/produce/schema-writer.ts';
 import { subjectsFor } from '../messages/produce/subjects-for.ts';

@@ -1,6 +1,6 @@
 // Words for how the keys of made-up messages are spread.
 
-import { hotKeys, hotShare, type KeySkew } from '../../../main/core/generator/key-skews.ts';
+import { hotKeys, hotShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
 
 export const skewChoices: readonly { readonly value: KeySkew; readonly label: string }[] = [
   { value: 'even', label: 'Even' },

@@ -4,7 +4,7 @@ import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
 import { memberNames } from '../../../main/rehearsal/timeline/member-name.ts';
 import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-import type { Look } from '../../text/standings.ts';
+import type { Look } from '../../state/standings.ts';
 
 export function groupLook(state: string): Look {
   const known: Readonly<Record<string, Look>> = {

@@ -1,7 +1,7 @@
 <!-- What, and where: one of a list of choices with a place that fits it. For diagnoses and for repairs. -->
 <script lang="ts" generics="Kind extends string">
   import type { PlaceKind, Places } from '../../../main/contract/incident-views.ts';
-  import { placeText } from '../../text/incident-words.ts';
+  import { placeText } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 

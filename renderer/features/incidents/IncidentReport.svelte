@@ -8,7 +8,7 @@
     outcomeText,
   } from '../../../main/contract/incident-views.ts';
   import { lessonOf } from '../../../main/rehearsal/timeline/incident-lesson.ts';
-  import { afterText } from '../../text/incident-words.ts';
+  import { afterText } from './incident-words.ts';
   import Outcome from '../../ui/Outcome.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';
 

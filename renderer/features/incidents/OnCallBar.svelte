@@ -2,7 +2,7 @@
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import { getPage } from '../../state/context.ts';
-  import { formatWatch } from '../../text/incident-words.ts';
+  import { formatWatch } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
 
   const { actions, drills, router } = getPage();

@@ -4,7 +4,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { gradeWords } from '../../text/incident-words.ts';
+  import { gradeWords } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

@@ -17,8 +17,8 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { stateWords } from '../../text/drill-words.ts';
-  import { ledgerEquation, ledgerWord } from '../../text/ledger-sentences.ts';
+  import { stateWords } from '../drills/drill-words.ts';
+  import { ledgerEquation, ledgerWord } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';

@@ -3,7 +3,7 @@
   import { loadOf, partitionsOf, plainCure } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
   import { getPage } from '../../state/context.ts';
-  import { plainCureSentence, priceOf } from '../../text/lab-sentences.ts';
+  import { plainCureSentence, priceOf } from './lab-sentences.ts';
   import EmptyState from '../../ui/EmptyState.svelte';
   import KeyLookup from './KeyLookup.svelte';
   import { ranges, readCure, readSetup } from './key-setup.ts';

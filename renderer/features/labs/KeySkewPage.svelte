@@ -5,7 +5,7 @@
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { KeyLabFeed } from '../../state/key-lab-feed.svelte.ts';
+  import { KeyLabFeed } from './key-lab-feed.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import PageHead from '../../ui/PageHead.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

@@ -5,7 +5,7 @@
   import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatCount, formatDuration, formatPercent, formatRate, plural, unknown } from '../../text/format.ts';
-  import { priceOf, runSentence } from '../../text/lab-sentences.ts';
+  import { priceOf, runSentence } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';

@@ -5,7 +5,7 @@
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, listed, unknown } from '../../text/format.ts';
-  import { bucketWords, ledgerEquation } from '../../text/ledger-sentences.ts';
+  import { bucketWords, ledgerEquation } from './ledger-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

@@ -5,7 +5,7 @@
   import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { getPage } from '../../state/context.ts';
   import { formatPercent, unknown } from '../../text/format.ts';
-  import { loadSentence } from '../../text/lab-sentences.ts';
+  import { loadSentence } from './lab-sentences.ts';
   import Button from '../../ui/Button.svelte';
   import PanelHead from '../../ui/PanelHead.svelte';
   import Tiles, { type Tile } from '../../ui/Tiles.svelte';

@@ -16,7 +16,7 @@
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { stateWords } from '../../text/drill-words.ts';
+  import { stateWords } from '../drills/drill-words.ts';
   import { formatDuration, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

@@ -4,7 +4,7 @@
   import { isOffline, isUnderReplicated, preferredLeader, refusesWrites, replicaOn } from '../../state/matrix-rows.ts';
   import { formatCount, formatRate, isrText, listed } from '../../text/format.ts';
   import { createFlash } from '../../ui/flash.ts';
-  import EpochMark from './EpochMark.svelte';
+  import EpochMark from '../quorum/EpochMark.svelte';
   import ReplicaCell from './ReplicaCell.svelte';
 
   type Props = {

@@ -11,7 +11,7 @@
     frozenReplicaLook,
     type Look,
     replicaLooks,
-  } from '../../text/standings.ts';
+  } from '../../state/standings.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 

@@ -4,7 +4,7 @@
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import { shownName } from '../../../main/core/header-name.ts';
-  import { pretty } from '../../../main/core/decoders/decoders.ts';
+  import { pretty } from '../../../main/serde/decoders/decoders.ts';
   import { type Decoders, type Part, readHeader, readPart, shownText, timestampText } from './message-parts.ts';
   import { diffLines, linesMax } from './line-diff.ts';
 

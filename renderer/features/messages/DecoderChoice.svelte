@@ -1,6 +1,6 @@
 <!-- As what keys or values are read. -->
 <script lang="ts">
-  import type { Decoder } from '../../../main/core/decoders/schema-decoders.ts';
+  import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import type { Part } from './message-parts.ts';
 
   type Props = {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { getPage } from '../../state/context.ts';
-  import type { MessageFeed } from '../../state/message-feed.svelte.ts';
+  import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

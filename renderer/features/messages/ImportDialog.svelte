@@ -10,7 +10,7 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import { FileImport } from './import/file-import.svelte.ts';
-  import type { ShownRecord } from './import/import-job.ts';
+  import type { ShownRecord } from '../../../main/serde/import/import-job.ts';
   import ImportFoot from './import/ImportFoot.svelte';
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportQuestions from './import/ImportQuestions.svelte';

@@ -10,8 +10,8 @@
   import { type MessageView, registeredMax } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type FeedFrom, type FeedQuestion, MessageFeed, messagesKeptMax } from '../../state/message-feed.svelte.ts';
-  import { RegistrySchemas } from '../../state/registry-schemas.svelte.ts';
+  import { type FeedFrom, type FeedQuestion, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
+  import { RegistrySchemas } from './registry-schemas.svelte.ts';
   import { fieldTime, isToday } from '../../text/date-time.ts';
   import { typedTime, zoneText } from '../../text/time-zone.ts';
   import { formatClock, formatCount, plural, pluralEstimate } from '../../text/format.ts';
@@ -36,8 +36,8 @@
   import ProduceDialog from './ProduceDialog.svelte';
   import { draftOf, emptyDraft, type RecordDraft } from './record-draft.ts';
   import { readBySchemas } from './produce/read-by-schemas.ts';
-  import { readingById } from '../../../main/core/decoders/registry-decoder.ts';
-  import { allDecoders, choiceOf, type Decoder, decoderNamed } from '../../../main/core/decoders/schema-decoders.ts';
+  import { readingById } from '../../../main/serde/decoders/registry-decoder.ts';
+  import { allDecoders, choiceOf, type Decoder, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
   import { wholeMessage } from './whole-messages.ts';

@@ -1,7 +1,7 @@
 <!-- A message's key or value in its row. Beside the value stands what else there is to say: headers, its transaction. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-  import type { Decoder } from '../../../main/core/decoders/schema-decoders.ts';
+  import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import { shownName } from '../../../main/core/header-name.ts';
   import Badge from '../../ui/Badge.svelte';
   import { linePart, type Part } from './message-parts.ts';

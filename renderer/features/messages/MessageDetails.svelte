@@ -17,11 +17,11 @@
   import Segmented from '../../ui/Segmented.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
-  import type { Decoded } from '../../../main/core/decoders/decoders.ts';
-  import { indentJson, plainCharacters } from '../../../main/core/exact-json.ts';
+  import type { Decoded } from '../../../main/serde/decoders/decoders.ts';
+  import { indentJson, plainCharacters } from '../../../main/serde/json/exact-json.ts';
   import { readHeader, readPart, shownText, timestampText, utcText } from './message-parts.ts';
   import { wholeMessage } from './whole-messages.ts';
-  import type { Decoder } from '../../../main/core/decoders/schema-decoders.ts';
+  import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
 
   type Props = {
     topic: string;

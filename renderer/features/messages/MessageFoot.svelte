@@ -1,8 +1,8 @@
 <!-- Below the list: how much is shown, which range was looked at, what could not be, and the way on. -->
 <script lang="ts">
-  import type { MessageFeed } from '../../state/message-feed.svelte.ts';
+  import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
-  import { searchedRange } from '../../text/searched-range.ts';
+  import { searchedRange } from './searched-range.ts';
   import Button from '../../ui/Button.svelte';
 
   type Props = {

@@ -1,6 +1,6 @@
 <!-- Where messages would be: why there are none, what was looked at and what was not, and the way on. -->
 <script lang="ts">
-  import type { MessageFeed } from '../../state/message-feed.svelte.ts';
+  import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

@@ -7,7 +7,7 @@
   import { errorMessage } from '../../../main/core/error-message.ts';
   import { partitionOfKey } from '../../../main/rehearsal/labs/models/key-load.ts';
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
-  import type { EncoderName } from '../../../main/core/decoders/decoders.ts';
+  import type { EncoderName } from '../../../main/serde/decoders/decoders.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -22,7 +22,7 @@
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
   import SchemasDialog from './SchemasDialog.svelte';
-  import type { SavedSchema } from '../../../main/core/decoders/schema-decoders.ts';
+  import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
   import { type Naming, SchemaWriter } from './produce/schema-writer.ts';

@@ -13,7 +13,7 @@
     savedKindOf,
     type SavedSchema,
     savedKindWords,
-  } from '../../../main/core/decoders/schema-decoders.ts';
+  } from '../../../main/serde/decoders/schema-decoders.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: (name: string) => void } = $props();
   const { schemas } = getPage();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { base64Of, bytesOfUtf8 } from '../../../main/core/bytes.ts';
-import { decoderNamed } from '../../../main/core/decoders/schema-decoders.ts';
+import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
 import { type ExportFormat, exportForm } from './export-messages.ts';
 
 const encoded = (text: string): string => base64Of(bytesOfUtf8(text));

@@ -1,8 +1,8 @@
-// Messages as files. JSON and CSV hold every byte and can be imported again (main/core/record-text.ts says how); values as
+// Messages as files. JSON and CSV hold every byte and can be imported again (main/serde/records/record-text.ts says how); values as
 // they are hold nothing else. Pure; the caller saves.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { csvHead, encodeCsv, encodeJson } from '../../../main/core/record-text.ts';
+import { csvHead, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
 import { type Decoders, decodedParts, readsText, recordOf } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';

@@ -8,7 +8,7 @@ import {
   type MessageView,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
-import type { FeedQuestion } from '../../state/message-feed.svelte.ts';
+import type { FeedQuestion } from './message-feed.svelte.ts';
 import type { ExportForm } from './export-messages.ts';
 import { inLogOrder } from './log-order.ts';
 import { wholeMessages } from './whole-messages.ts';

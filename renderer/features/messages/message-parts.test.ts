@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { base64Of } from '../../../main/core/bytes.ts';
-import { decoderNamed } from '../../../main/core/decoders/schema-decoders.ts';
+import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
 import { linePart, timestampText } from './message-parts.ts';
 
 test('a timestamp that is not a date is its number', () => {

@@ -3,12 +3,12 @@
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
-import { type Decoded, decode } from '../../../main/core/decoders/decoders.ts';
-import { headerNaming } from '../../../main/core/decoders/registry-decoder.ts';
-import type { Decoder } from '../../../main/core/decoders/schema-decoders.ts';
-import { plainCharacters } from '../../../main/core/exact-json.ts';
+import { type Decoded, decode } from '../../../main/serde/decoders/decoders.ts';
+import { headerNaming } from '../../../main/serde/decoders/registry-decoder.ts';
+import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
+import { plainCharacters } from '../../../main/serde/json/exact-json.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
-import type { DecodedParts, PlacedRecord } from '../../../main/core/record-text.ts';
+import type { DecodedParts, PlacedRecord } from '../../../main/serde/records/record-text.ts';
 import type { Timestamp } from '../../../main/core/timestamp.ts';
 import { formatDateTime } from '../../text/date-time.ts';
 

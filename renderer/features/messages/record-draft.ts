@@ -2,9 +2,9 @@
 // edited go out as they came, whatever text the form shows for them. Pure.
 
 import { hexOf, readableText } from '../../../main/core/bytes.ts';
-import { decode, encode, type EncoderName } from '../../../main/core/decoders/decoders.ts';
-import { schemaHeaders } from '../../../main/core/decoders/registry-decoder.ts';
-import type { MessageRecord } from '../../../main/core/record-text.ts';
+import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
+import { schemaHeaders } from '../../../main/serde/decoders/registry-decoder.ts';
+import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
 import type { NamedPart, Naming, SchemaWriter } from './produce/schema-writer.ts';
 
 export type PartDraft = {

@@ -26,7 +26,7 @@ import type { ClusterModel } from '../../state/cluster-model.ts';
 import type { Page } from '../../state/context.ts';
 import { preferredLeader } from '../../state/matrix-rows.ts';
 import { plural } from '../../text/format.ts';
-import { screenOf, screens } from '../../views/screens.ts';
+import { screenIcons, screens } from '../shell/screens.ts';
 import { brokerMenu } from '../brokers/broker-menu.ts';
 import type { Command } from './command.ts';
 import { screenButtons } from './screen-buttons.ts';
@@ -85,7 +85,7 @@ function drillCommands({ cluster, router }: Page): Command[] {
     group: 'Drills',
     label: `Drill: ${title}`,
     hint: teaches,
-    icon: screenOf('drills').icon,
+    icon: screenIcons.drills,
     run: () => router.go('drills', [name]),
   }));
 }

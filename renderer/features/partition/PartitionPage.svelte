@@ -14,7 +14,7 @@
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import NeedsLocal from '../shell/NeedsLocal.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from '../quorum/EpochMark.svelte';
   import DeleteRecordsDialog from '../topics/DeleteRecordsDialog.svelte';
   import UncleanElectionDialog from '../topics/UncleanElectionDialog.svelte';
   import ForecastTab from './ForecastTab.svelte';

@@ -5,13 +5,13 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { behindBy } from '../../state/matrix-rows.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
-  import { replicaLooks } from '../../text/standings.ts';
+  import { replicaLooks } from '../../state/standings.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from '../quorum/EpochMark.svelte';
   import { epochRows, spansOf } from './lineage.ts';
 
   type Props = {

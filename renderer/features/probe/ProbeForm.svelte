@@ -3,10 +3,10 @@
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { promises, type DeliveryPromise } from '../../../main/contract/probe-views.ts';
-  import { splitCommand } from '../../../main/core/command-line.ts';
+  import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { promiseWords, readEnvironment } from '../../text/probe-words.ts';
+  import { promiseWords, readEnvironment } from './probe-words.ts';
   import Button from '../../ui/Button.svelte';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';

@@ -9,7 +9,7 @@
   import Button from '../../ui/Button.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from './EpochMark.svelte';
   import { type Election, electionsOf } from './election-ladder.ts';
   import ElectionLadder from './ElectionLadder.svelte';
 

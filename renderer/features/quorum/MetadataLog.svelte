@@ -5,7 +5,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { formatMoment } from '../../text/date-time.ts';
   import { formatCount, plural } from '../../text/format.ts';
-  import { metadataSentence } from '../../text/metadata-sentences.ts';
+  import { metadataSentence } from './metadata-sentences.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import CloseButton from '../../ui/CloseButton.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';
@@ -15,7 +15,7 @@
   import SearchBox from '../../ui/SearchBox.svelte';
   import SplitPane from '../../ui/SplitPane.svelte';
   import Toolbar from '../../ui/Toolbar.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from './EpochMark.svelte';
 
   const { cluster, router } = getPage();
   const model = getModel();

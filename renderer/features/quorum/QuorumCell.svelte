@@ -3,10 +3,10 @@
   import { getPage, getModel } from '../../state/context.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { quorumLook } from '../../text/standings.ts';
+  import { quorumLook } from '../../state/standings.ts';
   import { createFlash } from '../../ui/flash.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from './EpochMark.svelte';
   import { sizeOf } from '../../ui/size-of.ts';
 
   const { node }: { node: QuorumView['nodes'][number] } = $props();

@@ -5,9 +5,9 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
-  import { quorumLook } from '../../text/standings.ts';
+  import { quorumLook } from '../../state/standings.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from './EpochMark.svelte';
 
   const { cluster } = getPage();
   const model = getModel();

@@ -8,7 +8,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { formatCount, formatDuration } from '../../text/format.ts';
-  import { givenUpText, meanwhileOf } from '../../text/held-words.ts';
+  import { givenUpText, meanwhileOf } from './held-words.ts';
   import Button from '../../ui/Button.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';

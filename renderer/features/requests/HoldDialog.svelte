@@ -5,7 +5,7 @@
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
   import type { MessageHold } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { brokerApis, clientApis } from '../../text/held-words.ts';
+  import { brokerApis, clientApis } from './held-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

@@ -1,7 +1,7 @@
 <!-- One request on the time axis that all visible ones share: what it waited for, in fills as well as in colours. -->
 <script lang="ts">
   import type { RequestView } from '../../../main/contract/request-views.ts';
-  import { phasesOf, timesText, tookMs } from '../../text/request-words.ts';
+  import { phasesOf, timesText, tookMs } from './request-words.ts';
 
   type Props = { request: RequestView; fromMs: number; toMs: number };
   const { request, fromMs, toMs }: Props = $props();

@@ -3,9 +3,9 @@
   import type { MessageField, RequestDetails, RequestView } from '../../../main/contract/request-views.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { adviceOn } from '../../text/error-advice.ts';
+  import { adviceOn } from './error-advice.ts';
   import { formatBytes, formatClock, formatDuration } from '../../text/format.ts';
-  import { outcomeText, phaseNames, phasesOf, tookMs } from '../../text/request-words.ts';
+  import { outcomeText, phaseNames, phasesOf, tookMs } from './request-words.ts';
   import Button from '../../ui/Button.svelte';
   import HexView from '../../ui/HexView.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';

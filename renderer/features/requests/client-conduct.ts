@@ -2,7 +2,7 @@
 // clients. Based on the requests that brokers received; failed connection attempts are not included. Pure.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { outcomeText, tookMs } from '../../text/request-words.ts';
+import { outcomeText, tookMs } from './request-words.ts';
 import { isFailed } from './request-filter.ts';
 
 export type Span = { readonly fromMs: number; readonly toMs: number };

@@ -1,7 +1,7 @@
 // Which requests are shown, by client, API, broker, outcome and words. Pure.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
-import { outcomeText } from '../../text/request-words.ts';
+import { outcomeText } from './request-words.ts';
 
 export type RequestFilter = {
   /** A ClientView's key; empty: all. */

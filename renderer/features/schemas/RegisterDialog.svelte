@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { SchemaCheck, SchemaKind, SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
-  import { indentJson } from '../../../main/core/exact-json.ts';
+  import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
   import { kindWords, readReferences } from '../../text/schema-words.ts';

@@ -1,6 +1,6 @@
 <!-- One subject: its versions with what changed in each, and the text of the chosen one. -->
 <script lang="ts">
-  import { indentJson } from '../../../main/core/exact-json.ts';
+  import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';

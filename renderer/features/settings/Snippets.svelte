@@ -3,8 +3,8 @@
   import { securityOf } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { snippet, snippetLanguages } from '../../text/client-snippets.ts';
-  import { registryOf } from '../../text/registry-snippets.ts';
+  import { snippet, snippetLanguages } from './client-snippets.ts';
+  import { registryOf } from './registry-snippets.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Field from '../../ui/Field.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';

@@ -3,7 +3,7 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStanding } from '../../state/cluster-standing.ts';
   import { formatDuration } from '../../text/format.ts';
-  import { clusterLooks, profileMeanings } from '../../text/standings.ts';
+  import { clusterLooks, profileMeanings } from '../../state/standings.ts';
   import CopyButton from '../../ui/CopyButton.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
   import WorkspaceSwitch from './WorkspaceSwitch.svelte';

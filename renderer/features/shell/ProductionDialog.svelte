@@ -1,7 +1,7 @@
 <!-- Asks for the cluster's name before a destructive action in production. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
-  import { changeWords } from '../../text/change-words.ts';
+  import { changeWords } from './change-words.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';

@@ -7,7 +7,7 @@
   import Sun from '@lucide/svelte/icons/sun';
   import { getPage } from '../../state/context.ts';
   import { tasks } from '../../state/screen-list.ts';
-  import { screens } from '../../views/screens.ts';
+  import { screens } from './screens.ts';
 
   const { drills, preferences, screen, router } = getPage();
   const themeNames = { system: 'as the system', dark: 'dark', light: 'light' } as const;

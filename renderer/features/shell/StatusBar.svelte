@@ -10,7 +10,7 @@
   import { formatTime } from '../../text/date-time.ts';
   import { formatAge, formatBytes, formatCount, formatDuration } from '../../text/format.ts';
   import { quorumWords } from '../../text/quorum-words.ts';
-  import { brokerLooks } from '../../text/standings.ts';
+  import { brokerLooks } from '../../state/standings.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';
 
   const { cluster, preferences } = getPage();

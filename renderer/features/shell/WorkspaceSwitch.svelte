@@ -3,7 +3,7 @@
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
   import Boxes from '@lucide/svelte/icons/boxes';
   import { getPage } from '../../state/context.ts';
-  import { environmentOf, workspaceLook } from '../../text/workspace-words.ts';
+  import { environmentOf, workspaceLook } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Menu, { type MenuItem } from '../../ui/Menu.svelte';
 

@@ -7,7 +7,7 @@
   import { topicTexts } from '../../../main/core/setting-texts/topics-and-groups.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
-  import { readableValue, topicConfigNotes } from '../../text/topic-configs.ts';
+  import { readableValue, topicConfigNotes } from './topic-configs.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
   import CloseButton from '../../ui/CloseButton.svelte';

@@ -5,7 +5,7 @@
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { readableValue } from '../../text/topic-configs.ts';
+  import { readableValue } from './topic-configs.ts';
   import Badge from '../../ui/Badge.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import EmptyState from '../../ui/EmptyState.svelte';

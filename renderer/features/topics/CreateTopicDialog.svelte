@@ -8,7 +8,7 @@
   import { Loaded } from '../../state/loaded.svelte.ts';
   import { plural } from '../../text/format.ts';
   import { readConfigLines } from '../../text/config-lines.ts';
-  import { readableValue } from '../../text/topic-configs.ts';
+  import { readableValue } from './topic-configs.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';

@@ -1,7 +1,7 @@
 <!-- Deleting topics can't be undone: the one question this screen asks, with its consequences. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { bytesGone, recordsGone } from '../../text/deletion-sums.ts';
+  import { bytesGone, recordsGone } from './deletion-sums.ts';
   import { listed, plural } from '../../text/format.ts';
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';

@@ -6,7 +6,7 @@
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { moveProgress, moveText } from '../../state/partition-moves.ts';
+  import { moveProgress, moveText } from './partition-moves.ts';
   import { formatByteRate, formatBytes, formatPercent, listed, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';

@@ -3,12 +3,12 @@
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';
   import { isLeaderless, isOffline, isUnderReplicated, preferredLeader } from '../../state/matrix-rows.ts';
-  import { moveProgress } from '../../state/partition-moves.ts';
+  import { moveProgress } from './partition-moves.ts';
   import { formatBytes, formatCount, formatPercent, formatRate, listed, unknown } from '../../text/format.ts';
-  import { copyingReplicaLook, deadLeaderLook, replicaLooks } from '../../text/standings.ts';
+  import { copyingReplicaLook, deadLeaderLook, replicaLooks } from '../../state/standings.ts';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';
   import StateGlyph from '../../ui/StateGlyph.svelte';
-  import EpochMark from '../matrix/EpochMark.svelte';
+  import EpochMark from '../quorum/EpochMark.svelte';
   import PartitionStrip from './PartitionStrip.svelte';
 
   type Props = { topic: string; partitions: readonly PartitionView[]; groups: readonly GroupView[] };

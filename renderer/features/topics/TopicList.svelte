@@ -5,11 +5,11 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { orderOf } from '../../state/cluster-model.ts';
   import { type Condition, conditionOf, nothingShown } from '../../state/matrix-rows.ts';
-  import { moveText } from '../../state/partition-moves.ts';
+  import { moveText } from './partition-moves.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { type TopicRow, TopicRows } from '../../state/topic-rows.ts';
+  import { type TopicRow, TopicRows } from './topic-rows.ts';
   import { formatCount, formatPercent, formatShort, plural } from '../../text/format.ts';
-  import { topicSum } from '../../text/topic-sums.ts';
+  import { topicSum } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';

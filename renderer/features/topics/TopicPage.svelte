@@ -4,10 +4,10 @@
   import { getModel, getPage } from '../../state/context.ts';
   import { isOffline } from '../../state/matrix-rows.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { topicRow } from '../../state/topic-rows.ts';
+  import { topicRow } from './topic-rows.ts';
   import { absenceText } from '../../text/external-words.ts';
   import { formatCount, formatPercent, plural } from '../../text/format.ts';
-  import { topicSum } from '../../text/topic-sums.ts';
+  import { topicSum } from './topic-sums.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';

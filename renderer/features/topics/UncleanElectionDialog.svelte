@@ -3,7 +3,7 @@
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';
   import { Loaded } from '../../state/loaded.svelte.ts';
-  import { lossOf, lossWords, totalLoss } from '../../text/election-losses.ts';
+  import { lossOf, lossWords, totalLoss } from './election-losses.ts';
   import { formatCount, plural, unknown } from '../../text/format.ts';
   import DataTable, { type Column } from '../../ui/DataTable.svelte';
   import Dialog from '../../ui/Dialog.svelte';

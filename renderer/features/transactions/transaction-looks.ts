@@ -1,6 +1,6 @@
 // The states of a transaction as its coordinator has them, in words. Pure.
 
-import type { Look } from '../../text/standings.ts';
+import type { Look } from '../../state/standings.ts';
 
 const looks: Readonly<Record<string, Look>> = {
   Ongoing: {

@@ -1,7 +1,7 @@
 <!-- The canvas of the workload's last minute, with the same figures as a table for those who don't see it. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
-  import { gapsSince, marksSince } from '../../state/workload-gaps.ts';
+  import { gapsSince, marksSince } from './workload-gaps.ts';
   import { historySpanMs } from '../../state/workload-history.ts';
   import { formatDuration, formatRate } from '../../text/format.ts';
   import { type ChartLook, drawChart } from './draw-chart.ts';

@@ -1,7 +1,7 @@
 // Draws the workload's last minute on a canvas: acknowledged and consumed per second, gaps without an
 // acknowledgement, and marks for faults and elections. Nothing here knows of Svelte.
 
-import type { Gap, Mark } from '../../state/workload-gaps.ts';
+import type { Gap, Mark } from './workload-gaps.ts';
 import type { WorkloadHistory } from '../../state/workload-history.ts';
 import { formatShort } from '../../text/format.ts';
 

@@ -3,7 +3,7 @@
   import { encrypts, environments, logsIn, securityProtocols } from '../../../main/contract/connection-views.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
-  import { ConnectionTesting } from '../../state/connection-test.svelte.ts';
+  import { ConnectionTesting } from './connection-test.svelte.ts';
   import { getPage } from '../../state/context.ts';
   import { environmentLooks, protocolMeanings } from '../../text/external-words.ts';
   import Button from '../../ui/Button.svelte';

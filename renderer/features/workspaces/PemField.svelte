@@ -2,8 +2,8 @@
 <script lang="ts">
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
-  import { textOfFile } from '../../../main/core/file-text.ts';
-  import { pemOfFile, pemOfText } from '../../../main/core/pem.ts';
+  import { textOfFile } from '../../../main/serde/file-text.ts';
+  import { pemOfFile, pemOfText } from '../../../main/serde/client-config/pem.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
 

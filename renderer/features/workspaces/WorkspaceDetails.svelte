@@ -9,9 +9,9 @@
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { profileMeanings } from '../../text/standings.ts';
+  import { profileMeanings } from '../../state/standings.ts';
   import { protocolMeanings } from '../../text/external-words.ts';
-  import { environmentOf, workspaceBlocked, workspaceLook } from '../../text/workspace-words.ts';
+  import { environmentOf, workspaceBlocked, workspaceLook } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import CopyButton from '../../ui/CopyButton.svelte';

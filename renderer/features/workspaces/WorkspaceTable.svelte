@@ -4,7 +4,7 @@
   import { getPage } from '../../state/context.ts';
   import { formatBytes, plural, unknown } from '../../text/format.ts';
   import { rateText } from '../../state/rate-sum.ts';
-  import { environmentOf, workspaceLook } from '../../text/workspace-words.ts';
+  import { environmentOf, workspaceLook } from '../../state/workspace-words.ts';
   import Badge from '../../ui/Badge.svelte';
   import Button from '../../ui/Button.svelte';
   import DataTable, { type Column, type Sort } from '../../ui/DataTable.svelte';

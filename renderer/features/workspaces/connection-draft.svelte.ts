@@ -11,9 +11,9 @@ import {
   type SecurityProtocol,
 } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
-import { type ClientConfig, readClientConfig } from '../../../main/core/client-config/client-config.ts';
-import type { StoreFile } from '../../../main/core/client-config/read-certificates.ts';
-import { textOfFile } from '../../../main/core/file-text.ts';
+import { type ClientConfig, readClientConfig } from '../../../main/serde/client-config/client-config.ts';
+import type { StoreFile } from '../../../main/serde/client-config/read-certificates.ts';
+import { textOfFile } from '../../../main/serde/file-text.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
 import { listed } from '../../text/format.ts';

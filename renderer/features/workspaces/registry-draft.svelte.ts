@@ -3,8 +3,8 @@
 import { leadsToSameRegistry, type RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
-import type { RegistryConfig } from '../../../main/core/client-config/read-registry.ts';
-import { withoutLogin } from '../../../main/core/client-config/read-registry.ts';
+import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
+import { withoutLogin } from '../../../main/serde/client-config/read-registry.ts';
 
 /** A registry that other connections have by name. */
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };

@@ -11,7 +11,7 @@ import Trash from '@lucide/svelte/icons/trash';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import { isSecretSetting } from '../../../main/core/secret-settings.ts';
 import type { WorkspaceActions } from '../../state/workspace-actions.svelte.ts';
-import { workspaceBlocked } from '../../text/workspace-words.ts';
+import { workspaceBlocked } from '../../state/workspace-words.ts';
 import type { MenuItem } from '../../ui/Menu.svelte';
 
 export function workspaceMenu(workspace: WorkspaceView, actions: WorkspaceActions): MenuItem[] {

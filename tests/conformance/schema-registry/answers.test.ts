@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { printJson } from '../../../main/core/json-tree.ts';
-import { Registry } from '../../../main/cluster/schema-registry/registry/registry.ts';
-import { RegistryError } from '../../../main/cluster/schema-registry/registry-error.ts';
-import { BareText } from '../../../main/cluster/schema-registry/server/route.ts';
-import { answerTo, registryRoutes } from '../../../main/cluster/schema-registry/server/routes.ts';
-import { readRecord, writeRecord, type RecordText } from '../../../main/cluster/schema-registry/state/records.ts';
-import { RegistryState } from '../../../main/cluster/schema-registry/state/registry-state.ts';
+import { printJson } from '../../../main/serde/json/json-tree.ts';
+import { Registry } from '../../../main/registry/server/operations/registry.ts';
+import { RegistryError } from '../../../main/registry/registry-error.ts';
+import { BareText } from '../../../main/registry/server/http/route.ts';
+import { answerTo, registryRoutes } from '../../../main/registry/server/http/routes.ts';
+import { readRecord, writeRecord, type RecordText } from '../../../main/registry/server/state/records.ts';
+import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { restCases, type RestCase } from './golden-cases.ts';
 
 /** Answers that differ on purpose. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ParsedSchema } from '../../../main/cluster/schema-registry/formats/parsed-schema.ts';
-import { parseSchema } from '../../../main/cluster/schema-registry/formats/parse-schema.ts';
+import type { ParsedSchema } from '../../../main/registry/formats/parsed-schema.ts';
+import { parseSchema } from '../../../main/registry/formats/parse-schema.ts';
 import { changeCases, type ChangeCase } from './golden-cases.ts';
 
 /** Verdicts that differ on purpose. */

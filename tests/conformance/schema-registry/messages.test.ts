@@ -1,9 +1,9 @@
 // Messages as Confluent's own serializers wrote them, written here from the same values: byte for byte the same.
 
 import { expect, test } from 'vitest';
-import { decoderNamed } from '../../../main/core/decoders/schema-decoders.ts';
-import { framed, schemaHeader } from '../../../main/core/schemas/framing.ts';
-import { messageWriter, writeJson } from '../../../main/core/schemas/message-writer.ts';
+import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
+import { framed, schemaHeader } from '../../../main/serde/schemas/framing.ts';
+import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { bytesCases, type BytesCase } from './golden-cases.ts';
 
 /** What the Protobuf schema refers to. */

@@ -4,7 +4,7 @@
 
 import type { ClusterEndpoint, InputOf } from '../../../main/contract/contract.ts';
 import { base64Of } from '../../../main/core/bytes.ts';
-import { RecordPacker } from '../../../main/core/packed-records.ts';
+import { RecordPacker } from '../../../main/serde/records/packed-records.ts';
 import { ExternalCluster } from '../../../main/host/external-cluster.ts';
 import { apis, latestStableVersion } from '../../../main/wire/protocol/api-keys.ts';
 import { FrameSplitter } from '../../../main/wire/protocol/framing.ts';

@@ -4,7 +4,7 @@ import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
-import { shareGroupConfig, type ShareGroupConfig } from '../../share-groups/membership/share-group-config.ts';
+import { shareGroupConfig, type ShareGroupConfig } from './share/share-group-config.ts';
 import { streamsGroupConfig, type StreamsGroupConfig } from './streams/streams-group-config.ts';
 import { knownAssignors } from './target-assignment.ts';
 

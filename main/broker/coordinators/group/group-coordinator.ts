@@ -42,7 +42,7 @@ import { heartbeatRefusal } from './heartbeat-refusal.ts';
 import type { GroupCoordinatorConfig } from './group-config.ts';
 import type { ClientIdentity } from './group-context.ts';
 import { type DescribedGroup, GroupMachine, type ListedGroup } from './group-machine.ts';
-import { ShareGroups, type ShareGroupsOptions } from '../../share-groups/membership/share-groups.ts';
+import { ShareGroups, type ShareGroupsOptions } from './share/share-groups.ts';
 import { StreamsGroups } from './streams/streams-groups.ts';
 import type { CommitTopics, FetchedTopic, OffsetQuery } from './group-offsets.ts';
 import { type GroupDecision, proofOfLeadership } from './group-records.ts';

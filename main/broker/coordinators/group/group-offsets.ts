@@ -14,7 +14,7 @@ import { type GroupDecision, type OffsetAndMetadata, offsetCommitRecord, offsetT
 import type { GroupRebalance } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
 import type { Layer, OffsetStore } from './offset-store.ts';
-import { ShareGroup } from '../../share-groups/membership/share-group.ts';
+import { ShareGroup } from './share/share-group.ts';
 
 /** One group's part of an OffsetFetch, whatever its version. */
 export type OffsetQuery = {

@@ -12,7 +12,7 @@ import type { ConsumerGroup } from './consumer-group.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { namedPartitions, partitionsOf } from './group-reports.ts';
 import type { Group } from './group-registry.ts';
-import { ShareGroup } from '../../share-groups/membership/share-group.ts';
+import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
 type Told = Extract<JournalEntry, { kind: 'group.memberHolds' }>['told'];

@@ -4,7 +4,7 @@
 import { assert } from '../../../core/assert.ts';
 import { ClassicGroup } from './classic-group.ts';
 import { ConsumerGroup } from './consumer-group.ts';
-import type { ShareGroup } from '../../share-groups/membership/share-group.ts';
+import type { ShareGroup } from './share/share-group.ts';
 import type { StreamsGroup } from './streams/streams-group.ts';
 
 export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;

@@ -8,7 +8,7 @@ import { ConsumerGroup } from './consumer-group.ts';
 import type { OwnedPartitions, TopicPartitions } from './consumer-group-member.ts';
 import type { OffsetStore } from './offset-store.ts';
 import type { Group, GroupRegistry } from './group-registry.ts';
-import { ShareGroup } from '../../share-groups/membership/share-group.ts';
+import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
 export type GroupChanges = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };

@@ -2,9 +2,9 @@
 // else is looked at, and no cloud machine is asked who it is.
 
 import { logsIn, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
-import { readClientConfig } from '../../../core/client-config/client-config.ts';
+import { readClientConfig } from '../../../serde/client-config/client-config.ts';
 import { errorMessage } from '../../../core/error-message.ts';
-import { textOfFile } from '../../../core/file-text.ts';
+import { textOfFile } from '../../../serde/file-text.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster-error.ts';

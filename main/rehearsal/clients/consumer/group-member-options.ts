@@ -4,7 +4,7 @@ import type { ClientMark } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
 import type { HistoryEvent } from '../../delivery-checks/history.ts';
-import type { GroupPlan } from '../../drills/drill-plan.ts';
+import type { GroupPlan } from '../client-plans.ts';
 
 export type GroupMemberOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;

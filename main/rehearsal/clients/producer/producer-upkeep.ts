@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer-id.ts';
-import type { ProducerSettings } from '../../presets/presets.ts';
+import type { ProducerSettings } from '../producer-presets.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
 
 export type ProducerUpkeepOptions = {

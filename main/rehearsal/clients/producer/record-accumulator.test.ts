@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { presetNamed, type ProducerSettings } from '../../presets/presets.ts';
+import { presetNamed, type ProducerSettings } from '../producer-presets.ts';
 import { RecordAccumulator } from './record-accumulator.ts';
 
 const place = { topic: 'orders', partition: 0 };

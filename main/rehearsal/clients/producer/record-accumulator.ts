@@ -2,7 +2,7 @@
 // for the memory of all, and the time at which a batch leaves.
 
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
-import type { ProducerSettings } from '../../presets/presets.ts';
+import type { ProducerSettings } from '../producer-presets.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import type { ProducerBatch, Settled } from './producer-batch.ts';
 

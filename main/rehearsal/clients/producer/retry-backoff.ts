@@ -1,7 +1,7 @@
 // How long a producer waits before it tries again: `retry.backoff.ms`, doubled with each attempt (KIP-580), ±20 %.
 
 import type { Random } from '../../../runtime/runtime.ts';
-import type { ProducerSettings } from '../../presets/presets.ts';
+import type { ProducerSettings } from '../producer-presets.ts';
 
 export function retryBackoffMs(
   { retryBackoffMs: firstMs, retryBackoffMaxMs: maxMs }: ProducerSettings,

@@ -8,7 +8,7 @@ import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
 import { mayHaveAppended, sequenceErrors } from '../../../wire/protocol/produce-answers.ts';
-import type { ProducerSettings } from '../../presets/presets.ts';
+import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { noSequence, type ProducerBatch } from './producer-batch.ts';

@@ -2,9 +2,16 @@
 
 import { compileValue } from '../../../cluster/messages/filter-expression.ts';
 import { errorMessage } from '../../../core/error-message.ts';
-import { presetNamed, presets, propertyNames, type ProducerSettings, type SettingName } from '../../presets/presets.ts';
-import { programPlan, type ProgramPlan } from '../../probe/program-plan.ts';
-import type { CopierPlan, GroupPlan, ProducerPlan, TopicPlan } from '../drill-plan.ts';
+import {
+  presetNamed,
+  presets,
+  propertyNames,
+  type ProducerSettings,
+  type SettingName,
+} from '../../clients/producer-presets.ts';
+import { programPlan, type ProgramPlan } from '../../program/program-plan.ts';
+import type { TopicPlan } from '../drill-plan.ts';
+import type { CopierPlan, GroupPlan, ProducerPlan } from '../../clients/client-plans.ts';
 import { durationMs } from '../drill-values.ts';
 import { texts, type Planning } from './planning.ts';
 

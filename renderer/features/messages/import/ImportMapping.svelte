@@ -1,10 +1,10 @@
 <!-- How the text of an import was read, and which column becomes which part of the record; all of it can be changed. -->
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
-  import { fileEncodings, type FileEncoding } from './decode-file.ts';
-  import type { FormKind } from './import-form.ts';
-  import type { Found } from './import-job.ts';
-  import type { FileChoices } from './read-file.ts';
+  import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';
+  import type { FormKind } from '../../../../main/serde/import/import-form.ts';
+  import type { Found } from '../../../../main/serde/import/import-job.ts';
+  import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
 
   type Props = { found: Found; isFile: boolean; onchange: (choices: FileChoices) => void };
   const { found, isFile, onchange }: Props = $props();

@@ -1,8 +1,8 @@
 <!-- What the text of an import leaves open. Nothing is written before it is answered. -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
-  import type { Found } from './import-job.ts';
-  import type { FileChoices } from './read-file.ts';
+  import type { Found } from '../../../../main/serde/import/import-job.ts';
+  import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
 
   type Props = { found: Found; onanswer: (choices: FileChoices) => void };
   const { found, onanswer }: Props = $props();

@@ -5,10 +5,10 @@ import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { Bridge } from '../../../../main/contract/contract.ts';
 import type { ProducedRecord } from '../../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../../main/core/bytes.ts';
-import { unpackRecords } from '../../../../main/core/packed-records.ts';
-import { shownText, type Found, type Portion, type ShownRecord } from './import-job.ts';
+import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
+import { shownText, type Found, type Portion, type ShownRecord } from '../../../../main/serde/import/import-job.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
-import type { FileChoices, Source } from './read-file.ts';
+import type { FileChoices, Source } from '../../../../main/serde/import/read-file.ts';
 import { limitsAt, pause, reasonOf, writePortion, type PortionOutcome } from './write-portion.ts';
 
 const refusedShownMax = 500;

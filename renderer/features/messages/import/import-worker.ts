@@ -2,8 +2,15 @@
 // one before at its next piece. Portions leave only as they are asked for, so that memory does not grow with the file.
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
-import { examine, portionsOf, type Counts, type Found, type Portion, type PortionPlan } from './import-job.ts';
-import type { FileChoices, FileView, Source } from './read-file.ts';
+import {
+  examine,
+  portionsOf,
+  type Counts,
+  type Found,
+  type Portion,
+  type PortionPlan,
+} from '../../../../main/serde/import/import-job.ts';
+import type { FileChoices, FileView, Source } from '../../../../main/serde/import/read-file.ts';
 
 export type ToWorker =
   | { readonly kind: 'examine'; readonly job: number; readonly source: Source; readonly choices: FileChoices }

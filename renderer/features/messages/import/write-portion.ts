@@ -4,7 +4,7 @@ import type { Bridge, OutputOf } from '../../../../main/contract/contract.ts';
 import { openFates } from '../../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Portion, PortionLimits } from './import-job.ts';
+import type { Portion, PortionLimits } from '../../../../main/serde/import/import-job.ts';
 
 const recordsMax = 5000;
 const portionsPerSecond = 5;

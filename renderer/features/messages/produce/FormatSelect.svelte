@@ -1,7 +1,7 @@
 <!-- How a key or a value is typed: as text, numbers, bytes, or by a schema, of the registry or pasted here. -->
 <script lang="ts">
-  import type { EncoderName } from '../../../../main/core/decoders/decoders.ts';
-  import { type SavedSchema, savedKindWords } from '../../../../main/core/decoders/schema-decoders.ts';
+  import type { EncoderName } from '../../../../main/serde/decoders/decoders.ts';
+  import { type SavedSchema, savedKindWords } from '../../../../main/serde/decoders/schema-decoders.ts';
   import type { PartDraft } from '../record-draft.ts';
   import { kindWords } from '../../../text/schema-words.ts';
   import type { ControlProps } from '../../../ui/Field.svelte';

@@ -1,9 +1,9 @@
 // A record that is produced again, with its parts as JSON of the schemas that they name. What is not edited keeps its bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
-import { guidOf, schemaHeaders, schemaIdOf } from '../../../../main/core/decoders/registry-decoder.ts';
-import type { SavedSchema } from '../../../../main/core/decoders/schema-decoders.ts';
-import { InvalidSchema } from '../../../../main/core/schemas/invalid-schema.ts';
+import { guidOf, schemaHeaders, schemaIdOf } from '../../../../main/serde/decoders/registry-decoder.ts';
+import type { SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
+import { InvalidSchema } from '../../../../main/serde/schemas/invalid-schema.ts';
 import { type HeaderDraft, type PartDraft, type RecordDraft, withSchema } from '../record-draft.ts';
 import { SchemaWriter } from './schema-writer.ts';
 

@@ -2,15 +2,15 @@
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
-import { extentOfValue, indentJson, isJson } from '../../../../main/core/exact-json.ts';
-import type { Random } from '../../../../main/core/generator/field-values.ts';
-import type { FormType } from '../../../../main/core/schemas/forms/form-type.ts';
-import type { MessageWriter } from '../../../../main/core/schemas/message-writer.ts';
-import type { ValuePath } from '../../../../main/core/schemas/value-problem.ts';
-import { printJson } from '../../../../main/core/json-tree.ts';
-import { framingBytes, pretty } from '../../../../main/core/decoders/decoders.ts';
-import { readingById } from '../../../../main/core/decoders/registry-decoder.ts';
-import { decoderNamed, protobufStart, type SavedSchema } from '../../../../main/core/decoders/schema-decoders.ts';
+import { extentOfValue, indentJson, isJson } from '../../../../main/serde/json/exact-json.ts';
+import type { Random } from '../../../../main/serde/generator/field-values.ts';
+import type { FormType } from '../../../../main/serde/schemas/forms/form-type.ts';
+import type { MessageWriter } from '../../../../main/serde/schemas/message-writer.ts';
+import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
+import { printJson } from '../../../../main/serde/json/json-tree.ts';
+import { framingBytes, pretty } from '../../../../main/serde/decoders/decoders.ts';
+import { readingById } from '../../../../main/serde/decoders/registry-decoder.ts';
+import { decoderNamed, protobufStart, type SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 
 /** `id` null: one that a person pasted, and that no registry knows. */
 export type Schema = Omit<SchemaForReading, 'id'> &
@@ -34,10 +34,10 @@ export type TextProblem = {
 };
 
 type Modules = {
-  readonly writing: typeof import('../../../../main/core/schemas/message-writer.ts');
-  readonly framing: typeof import('../../../../main/core/schemas/framing.ts');
-  readonly generating: typeof import('../../../../main/core/generator/value-generator.ts');
-  readonly forms: typeof import('../../../../main/core/schemas/forms/value-form.ts');
+  readonly writing: typeof import('../../../../main/serde/schemas/message-writer.ts');
+  readonly framing: typeof import('../../../../main/serde/schemas/framing.ts');
+  readonly generating: typeof import('../../../../main/serde/generator/value-generator.ts');
+  readonly forms: typeof import('../../../../main/serde/schemas/forms/value-form.ts');
 };
 
 export class SchemaWriter {
@@ -54,10 +54,10 @@ export class SchemaWriter {
   /** Throws InvalidSchema. */
   static async load(schema: Schema): Promise<SchemaWriter> {
     const [writing, framing, generating, forms] = await Promise.all([
-      import('../../../../main/core/schemas/message-writer.ts'),
-      import('../../../../main/core/schemas/framing.ts'),
-      import('../../../../main/core/generator/value-generator.ts'),
-      import('../../../../main/core/schemas/forms/value-form.ts'),
+      import('../../../../main/serde/schemas/message-writer.ts'),
+      import('../../../../main/serde/schemas/framing.ts'),
+      import('../../../../main/serde/generator/value-generator.ts'),
+      import('../../../../main/serde/schemas/forms/value-form.ts'),
     ]);
     return new SchemaWriter(schema, { writing, framing, generating, forms });
   }

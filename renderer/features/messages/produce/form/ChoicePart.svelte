@@ -1,8 +1,8 @@
 <!-- A value that may be of several types: which one, and the value. -->
 <script lang="ts">
-  import type { Json } from '../../../../../main/core/json-tree.ts';
-  import { blankOf, type ChoiceForm } from '../../../../../main/core/schemas/forms/form-type.ts';
-  import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+  import type { Json } from '../../../../../main/serde/json/json-tree.ts';
+  import { blankOf, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { InnerPart } from './part-props.ts';
   import { insideOf } from './problem-place.ts';
 

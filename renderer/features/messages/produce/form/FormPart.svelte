@@ -1,7 +1,7 @@
 <!-- One part of a value: what its type offers, or the value as JSON where it is of no such type. -->
 <script lang="ts">
-  import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/core/json-tree.ts';
-  import { blankOf, typedNumber } from '../../../../../main/core/schemas/forms/form-type.ts';
+  import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
+  import { blankOf, typedNumber } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import Button from '../../../../ui/Button.svelte';
   import ChoicePart from './ChoicePart.svelte';
   import ListPart from './ListPart.svelte';

@@ -3,9 +3,9 @@
   import { tick } from 'svelte';
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
-  import type { Json } from '../../../../../main/core/json-tree.ts';
-  import { blankOf, type FormType, isBroad } from '../../../../../main/core/schemas/forms/form-type.ts';
-  import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+  import type { Json } from '../../../../../main/serde/json/json-tree.ts';
+  import { blankOf, type FormType, isBroad } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import { formatCount } from '../../../../text/format.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';

@@ -2,9 +2,9 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
-  import type { Json, JsonObject } from '../../../../../main/core/json-tree.ts';
-  import { blankOf, type FormType } from '../../../../../main/core/schemas/forms/form-type.ts';
-  import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+  import type { Json, JsonObject } from '../../../../../main/serde/json/json-tree.ts';
+  import { blankOf, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';

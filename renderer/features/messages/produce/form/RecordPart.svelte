@@ -1,7 +1,7 @@
 <!-- The fields of a record, in the schema's order, and what the schema does not know. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
-  import { type Json, type JsonObject, printJson } from '../../../../../main/core/json-tree.ts';
+  import { type Json, type JsonObject, printJson } from '../../../../../main/serde/json/json-tree.ts';
   import {
     type FormField,
     isBroad,
@@ -9,8 +9,8 @@
     oddMembers,
     type RecordForm,
     withMember,
-  } from '../../../../../main/core/schemas/forms/form-type.ts';
-  import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+  } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
   import { insideOf } from './problem-place.ts';

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { errorMessage } from '../../../../../main/core/error-message.ts';
-  import { indentJson, isJson } from '../../../../../main/core/exact-json.ts';
-  import { parseJson, printJson, type Json } from '../../../../../main/core/json-tree.ts';
-  import { blankOf, type FormType } from '../../../../../main/core/schemas/forms/form-type.ts';
-  import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+  import { indentJson, isJson } from '../../../../../main/serde/json/exact-json.ts';
+  import { parseJson, printJson, type Json } from '../../../../../main/serde/json/json-tree.ts';
+  import { blankOf, type FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import FormPart from './FormPart.svelte';
   import type { PartProps } from './part-props.ts';
 

@@ -1,9 +1,9 @@
 // What each part of a form is given. Parts hold parts: whoever shows the whole says how one is shown, so that they need not know each other.
 
 import type { Snippet } from 'svelte';
-import type { Json } from '../../../../../main/core/json-tree.ts';
-import type { FormType } from '../../../../../main/core/schemas/forms/form-type.ts';
-import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+import type { Json } from '../../../../../main/serde/json/json-tree.ts';
+import type { FormType } from '../../../../../main/serde/schemas/forms/form-type.ts';
+import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
 export type PartProps = {
   readonly type: FormType;

@@ -1,6 +1,6 @@
 // Where a part of a value does not fit, seen from inside of it. Pure.
 
-import type { ValuePath } from '../../../../../main/core/schemas/value-problem.ts';
+import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
 /** Null: the problem is elsewhere. */
 export function insideOf(

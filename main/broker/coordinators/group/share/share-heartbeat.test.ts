@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { present } from '../../../../core/assert.ts';
+import { GroupHarness } from '../../coordinators.test-kit.ts';
+
+it('a group comes to rest though its topic was deleted and made again while nobody coordinated it', async () => {
+  const harness = await GroupHarness.create();
+  harness.createTopics({ jobs: 2 });
+  let memberEpoch = 0;
+  const beat = async (): Promise<number> => {
+    const shares = present(harness.coordinator.shares, 'share groups');
+    const answer = await harness.settle(
+      shares.heartbeat(
+        { clientId: 'client', clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: null },
+        { groupId: 'workers', memberId: 'a', memberEpoch, rackId: null, subscribedTopicNames: ['jobs'] },
+      ),
+    );
+    expect(answer.errorCode ?? 0).toBe(0);
+    // Longer than the time between two assignments.
+    await harness.world.runFor(5000);
+    return (memberEpoch = answer.memberEpoch ?? -1);
+  };
+  const rest = async (): Promise<void> => {
+    for (let count = 0; count < 4; count++) await beat();
+    expect(await beat()).toBe(await beat());
+  };
+  await rest();
+  harness.resign();
+  harness.deleteAndCreateTopic('jobs');
+  await harness.failOver();
+  await rest();
+});

@@ -1,0 +1,124 @@
+// A leader of share partitions, with a log of its own and a share coordinator that always agrees.
+
+import { expect, it } from 'vitest';
+import { ReplicaCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
+import type { TopicId } from '../../core/ids.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import { buildBatch } from '../../wire/records/batch-builder.ts';
+import { buildEndTransactionMarker } from '../../wire/records/control-records.ts';
+import { MetadataDelta } from '../metadata/metadata-delta.ts';
+import { ConfigResourceType } from '../metadata/settings-image.ts';
+import { emptyMetadataImage } from '../metadata/metadata-image.ts';
+import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
+import { shareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
+import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
+import { ShareLeader } from './share-leader.ts';
+
+const groupId = 'workers';
+const asked = { topicId: testTopicId, partition: 0 };
+const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
+const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
+const agreeable: ShareStateStore = {
+  ...{ initialize: never, delete: never, readSummary: never },
+  read: () =>
+    Promise.resolve({
+      results: [{ topicId: testTopicId, partitions: [{ ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] }] }],
+    }),
+  write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [fine] }] }),
+};
+
+/** `settings`: of the group. */
+async function start(settings: Readonly<Record<string, string>> = {}) {
+  const logConfig = { minInsyncReplicas: 1, transactionPartitionVerificationEnable: false };
+  const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });
+  const image = new MetadataDelta(emptyMetadataImage)
+    .replayAll(
+      Object.entries(settings).map(([name, value]) => ({
+        name: 'ConfigRecord',
+        version: 0,
+        value: { resourceType: ConfigResourceType.GROUP, resourceName: groupId, name, value },
+      })),
+    )
+    .apply(emptyMetadataImage.provenance);
+  const { world } = cluster;
+  await cluster.createTopic();
+  const leader = new ShareLeader({
+    clock: world.runtimeFor(1).clock,
+    image: () => image,
+    config: () => shareGroupConfig(new BrokerSettings({})),
+    state: agreeable,
+    find: (topicId: TopicId, partition) => cluster.node(1).replicas.find(topicId, '', partition),
+    onBytesOut: () => undefined,
+  });
+  /** Each member has a connection of its own name. Gives the offsets it got, null while it waits. */
+  const fetch = (memberId: string, connectionId = memberId) => {
+    const member = { groupId, memberId, epoch: 0, connectionId };
+    leader.openSession({ ...member, added: [asked], forgotten: [], hasAcknowledgements: false });
+    const got: { offsets: number[] | null } = { offsets: null };
+    const sizes = { minBytes: 1, maxBytes: 1_000_000, recordsMax: 100, rowRecords: 100, isStrict: false };
+    void leader
+      .read({ groupId, memberId, partitions: [asked], maxWaitMs: 5000, ...sizes })
+      .then(({ rows }) => (got.offsets = rows.flatMap(({ acquired }) => acquired.map((each) => each.firstOffset))));
+    return got;
+  };
+  return { cluster, world, leader, fetch };
+}
+
+it('a member that is gone gets nothing any more, though it was waiting', async () => {
+  const { cluster, world, leader, fetch } = await start();
+  fetch('gone');
+  const waiting = fetch('there');
+  await world.runFor(100);
+  leader.connectionClosed('gone');
+  await world.settle(cluster.produce(1, ['a']), 1000);
+  await world.runFor(100);
+  expect(waiting.offsets).toEqual([0]);
+});
+
+it('what a member held goes to the others when it is gone, not to its own next request', async () => {
+  const { cluster, world, leader, fetch } = await start();
+  await world.settle(cluster.produce(1, ['a']), 1000);
+  const first = fetch('gone');
+  await world.runFor(100);
+  expect(first.offsets).toEqual([0]);
+  fetch('gone');
+  const waiting = fetch('there');
+  await world.runFor(100);
+  leader.connectionClosed('gone');
+  await world.runFor(100);
+  expect(waiting.offsets).toEqual([0]);
+});
+
+it('a member that comes back over another connection gets what is new there, not where it waited before', async () => {
+  const { cluster, world, leader, fetch } = await start();
+  const lost = fetch('a', 'lost');
+  await world.runFor(100);
+  const waiting = fetch('a', 'new');
+  await world.runFor(100);
+  await world.settle(cluster.produce(1, ['a']), 1000);
+  await world.runFor(100);
+  expect([lost.offsets, waiting.offsets]).toEqual([[], [0]]);
+  leader.connectionClosed('lost');
+  await world.runFor(100);
+  expect(leader.sessions.hasMembers(groupId)).toBe(true);
+});
+
+it('aborted transactions hold up nobody, however large', async () => {
+  const { cluster, world, fetch } = await start({ 'share.isolation.level': 'read_committed' });
+  const partition = cluster.node(1).partition();
+  const producer = { producerId: 1, producerEpoch: 0 };
+  const record = { key: null, value: Buffer.from('a'), timestamp: 1 };
+  const batchSize = 1000;
+  for (let baseSequence = 0; baseSequence < 5 * batchSize; baseSequence += batchSize) {
+    const records = Array.from({ length: batchSize }, () => record);
+    const batch = buildBatch({ ...producer, baseSequence, isTransactional: true }, records);
+    partition.appendAsLeader(batch, 1, { origin: 'client', verificationGuard: null, transactionVersion: 0 });
+  }
+  const place = { baseOffset: 0, partitionLeaderEpoch: -1, timestampMs: 1 };
+  const marker = buildEndTransactionMarker({ ...producer, ...place, type: 'ABORT', coordinatorEpoch: 0 });
+  partition.appendAsLeader(marker, 1, { origin: 'coordinator', verificationGuard: null, transactionVersion: 0 });
+  await world.settle(cluster.produce(1, ['b']), 1000);
+  const got = fetch('a');
+  await world.runFor(100);
+  expect(got.offsets?.at(-1)).toBe(5 * batchSize);
+});

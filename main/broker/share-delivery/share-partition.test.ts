@@ -1,0 +1,43 @@
+// One share partition at its leader, with a share coordinator that answers when the test says so.
+
+import { expect, it } from 'vitest';
+import { toLeaderEpoch, toTopicId } from '../../core/ids.ts';
+import type { ShareStateStore } from '../coordinators/share/share-state-store.ts';
+import { ErrorCode } from '../../wire/protocol/errors.ts';
+import type { WriteShareGroupStateResponse } from '../../wire/protocol/messages/write-share-group-state.ts';
+import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
+import { SharePartition } from './share-partition.ts';
+
+const topicId = toTopicId('fZOYrdsgQeS0sd3Y312nGQ');
+const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
+
+it('nobody is told that a record is accepted once another object may have read the state without it', async () => {
+  const answers: ((response: WriteShareGroupStateResponse) => void)[] = [];
+  const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
+  const stored = { ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] };
+  const state: ShareStateStore = {
+    ...{ initialize: never, delete: never, readSummary: never },
+    read: () => Promise.resolve({ results: [{ topicId, partitions: [stored] }] }),
+    write: () => new Promise((resolve) => answers.push(resolve)),
+  };
+  const share = new SharePartition({
+    ...{ groupId: 'workers', topicId, topic: 'jobs', partition: 0, leaderEpoch: toLeaderEpoch(0) },
+    clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
+    state,
+    settings: () => ({
+      ...{ sessionTimeoutMs: 1000, heartbeatIntervalMs: 100, assignmentIntervalMs: 0, recordLockDurationMs: 1000 },
+      ...{ deliveryCountLimit: 5, partitionMaxRecordLocks: 100, isRenewAllowed: true, isReadCommitted: false },
+      autoOffsetReset: 'earliest',
+    }),
+    firstOffset: () => Promise.resolve(0),
+    onProgress: () => undefined,
+    onUnusable: () => undefined,
+  });
+  await share.load();
+  const batches = [{ firstOffset: 0, lastOffset: 0 }];
+  share.acquire({ memberId: 'a', fetchOffset: 0, batches, recordsMax: 1, rowRecords: 1, isStrict: false });
+  const told = share.acknowledge('a', [{ firstOffset: 0, lastOffset: 0, types: ['accept'] }]);
+  share.fence();
+  answers[0]?.({ results: [{ topicId, partitions: [fine] }] });
+  expect((await told).errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+});

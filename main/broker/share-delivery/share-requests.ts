@@ -1,0 +1,251 @@
+// ShareFetch and ShareAcknowledge (KIP-932, 1222 renewing, 1206 strict numbers of records): what a request may say,
+// the acknowledgements that come with it, and its answer put together. Kafka's KafkaApis.
+
+import { isShareMemberId } from '../coordinators/group/share/share-group-member.ts';
+import type { MetadataImage } from '../metadata/metadata-image.ts';
+import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
+import type {
+  ShareAcknowledgeRequest,
+  ShareAcknowledgeResponse,
+} from '../../wire/protocol/messages/share-acknowledge.ts';
+import type { ShareFetchRequest, ShareFetchResponse } from '../../wire/protocol/messages/share-fetch.ts';
+import type { Writable } from '../../wire/protocol/schema.ts';
+import { pause } from '../../runtime/pause.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import type { AcknowledgedBatch, AcknowledgeType } from './in-flight-records.ts';
+import type { ShareLeader } from './share-leader.ts';
+import { finalEpoch, initialEpoch, type SessionPartition } from './share-sessions.ts';
+
+type FetchRow = NonNullable<NonNullable<Writable<ShareFetchResponse>['responses']>[number]['partitions']>[number];
+type AcknowledgeRow = NonNullable<
+  NonNullable<Writable<ShareAcknowledgeResponse>['responses']>[number]['partitions']
+>[number];
+
+type Outcome = { readonly errorCode: number; readonly errorMessage: string | null };
+
+type RequestedBatches = ShareAcknowledgeRequest['topics'][number]['partitions'][number]['acknowledgementBatches'];
+
+export type ShareRequestsOptions = {
+  readonly clock: Clock;
+  readonly image: () => MetadataImage;
+  readonly leader: ShareLeader;
+  /** `fetch.max.bytes`. */
+  readonly fetchBytesMax: () => number;
+};
+
+/** Who asks, over which connection, in which version of the request. */
+export type ShareRequestSource = { readonly connectionId: string; readonly apiVersion: number };
+
+/** Partitions that a request may touch; the rest is answered with the code. */
+export type ShareAccess = (topicName: string) => number;
+
+const renewFrom = 2;
+const strictMode = 1;
+const types: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew'];
+
+export class ShareRequests {
+  readonly #options: ShareRequestsOptions;
+
+  constructor(options: ShareRequestsOptions) {
+    this.#options = options;
+  }
+
+  async fetch(
+    request: ShareFetchRequest,
+    source: ShareRequestSource,
+    access: ShareAccess,
+  ): Promise<Writable<ShareFetchResponse>> {
+    const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
+    if (groupId === null || !isShareMemberId(memberId) || (isRenewAck && asksForRecords(request))) {
+      return { errorCode: ErrorCode.INVALID_REQUEST };
+    }
+    const { leader, clock } = this.#options;
+    const asked = topics.flatMap(({ topicId, partitions }) =>
+      partitions.map((each) => ({ topicId, partition: each.partitionIndex, batches: each.acknowledgementBatches })),
+    );
+    const acknowledged = asked.filter(({ batches }) => batches.length > 0);
+    const session = leader.openSession({
+      groupId,
+      memberId,
+      epoch: shareSessionEpoch,
+      connectionId: source.connectionId,
+      added: asked.map(({ topicId, partition }) => ({ topicId, partition })),
+      forgotten: request.forgottenTopicsData.flatMap(({ topicId, partitions }) =>
+        partitions.map((partition) => ({ topicId, partition })),
+      ),
+      hasAcknowledgements: acknowledged.length > 0,
+    });
+    if (typeof session === 'number') {
+      // A client that is rejected because the cache is full would retry at once.
+      if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) await pause(clock, Math.max(0, request.maxWaitMs));
+      return { errorCode: session };
+    }
+    const terms = { groupId, memberId, source, isRenewAck, access };
+    const outcomes = this.#acknowledgeAll(acknowledged, terms);
+    const rows = isRenewAck ? new Map<string, Placed>() : await this.#read(request, groupId, memberId, session, access);
+    for (const { topicId, partition, outcome } of await outcomes) {
+      const key = `${topicId}:${partition}`;
+      const row = rows.get(key)?.row ?? { partitionIndex: partition, records: [] };
+      const { errorCode: acknowledgeErrorCode, errorMessage } = outcome;
+      const acknowledgeErrorMessage = acknowledgeErrorCode === ErrorCode.NONE ? null : errorMessage;
+      rows.set(key, { topicId, row: { ...row, acknowledgeErrorCode, acknowledgeErrorMessage } });
+    }
+    if (shareSessionEpoch === finalEpoch) void leader.closeSession(groupId, memberId);
+    const acquisitionLockTimeoutMs = leader.settings(groupId).recordLockDurationMs;
+    return { acquisitionLockTimeoutMs, responses: byTopic([...rows.values()]) };
+  }
+
+  async acknowledge(
+    request: ShareAcknowledgeRequest,
+    source: ShareRequestSource,
+    access: ShareAccess,
+  ): Promise<Writable<ShareAcknowledgeResponse>> {
+    const { groupId, memberId, shareSessionEpoch, isRenewAck, topics } = request;
+    if (groupId === null || !isShareMemberId(memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
+    const { leader } = this.#options;
+    const errorCode = leader.sessions.acknowledge(groupId, memberId, shareSessionEpoch);
+    if (errorCode !== ErrorCode.NONE) return { errorCode };
+    const asked = topics.flatMap(({ topicId, partitions }) =>
+      partitions.map((each) => ({ topicId, partition: each.partitionIndex, batches: each.acknowledgementBatches })),
+    );
+    const outcomes = await this.#acknowledgeAll(asked, { groupId, memberId, source, isRenewAck, access });
+    if (shareSessionEpoch === finalEpoch) void leader.closeSession(groupId, memberId);
+    const rows = outcomes.map(({ topicId, partition, outcome }): { topicId: string; row: AcknowledgeRow } => {
+      const isFine = outcome.errorCode === ErrorCode.NONE;
+      const { errorCode: code } = outcome;
+      return {
+        topicId,
+        row: { partitionIndex: partition, errorCode: code, errorMessage: isFine ? null : outcome.errorMessage },
+      };
+    });
+    const acquisitionLockTimeoutMs = leader.settings(groupId).recordLockDurationMs;
+    return { acquisitionLockTimeoutMs, responses: byTopic(rows) };
+  }
+
+  // ── parts ──
+
+  async #read(
+    { shareSessionEpoch, maxWaitMs, minBytes, maxBytes, maxRecords, batchSize, shareAcquireMode }: ShareFetchRequest,
+    groupId: string,
+    memberId: string,
+    session: readonly SessionPartition[],
+    access: ShareAccess,
+  ): Promise<Map<string, Placed>> {
+    const rows = new Map<string, Placed>();
+    const { sessions } = this.#options.leader;
+    const put = ({ topicId, partition }: SessionPartition, row: Omit<FetchRow, 'partitionIndex'>): void => {
+      const records = row.records?.length === 0 ? 'nothing' : 'records';
+      const outcome = row.errorCode === ErrorCode.NONE ? records : 'failure';
+      const isTold = sessions.tells(groupId, memberId, { topicId, partition }, outcome);
+      if (!isTold && shareSessionEpoch !== initialEpoch) return;
+      rows.set(`${topicId}:${partition}`, { topicId, row: { partitionIndex: partition, ...row } });
+    };
+    const readable: SessionPartition[] = [];
+    for (const each of session) {
+      const errorCode = this.#refusal(each, access);
+      if (errorCode === ErrorCode.NONE) readable.push(each);
+      else put(each, { errorCode, errorMessage: null, records: [] });
+    }
+    if (readable.length === 0) return rows;
+    const bytes = Math.min(maxBytes, this.#options.fetchBytesMax());
+    const found = await this.#options.leader.read({
+      groupId,
+      memberId,
+      partitions: readable,
+      maxWaitMs: rows.size > 0 ? 0 : maxWaitMs,
+      minBytes: Math.min(minBytes, bytes),
+      maxBytes: bytes,
+      recordsMax: maxRecords,
+      rowRecords: batchSize,
+      isStrict: shareAcquireMode === strictMode,
+    });
+    for (const { errorCode, errorMessage, ...each } of found.unreadable) {
+      put(each, { errorCode, errorMessage, records: [] });
+    }
+    for (const { partition, errorCode, errorMessage, records, acquired } of found.rows) {
+      const message = errorCode === ErrorCode.NONE ? null : (errorMessage ?? errorName(errorCode));
+      put(partition, { errorCode, errorMessage: message, records: [...records], acquiredRecords: acquired });
+    }
+    return rows;
+  }
+
+  #acknowledgeAll(
+    asked: readonly (SessionPartition & { readonly batches: RequestedBatches })[],
+    terms: {
+      readonly groupId: string;
+      readonly memberId: string;
+      readonly source: ShareRequestSource;
+      readonly isRenewAck: boolean;
+      readonly access: ShareAccess;
+    },
+  ): Promise<(SessionPartition & { readonly outcome: Outcome })[]> {
+    const { groupId, memberId, source, isRenewAck, access } = terms;
+    return Promise.all(
+      asked.map(async ({ topicId, partition, batches }) => {
+        const each = { topicId, partition };
+        const refusal = this.#refusal(each, access);
+        if (refusal !== ErrorCode.NONE) return { ...each, outcome: refused(refusal) };
+        const parsed = parsedBatches(batches, source.apiVersion >= renewFrom, isRenewAck);
+        if (parsed === null) return { ...each, outcome: refused(ErrorCode.INVALID_REQUEST) };
+        if (parsed.length === 0) return { ...each, outcome: refused(ErrorCode.NONE) };
+        return { ...each, outcome: await this.#options.leader.acknowledge(groupId, memberId, each, parsed) };
+      }),
+    );
+  }
+
+  #refusal({ topicId, partition }: SessionPartition, access: ShareAccess): number {
+    const topic = this.#options.image().topics.byId.get(topicId);
+    if (topic === undefined) return ErrorCode.UNKNOWN_TOPIC_ID;
+    const denied = access(topic.name);
+    if (denied !== ErrorCode.NONE) return denied;
+    return topic.partitions.has(partition) ? ErrorCode.NONE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+  }
+}
+
+type Placed = { readonly topicId: string; readonly row: FetchRow };
+
+function byTopic<Row>(
+  rows: readonly { readonly topicId: string; readonly row: Row }[],
+): { topicId: string; partitions: Row[] }[] {
+  const topics = new Map<string, Row[]>();
+  for (const { topicId, row } of rows) {
+    const known = topics.get(topicId);
+    if (known === undefined) topics.set(topicId, [row]);
+    else known.push(row);
+  }
+  return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }));
+}
+
+/** Renewing must not wait: by the time records came along the holds might be over. */
+function asksForRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
+  return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;
+}
+
+/** Null when they make no sense. */
+function parsedBatches(
+  batches: RequestedBatches,
+  isRenewKnown: boolean,
+  isRenewAck: boolean,
+): AcknowledgedBatch[] | null {
+  const parsed: AcknowledgedBatch[] = [];
+  let before = -1;
+  for (const { firstOffset, lastOffset, acknowledgeTypes } of batches) {
+    const isOrdered = firstOffset <= lastOffset && firstOffset >= before;
+    const count = acknowledgeTypes.length;
+    if (!isOrdered || count === 0 || (count > 1 && lastOffset - firstOffset !== count - 1)) return null;
+    const named: AcknowledgeType[] = [];
+    for (const code of acknowledgeTypes) {
+      const type = types[code];
+      if (type === undefined || (type === 'renew' && !(isRenewKnown && isRenewAck))) return null;
+      named.push(type);
+    }
+    parsed.push({ firstOffset, lastOffset, types: named });
+    before = lastOffset;
+  }
+  return parsed;
+}
+
+/** Without words, as Kafka does where no partition was asked. */
+function refused(errorCode: number): Outcome {
+  return { errorCode, errorMessage: null };
+}

@@ -1,0 +1,36 @@
+// The screens' fault endpoints on top of the verbs.
+
+import type { FaultOutputs } from '../../contract/endpoints/faults.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import type { MessageTree } from '../../contract/request-views.ts';
+import type { ClusterControl } from './cluster-control.ts';
+import type { Fault } from '../../core/faults.ts';
+
+type FaultVerbs = Pick<ClusterControl, 'addFault' | 'clearFault' | 'clearFaults' | 'dropMessage' | 'powerLoss'> & {
+  replaceFaults(faultIds: readonly string[], faults: readonly Fault[]): Promise<void>;
+  heldMessage(faultId: string): MessageTree | null;
+};
+
+export function faultHandlers(control: FaultVerbs): Pick<EndpointHandlers, keyof FaultOutputs> {
+  return {
+    'fault.add': ({ fault }) => control.addFault(fault),
+    'fault.clear': async ({ faultId }) => {
+      await control.clearFault(faultId);
+      return null;
+    },
+    'fault.drop': async ({ faultId }) => {
+      await control.dropMessage(faultId);
+      return null;
+    },
+    'fault.message': ({ faultId }) => control.heldMessage(faultId),
+    'fault.replace': async ({ clear, add }) => {
+      await control.replaceFaults(clear, add);
+      return null;
+    },
+    'fault.clearAll': async () => ({ cleared: await control.clearFaults() }),
+    'broker.powerLoss': async ({ brokerId, torn }) => {
+      await control.powerLoss(brokerId, { torn });
+      return null;
+    },
+  };
+}

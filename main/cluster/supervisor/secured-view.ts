@@ -1,0 +1,34 @@
+// What screens and commands say of the listener beside the plaintext one.
+
+import type { SecuredView } from '../../contract/views.ts';
+import { securedProtocol, usesMadeCertificates } from '../security/secured-access.ts';
+import { defaultClient, type TlsDirectory } from '../security/tls-material.ts';
+import { securedBootstrapOf, type Topology } from './topology.ts';
+
+/** Null: there is none. `certificateEndsMs`: of certificates that were made. */
+export function securedView(
+  topology: Topology,
+  tlsDirectory: TlsDirectory,
+  certificateEndsMs: number | null,
+): SecuredView | null {
+  const { secured, configs } = topology;
+  const bootstrap = securedBootstrapOf(topology);
+  if (secured === undefined || bootstrap === null) return null;
+  const files = { authority: tlsDirectory.authorityFile, client: tlsDirectory.clientFile(defaultClient) };
+  const { users = {}, tls, betweenNodes } = secured;
+  return {
+    bootstrap,
+    protocol: securedProtocol(secured),
+    isBetweenNodes: betweenNodes !== undefined,
+    ...(secured.isOnlyWay === true ? { isOnlyWay: true } : {}),
+    users: Object.keys(users),
+    tls:
+      tls === undefined
+        ? null
+        : {
+            clientAuth: tls.clientAuth ?? 'none',
+            files: usesMadeCertificates(secured, configs) ? files : null,
+            certificateEndsMs,
+          },
+  };
+}

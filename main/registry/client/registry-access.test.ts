@@ -1,0 +1,121 @@
+// The ways to a registry: several addresses, logins, TLS; and what the test of a connection says of each fault.
+
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, expect, test } from 'vitest';
+import { testCertificates } from '../../../tests/support/certificates.ts';
+import type { ConnectionStep } from '../../contract/connection-views.ts';
+import { openRegistry } from './open-registry.ts';
+import type { RegistryAccess } from './registry-place.ts';
+import { accessTo, startRegistry, stopRegistries } from './registry.test-kit.ts';
+import { testRegistry } from './test-registry.ts';
+
+const closing: (() => Promise<unknown>)[] = [];
+afterEach(async () => {
+  await stopRegistries();
+  for (const close of closing.splice(0)) await close();
+});
+
+type Asked = { readonly headers: Readonly<Record<string, string | string[] | undefined>>; readonly body: string };
+
+async function serve(answer: (asked: Asked) => { readonly status: number; readonly body: string }): Promise<string> {
+  const server = createServer((request, response) => {
+    const chunks: Buffer[] = [];
+    request.on('data', (chunk: Buffer) => chunks.push(chunk));
+    request.on('end', () => {
+      const { status, body } = answer({ headers: request.headers, body: Buffer.concat(chunks).toString() });
+      response.writeHead(status).end(body);
+    });
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  closing.push(() => new Promise((resolve) => server.close(resolve)));
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+async function stepsOf(access: RegistryAccess): Promise<readonly ConnectionStep[]> {
+  const steps: ConnectionStep[] = [];
+  await testRegistry(access, (step) => steps.push(step));
+  return steps;
+}
+
+/** The one that fails, in short. */
+async function faultOf(access: RegistryAccess): Promise<string> {
+  const failed = (await stepsOf(access)).filter(({ outcome }) => outcome === 'failed');
+  return failed.map(({ stage, message, advice }) => `${stage}: ${message}. ${advice}`).join('; ');
+}
+
+test('the next address answers for one that is down, or whose proxy finds no registry', async () => {
+  const { url } = await startRegistry();
+  const gone = await startRegistry();
+  await gone.stop();
+  const proxy = await serve(() => ({ status: 503, body: '<html>no upstream</html>' }));
+  const handlers = openRegistry(accessTo(`${gone.url}, ${proxy}/,${url}`));
+  expect((await handlers['schemas.list']({})).subjects).toEqual([]);
+  const silent = openRegistry(accessTo(gone.url));
+  await expect(silent['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_UNREACHABLE' });
+  const guessed = openRegistry(accessTo(url, {}, { registryPassword: 'guessed' }));
+  await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
+});
+
+test('an OAuth server gives the token, and Confluent Cloud is told which registry is meant', async () => {
+  const tokens = await serve(({ headers, body }) => {
+    const isApp = headers['authorization'] === `Basic ${Buffer.from('app:s3cret').toString('base64')}`;
+    expect(body).toBe('grant_type=client_credentials&scope=schemas');
+    return isApp
+      ? { status: 200, body: JSON.stringify({ access_token: 'minted', expires_in: 60 }) }
+      : { status: 401, body: '{"error":"invalid_client"}' };
+  });
+  const url = await serve(({ headers }) => {
+    const isMeant = headers['target-sr-cluster'] === 'lsrc-1' && headers['confluent-identity-pool-id'] === 'pool-2';
+    const isAllowed = headers['authorization'] === 'Bearer minted' && isMeant;
+    return isAllowed ? { status: 200, body: '[]' } : { status: 401, body: '{"error_code":401,"message":"no"}' };
+  });
+  const cloud = { logicalCluster: 'lsrc-1', identityPool: 'pool-2' };
+  const settings = { login: 'oauth', user: 'app', token: { url: tokens, scope: 'schemas' }, cloud } as const;
+  const secrets = { registryPassword: 's3cret' };
+  const steps = await stepsOf(accessTo(url, settings, secrets));
+  expect(steps.map(({ stage, outcome }) => [stage, outcome])).toEqual([
+    ['registry-token', 'ok'],
+    ['registry', 'ok'],
+  ]);
+  expect(await faultOf(accessTo(url, settings, { registryPassword: 'wrong' }))).toMatch(
+    /^registry-token: no token: .* 401, invalid_client. check the token URL/,
+  );
+  const unnamed = accessTo(url, { ...settings, cloud: undefined }, secrets);
+  expect(await faultOf(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
+});
+
+test('a registry with an authority of its own wants our certificate', async () => {
+  const { authority, broker, client } = await testCertificates();
+  const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
+  const { url } = await startRegistry({ tls: own });
+  const tls = { authority: authority.certificate, certificate: client.certificate };
+  const mutual = accessTo(url, { tls }, { registryKey: client.privateKey });
+  expect(await faultOf(mutual)).toBe('');
+  // One after another over the same connection.
+  const handlers = openRegistry(mutual);
+  for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
+
+  expect(await faultOf(accessTo(url))).toMatch(
+    /signed by CN=Test authority, which is not trusted here .*add that authority to the registry’s certificates/,
+  );
+  expect(await faultOf(accessTo(url, { tls: { ...tls, certificate: null } }))).toMatch(/client certificate/);
+  expect(await faultOf(accessTo(url, { tls }))).toContain('belong together');
+  expect(await faultOf(accessTo(url.replace('https', 'http')))).toContain(`write ${url}`);
+});
+
+test('each fault names the setting that corrects it', async () => {
+  const { url, stop } = await startRegistry();
+  expect(await faultOf(accessTo(url.replace('http', 'https')))).toContain(`does not speak TLS. write ${url}`);
+  expect(await faultOf(accessTo(url, { login: 'none' }))).toContain('requires a login. choose its login');
+  expect(await faultOf(accessTo(url, {}, { registryPassword: 'guessed' }))).toContain('check account and secret');
+  expect(await faultOf(accessTo(url, {}, { registryPassword: '' }))).toContain('needs a user and a password');
+  expect(await faultOf(accessTo('registry:8081'))).toContain('write http://host:port');
+  expect(await faultOf(accessTo(url.replace('://', '://eve:se%3Acret@')))).toContain('into their own fields');
+  const shop = await serve(() => ({ status: 200, body: '<html>' }));
+  const both = await stepsOf(accessTo(`${url},${shop}`));
+  expect(both.map(({ outcome }) => outcome)).toEqual(['ok', 'failed']);
+  expect(both[1]?.message).toContain('not as a schema registry');
+  await stop();
+  expect(await faultOf(accessTo(url))).toMatch(/nothing listens on .* check the port/);
+});

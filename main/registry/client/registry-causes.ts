@@ -1,0 +1,76 @@
+// What lies behind a failed step of a registry's test, and the setting that corrects it, in words.
+
+import { errorMessage } from '../../core/error-message.ts';
+import type { RegistrySettings } from '../../contract/registry-settings.ts';
+import type { HttpTls } from '../../runtime/node/node-http.ts';
+import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
+import { certificateRefused, type Cause } from '../../cluster/external/causes.ts';
+import { shakeHands } from '../../cluster/external/tls-handshake.ts';
+
+export type { Cause } from '../../cluster/external/causes.ts';
+
+const timeoutMs = 4000;
+
+export async function notReached(url: URL, tls: HttpTls, error: unknown): Promise<Cause> {
+  const message = errorMessage(error);
+  if (/wrong version number|packet length too long/i.test(message)) {
+    return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
+  }
+  if (/certificate required|bad certificate|unknown ca|handshake failure/i.test(message)) {
+    const advice = 'give the registry’s certificates: a client certificate with its key, as the registry trusts it';
+    return { message: `${url.host} requires a client certificate that it trusts`, advice };
+  }
+  switch (error instanceof NetworkError ? error.code : null) {
+    case 'handshake':
+      return whoseCertificate(url, tls, message);
+    case 'refused':
+      return { message, advice: 'check the port of the registry’s address, and that the registry runs' };
+    case 'timeout':
+      return { message, advice: 'a firewall drops the packets, or the address belongs to another network (VPN?)' };
+    default: {
+      const isClosed = url.protocol === 'http:' && /hang up|ECONNRESET|Parse Error/i.test(message);
+      const advice = isClosed ? `write https://${url.host}` : 'check the host name of the registry’s address';
+      return { message, advice };
+    }
+  }
+}
+
+/** Looks at the certificate that was refused; nothing is sent there. */
+async function whoseCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<Cause> {
+  const host = hostname.replaceAll(/^\[|\]$/g, '');
+  const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');
+  try {
+    const met = await shakeHands({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
+    met.socket.on('error', () => undefined);
+    met.socket.destroy();
+    if (met.problem === null) return { message, advice: 'try again' };
+    const cause = certificateRefused(host, met.problem, met.certificate);
+    const isUnknown = !/^(CERT_|ERR_TLS)/.test(met.problem);
+    return isUnknown ? { ...cause, advice: 'add that authority to the registry’s certificates' } : cause;
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    return { message: error.message, advice: 'compare the TLS versions and certificates of both sides' };
+  }
+}
+
+export function notAllowed(status: number, { login, user, cloud }: RegistrySettings): Cause {
+  if (status === 403) {
+    const who = user === '' ? 'this login' : user;
+    return { message: `${who} may not list subjects`, advice: 'give it access to subjects, or use another login' };
+  }
+  if (login === 'none') return { message: 'the registry requires a login', advice: 'choose its login' };
+  const advice = {
+    basic: 'check account and secret. They are the registry’s: Confluent Cloud has API keys of their own for it',
+    bearer: 'check the token, and whether it has expired',
+    oauth: `check the scope${cloud === undefined ? ', and for Confluent Cloud the logical cluster and the identity pool' : ', the logical cluster and the identity pool'}`,
+  };
+  return { message: 'the registry refuses this login', advice: advice[login] };
+}
+
+export function notRegistry({ host }: URL): Cause {
+  return {
+    message: `${host} answers, but not as a schema registry`,
+    advice: 'check port and path: Apicurio has /apis/ccompat/v7, Confluent’s registry no path',
+  };
+}

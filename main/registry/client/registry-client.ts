@@ -1,0 +1,122 @@
+// Asks a schema registry that somebody else runs, over Confluent's REST API. Several addresses are one registry: the next is
+// asked when one does not answer.
+
+import { HttpConnections, sendHttp, type HttpAnswer } from '../../runtime/node/node-http.ts';
+import { NetworkError } from '../../runtime/runtime.ts';
+import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import type { RegistryPlace } from './registry-place.ts';
+
+type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+
+/** The registry's own refusal; `errorCode` as in its API, else the HTTP status. */
+export class RemoteRefusal extends ClusterError {
+  readonly errorCode: number;
+  /** It did not answer in JSON: a proxy, or something else than a registry. */
+  readonly isUnread: boolean;
+  constructor(errorCode: number, message: string, advice: string | null = null, isUnread = false) {
+    super(`REGISTRY_${errorCode}`, message, advice);
+    this.errorCode = errorCode;
+    this.isUnread = isUnread;
+  }
+}
+
+const mediaType = 'application/vnd.schemaregistry.v1+json';
+const timeoutMs = 10_000;
+/** Registries hold a change back while their topic has no leader. */
+const changeTimeoutMs = 20_000;
+/** A page of a thousand schemas can be some megabytes. */
+const answerBytesMax = 64 * 1024 * 1024;
+/** Of a proxy whose registry is down or starts: another address may lead to one that answers. */
+const notServed = [502, 503, 504];
+
+export class RegistryClient {
+  readonly #place: RegistryPlace;
+  readonly #connections: HttpConnections;
+  /** Answered last, so asked first. */
+  #first = 0;
+
+  constructor(place: RegistryPlace) {
+    this.#place = place;
+    this.#connections = new HttpConnections(place.tls);
+  }
+
+  /** `path` begins with a slash. Throws RemoteRefusal, or ClusterError when no address answers. */
+  async ask(method: Method, path: string, body?: Json): Promise<Json> {
+    const { urls } = this.#place;
+    const authorization = await this.#authorization();
+    let last: Error | null = null;
+    for (let count = 0; count < urls.length; count++) {
+      const index = (this.#first + count) % urls.length;
+      const url = urls[index];
+      if (url === undefined) break;
+      try {
+        const answer = await this.#send(new URL(url.href.replace(/\/$/, '') + path), method, body, authorization);
+        if (method === 'GET' && notServed.includes(answer.status) && count < urls.length - 1) continue;
+        this.#first = index;
+        return valueOf(answer, url);
+      } catch (error) {
+        if (!(error instanceof NetworkError)) throw error;
+        last = error;
+        // The answer may be lost, and the change made.
+        if (method !== 'GET' && error.code === 'timeout') break;
+      }
+    }
+    const message = `the schema registry does not answer: ${last?.message ?? ''}`;
+    const advice = 'test the connection in its settings: the test names the cause';
+    throw new ClusterError('REGISTRY_UNREACHABLE', message, advice, last);
+  }
+
+  async #authorization(): Promise<string | null> {
+    try {
+      return (await this.#place.authorization?.()) ?? null;
+    } catch (error) {
+      if (!(error instanceof LoginError)) throw error;
+      const advice = 'check the token URL, client id and secret of the registry in the connection’s settings';
+      throw new ClusterError('REGISTRY_LOGIN', `schema registry: ${error.message}`, advice, error);
+    }
+  }
+
+  #send(url: URL, method: Method, body: Json | undefined, authorization: string | null): Promise<HttpAnswer> {
+    return sendHttp({
+      ...{ url, method, connections: this.#connections, bytesMax: answerBytesMax },
+      timeoutMs: method === 'GET' ? timeoutMs : changeTimeoutMs,
+      headers: {
+        accept: `${mediaType}, application/json`,
+        ...this.#place.headers,
+        ...(authorization === null ? {} : { authorization }),
+        ...(body === undefined ? {} : { 'content-type': mediaType }),
+      },
+      ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+    });
+  }
+}
+
+const loginAdvice = 'check the registry’s login in the connection’s settings';
+
+function valueOf({ status, body }: HttpAnswer, url: URL): Json {
+  let value: Json;
+  try {
+    value = JSON.parse(body === '' ? 'null' : body) as Json;
+  } catch {
+    // Proxies refuse logins in HTML.
+    const isLogin = status === 401 || status === 403;
+    const what = status === 200 ? 'something that is not JSON' : String(status);
+    const advice = isLogin ? loginAdvice : 'check that this is the address of a schema registry';
+    throw new RemoteRefusal(status, `${url.host} answers ${what}`, advice, true);
+  }
+  if (status >= 200 && status < 300) return value;
+  const said = isObject(value) ? value : {};
+  // Apicurio answers 0 for paths that it does not have.
+  const given = typeof said['error_code'] === 'number' ? said['error_code'] : status;
+  const code = String(given).startsWith(String(status)) ? given : status;
+  const own = typeof said['message'] === 'string' ? said['message'] : `${url.host} answers ${status}`;
+  const message = status === 405 || status === 501 ? `the registry at ${url.host} can't do this` : own;
+  const advice = status === 401 || status === 403 ? loginAdvice : null;
+  throw new RemoteRefusal(code, message, advice);
+}
+
+export function isObject(value: Json | undefined): value is { readonly [name: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,84 @@
+// Where a connection's schema registry is, and as whom it is asked.
+
+import type { ConnectionSecrets } from '../../contract/connection-views.ts';
+import { registryUrls, type RegistrySettings } from '../../contract/registry-settings.ts';
+import type { HttpTls } from '../../runtime/node/node-http.ts';
+import type { Clock } from '../../runtime/runtime.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { clientTls } from '../../cluster/external/connection-settings.ts';
+import { tokenSource } from '../../cluster/external/login/token-endpoint.ts';
+
+export type RegistryPlace = {
+  readonly urls: readonly URL[];
+  /** Value of the `Authorization` header, which throws LoginError when there is none to be had; null: nobody logs in. */
+  readonly authorization: (() => Promise<string>) | null;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly tls: HttpTls;
+};
+
+export type RegistryAccess = {
+  readonly settings: RegistrySettings;
+  readonly secrets: ConnectionSecrets;
+  /** Of the cluster's connection; null: it has no TLS. */
+  readonly clusterTls: HttpTls | null;
+  readonly clock: Clock;
+};
+
+/** Throws ClusterError naming what can't be used. */
+export function placeOf(access: RegistryAccess): RegistryPlace {
+  const { settings, secrets, clusterTls } = access;
+  const urls = registryAddresses(settings.url);
+  const tls =
+    settings.tls === undefined
+      ? (clusterTls ?? { trusted: null, certificateChain: null, privateKey: null })
+      : clientTls({ ...settings.tls, privateKey: secrets.registryKey ?? null });
+  const { logicalCluster = '', identityPool = '' } = settings.cloud ?? {};
+  return {
+    ...{ urls, tls, authorization: authorizationOf(access, tls) },
+    headers: {
+      ...(logicalCluster === '' ? {} : { 'target-sr-cluster': logicalCluster }),
+      ...(identityPool === '' ? {} : { 'confluent-identity-pool-id': identityPool }),
+    },
+  };
+}
+
+function authorizationOf({ settings, secrets, clock }: RegistryAccess, tls: HttpTls): RegistryPlace['authorization'] {
+  const { login, user, token } = settings;
+  if (login === 'none') return null;
+  const secret = secrets.registryPassword ?? '';
+  const needs = { basic: 'a user and a password', bearer: 'a token', oauth: 'a client id, its secret and a token URL' };
+  const isWhole = secret !== '' && (login === 'bearer' || user !== '') && (login !== 'oauth' || token?.url);
+  if (!isWhole) {
+    const advice = 'fill it in, or choose no login';
+    throw new ClusterError('NO_REGISTRY_LOGIN', `the schema registry needs ${needs[login]}`, advice);
+  }
+  if (login === 'basic') {
+    const value = `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}`;
+    return () => Promise.resolve(value);
+  }
+  if (login === 'bearer') return () => Promise.resolve(`Bearer ${secret}`);
+  const { url = '', scope = '' } = token ?? {};
+  const next = tokenSource({ clock, url, clientId: user, clientSecret: secret, scope, trusted: tls.trusted });
+  return async () => `Bearer ${await next()}`;
+}
+
+/** Throws ClusterError. */
+export function registryAddresses(text: string): readonly URL[] {
+  const urls = registryUrls(text).map(addressOf);
+  if (urls.length > 0) return urls;
+  throw new ClusterError('BAD_REGISTRY_ADDRESS', 'the schema registry needs an address', 'write https://host:port');
+}
+
+function addressOf(text: string): URL {
+  const url = URL.canParse(text) ? new URL(text) : null;
+  if (url === null || !/^https?:$/.test(url.protocol)) {
+    const advice = 'write http://host:port or https://host:port';
+    throw new ClusterError('BAD_REGISTRY_ADDRESS', `"${text}" is not the address of a schema registry`, advice);
+  }
+  // Addresses are shown and exported.
+  if (url.username !== '' || url.password !== '') {
+    const message = `the address of the schema registry at ${url.host} holds a login`;
+    throw new ClusterError('BAD_REGISTRY_ADDRESS', message, 'write user and password into their own fields');
+  }
+  return url;
+}

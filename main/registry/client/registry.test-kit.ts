@@ -1,0 +1,71 @@
+// A registry on loopback for tests: ours without its log, behind logins and TLS, with paths that it does not have.
+
+import type { ServerOptions } from 'node:https';
+import type { ConnectionSecrets } from '../../contract/connection-views.ts';
+import type { RegistrySettings } from '../../contract/registry-settings.ts';
+import { nodeClock } from '../../runtime/node/node-clock.ts';
+import { Registry } from '../server/operations/registry.ts';
+import { RegistryError } from '../registry-error.ts';
+import { serveHttp, type HttpServer } from '../server/http/http-server.ts';
+import { answerTo, registryRoutes } from '../server/http/routes.ts';
+import { readRecord, writeRecord } from '../server/state/records.ts';
+import { RegistryState } from '../server/state/registry-state.ts';
+import type { RegistryAccess } from './registry-place.ts';
+
+const servers: HttpServer[] = [];
+
+export async function stopRegistries(): Promise<void> {
+  for (const server of servers.splice(0)) await server.close();
+}
+
+type Options = {
+  /** Paths that it does not have, and that nobody may see. */
+  readonly unknown?: RegExp;
+  readonly secret?: RegExp;
+  readonly tls?: ServerOptions;
+  /** Values of `Authorization` that are taken. */
+  readonly logins?: readonly string[];
+};
+const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;
+
+export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Bearer my-token'] }: Options = {}) {
+  const asked: string[] = [];
+  const state = new RegistryState();
+  const routes = registryRoutes(
+    new Registry(state),
+    (decide) => {
+      const { records, answer } = decide();
+      for (const text of records.map(writeRecord)) {
+        const record = readRecord(text);
+        if (record !== null) state.apply(record, 1000);
+      }
+      return Promise.resolve(answer);
+    },
+    () => 'shop',
+  );
+  const requireLogin = (header: string | undefined) =>
+    logins.includes(header ?? '')
+      ? Promise.resolve()
+      : Promise.reject(new RegistryError('unauthorized', 'who are you?'));
+  const place = { host: '127.0.0.1', port: 0, requireLogin, ...(tls === undefined ? {} : { tls }) };
+  const server = await serveHttp(place, (request) => {
+    asked.push(`${request.method} ${request.url}`);
+    if (unknown?.test(request.url) === true) throw new RegistryError('notFound', 'HTTP 404 Not Found');
+    if (secret?.test(request.url) === true) throw new RegistryError('forbidden', 'not for you');
+    return answerTo(routes, request);
+  });
+  servers.push(server);
+  return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, asked, stop: server.close };
+}
+
+export function accessTo(
+  url: string,
+  settings: Partial<RegistrySettings> = {},
+  secrets: Partial<ConnectionSecrets> = {},
+): RegistryAccess {
+  return {
+    settings: { ...{ url, login: 'basic', user: 'eve', readOnly: false }, ...settings },
+    secrets: { password: null, privateKey: null, registryPassword: 'se:cret', ...secrets },
+    ...{ clusterTls: null, clock: nodeClock() },
+  };
+}

@@ -1,0 +1,399 @@
+// The Schemas screen and readers of messages on a registry that Highwater does not run: Confluent's, Karapace, Redpanda's,
+// Apicurio's. What one of them does not know is asked for in another way, or left out.
+
+import type {
+  LatestView,
+  SchemaForReading,
+  SchemaOutputs,
+  SchemaVersionView,
+  SubjectView,
+} from '../../contract/endpoints/schemas.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { changesBetween, fieldsOf } from '../formats/outline.ts';
+import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../formats/parsed-schema.ts';
+import { parseSchema } from '../formats/parse-schema.ts';
+import { errorCodes } from '../registry-error.ts';
+import type { SchemaHandlers } from '../schema-handlers.ts';
+import { reasonsOf, reasonText } from '../formats/incompatibilities.ts';
+import { everyContext, relativeTo } from '../subjects.ts';
+import { isObject, RegistryClient, RemoteRefusal, type Json } from './registry-client.ts';
+import type { RegistryPlace } from './registry-place.ts';
+import { bodyOf, conflictWith, type Sent } from './remote-verdict.ts';
+import { listOf, remoteSchema, type RemoteSchema } from './remote-schema.ts';
+
+/** Registries answer no more at once. */
+const pageSize = 1000;
+const pagesMax = 100;
+/** The newest of a subject. */
+const versionsMax = 100;
+const requestsAtOnce = 8;
+/** Schemas never change under their id, nor under their version. */
+const keptMax = 5000;
+
+export class RemoteRegistry {
+  readonly #client: RegistryClient;
+  readonly #byId = new Map<number, SchemaForReading>();
+  readonly #byVersion = new Map<string, RemoteSchema>();
+  #modes: Promise<boolean> | null = null;
+
+  constructor(place: RegistryPlace) {
+    this.#client = new RegistryClient(place);
+  }
+
+  handlers(): SchemaHandlers {
+    return {
+      'schemas.list': async () => {
+        const [level, subjects] = await Promise.all([this.#defaultLevel(), this.#subjects()]);
+        return { level, subjects };
+      },
+      'schemas.rows': async ({ subjects }) => {
+        const rows = await inTurns(subjects, (subject) => this.#row(subject));
+        return rows.filter((each) => each !== null);
+      },
+      'schemas.subject': ({ subject }) => this.#subject(subject),
+      'schemas.check': (sent) => this.#check(sent),
+      'schemas.register': (sent) => this.#register(sent),
+      'schemas.setLevel': async ({ subject, level }) => {
+        const path = subject === null ? '/config' : `/config/${encodeURIComponent(subject)}`;
+        if (level === null) await this.#deleteLevel(path);
+        else await this.#client.ask('PUT', path, { compatibility: level });
+        return null;
+      },
+      'schemas.delete': async ({ subject }) => {
+        await this.#client.ask('DELETE', pathOf(subject));
+        return null;
+      },
+      'schemas.byIds': async ({ ids }) => {
+        const found = await inTurns(ids, (id) => this.#forReading(id));
+        return found.filter((each) => each !== null);
+      },
+      'schemas.byGuids': async ({ guids }) => {
+        const found = await inTurns(guids, async (guid) => {
+          const id = await this.#idOf(guid);
+          const schema = id === null ? null : await this.#forReading(id);
+          return schema && { ...schema, guid };
+        });
+        return found.filter((each) => each !== null);
+      },
+      'schemas.forWriting': ({ subject }) => this.#forWriting(subject),
+    };
+  }
+
+  /** Registries remove all settings of a subject together: where it has others, the level alone is taken back. */
+  async #deleteLevel(path: string): Promise<void> {
+    const config = await this.#client.ask('GET', path).catch(unlessGone);
+    if (hasOthersThanLevel(config)) await this.#client.ask('PUT', path, { compatibility: null });
+    else await this.#client.ask('DELETE', path).catch(unlessWithoutLevel);
+  }
+
+  /** One question for a thousand, where the registry knows it. */
+  async #subjects(): Promise<readonly SubjectView[]> {
+    const found = new Map<string, RemoteSchema>();
+    const everywhere = (await this.#hasContexts()) ? `&subjectPrefix=${encodeURIComponent(everyContext)}` : '';
+    try {
+      for (let page = 0; page < pagesMax; page++) {
+        const query = `latestOnly=true&offset=${page * pageSize}&limit=${pageSize}${everywhere}`;
+        const answer = listOf(await this.#client.ask('GET', `/schemas?${query}`));
+        const before = found.size;
+        for (const each of answer) {
+          const schema = remoteSchema(each);
+          const known = found.get(schema?.subject ?? '');
+          // Some tell all versions, and some the same page again and again.
+          if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
+        }
+        if (answer.length < pageSize || found.size === before) break;
+      }
+      return [...found.values()].map(({ subject, ...latest }) => ({
+        subject: subject ?? '',
+        latest: latestOf(latest),
+      }));
+    } catch (error) {
+      if (!(error instanceof RemoteRefusal) || ![404, 405, 501].includes(error.errorCode)) throw error;
+    }
+    // Without it each of them would be a request: the page asks for those that are looked at.
+    const names = listOf(await this.#client.ask('GET', '/subjects'));
+    return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
+  }
+
+  /** Only then is there a word for all of them: others would look for subjects that begin with it. */
+  async #hasContexts(): Promise<boolean> {
+    try {
+      return listOf(await this.#client.ask('GET', '/contexts')).length > 1;
+    } catch (error) {
+      if (error instanceof RemoteRefusal) return false;
+      throw error;
+    }
+  }
+
+  /** Null: it has gone. */
+  async #row(subject: string): Promise<SubjectView | null> {
+    const [latest, levels] = await Promise.all([
+      this.#version(subject, 'latest').catch(unlessGone),
+      this.#ownLevel(subject),
+    ]);
+    return latest && { subject, latest: latestOf(latest), ...levels };
+  }
+
+  async #subject(subject: string): Promise<SchemaOutputs['schemas.subject']> {
+    const numbers = await this.#versions(subject);
+    const [level, found] = await Promise.all([
+      this.#level(subject),
+      inTurns(numbers, async (number) => {
+        const schema = await this.#version(subject, number);
+        return { schema, usedBy: await this.#usedBy(subject, number) };
+      }),
+    ]);
+    const views: SchemaVersionView[] = [];
+    let before: ParsedSchema | null = null;
+    for (const { schema, usedBy } of found) {
+      const parsed = await this.#parsed(subject, schema).catch(unlessInvalid);
+      const isSameKind = before !== null && parsed !== null && before.type === parsed.type;
+      views.push({
+        ...{
+          version: schema.version ?? 0,
+          id: schema.id ?? 0,
+          kind: schema.kind,
+          text: readable(schema, parsed),
+          usedBy,
+        },
+        ...{ references: schema.references, registeredMs: schema.registeredMs },
+        changes: isSameKind && before && parsed ? changesBetween(before.outline(), parsed.outline()) : [],
+      });
+      before = parsed;
+    }
+    return { level, versions: views.reverse() };
+  }
+
+  async #check(sent: Sent): Promise<SchemaOutputs['schemas.check']> {
+    let parsed: ParsedSchema;
+    try {
+      parsed = await this.#parsed(sent.subject, sent);
+    } catch (error) {
+      if (!(error instanceof InvalidSchema)) throw error;
+      const problem = `this is not a valid ${sent.kind} schema: ${error.message}`;
+      return { problem, known: null, conflict: null, changes: [] };
+    }
+    const latest = await this.#version(sent.subject, 'latest').catch(unlessGone);
+    if (latest === null) return { problem: null, known: null, conflict: null, changes: [] };
+    const [known, conflict, old] = await Promise.all([
+      this.#client.ask('POST', pathOf(sent.subject), bodyOf(sent)).then(remoteSchema, unlessGone),
+      this.#conflict(sent, parsed),
+      this.#parsed(sent.subject, latest).catch(unlessInvalid),
+    ]);
+    const isSameKind = old !== null && old.type === parsed.type;
+    const changes = isSameKind ? changesBetween(old.outline(), parsed.outline()) : [];
+    return { problem: null, known: known?.version ?? null, conflict, changes };
+  }
+
+  /** The registry judges; the reasons are in our words where we find them, too. */
+  async #conflict(sent: Sent, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
+    const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
+    const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
+    const conflict = await conflictWith(this.#client, sent, async () =>
+      level.endsWith('_TRANSITIVE') ? (await this.#versions(sent.subject)).toReversed() : ['latest'],
+    );
+    if (conflict === null) return null;
+    const version = await this.#version(sent.subject, conflict.version);
+    const old = await this.#parsed(sent.subject, version).catch(unlessInvalid);
+    const reasons = old === null ? [] : reasonsOf(parsed, old, level, false).map(reasonText);
+    return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
+  }
+
+  /** Oldest first. */
+  async #versions(subject: string): Promise<readonly number[]> {
+    return listOf(await this.#client.ask('GET', `${pathOf(subject)}/versions`))
+      .filter((each) => typeof each === 'number')
+      .toSorted((one, other) => one - other)
+      .slice(-versionsMax);
+  }
+
+  async #register(sent: Sent): Promise<SchemaOutputs['schemas.register']> {
+    const answer = await this.#client.ask('POST', `${pathOf(sent.subject)}/versions`, bodyOf(sent));
+    const { id, version } = isObject(answer) ? answer : {};
+    if (typeof id === 'number' && typeof version === 'number') return { id, version };
+    const found = remoteSchema(await this.#client.ask('POST', pathOf(sent.subject), bodyOf(sent)));
+    return { id: typeof id === 'number' ? id : (found?.id ?? 0), version: found?.version ?? 0 };
+  }
+
+  /** In force; null: the registry does not tell us. */
+  async #level(subject: string): Promise<string | null> {
+    const { level, builtInLevel } = await this.#ownLevel(subject);
+    return level === undefined ? null : (level ?? builtInLevel ?? this.#defaultLevel());
+  }
+
+  /** Without a level: whoever may read schemas may still not see settings. */
+  async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
+    const path = `/config/${encodeURIComponent(subject)}`;
+    try {
+      const config = await this.#client.ask('GET', path);
+      const level = levelOf(config);
+      // Apicurio says so also of subjects that have none of their own, for which the default holds.
+      if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
+      if (!hasOthersThanLevel(config)) return { level };
+      // Confluent's names the level for all where a subject has only other settings, and goes by another one.
+      const inForce = levelOf(await this.#client.ask('GET', `${path}?defaultToGlobal=true`));
+      return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
+    } catch (error) {
+      if (!(error instanceof RemoteRefusal)) throw error;
+      return isGone(error) ? { level: null } : {};
+    }
+  }
+
+  /** Those that have no modes don't tell a missing level from NONE. */
+  #hasModes(): Promise<boolean> {
+    this.#modes ??= this.#client.ask('GET', '/mode').then(
+      () => true,
+      (error: unknown) => !isGone(error),
+    );
+    return this.#modes;
+  }
+
+  async #defaultLevel(): Promise<string | null> {
+    try {
+      return levelOf(await this.#client.ask('GET', '/config'));
+    } catch (error) {
+      if (!(error instanceof RemoteRefusal)) throw error;
+      return null;
+    }
+  }
+
+  async #version(subject: string, version: number | 'latest'): Promise<RemoteSchema> {
+    const key = `${subject} ${version}`;
+    const known = this.#byVersion.get(key);
+    if (known !== undefined) return known;
+    const schema = remoteSchema(await this.#client.ask('GET', `${pathOf(subject)}/versions/${version}`));
+    if (schema === null)
+      throw new RemoteRefusal(500, `the registry answers something else than a schema of ${subject}`);
+    if (version !== 'latest') keep(this.#byVersion, key, schema);
+    return schema;
+  }
+
+  async #usedBy(subject: string, version: number): Promise<readonly string[]> {
+    const ids = await this.#client.ask('GET', `${pathOf(subject)}/versions/${version}/referencedby`).catch(unlessGone);
+    const users = await inTurns(
+      listOf(ids ?? []).filter((each) => typeof each === 'number'),
+      (id) => this.#placesOf(id),
+    );
+    return users.flat().map((each) => `${each.subject} v${each.version}`);
+  }
+
+  async #placesOf(id: number): Promise<readonly { readonly subject: string; readonly version: number }[]> {
+    const answer = await this.#client.ask('GET', `/schemas/ids/${id}/versions`).catch(unlessGone);
+    return listOf(answer ?? []).flatMap((each) => {
+      const { subject, version } = isObject(each) ? each : {};
+      return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
+    });
+  }
+
+  async #forWriting(subject: string): Promise<SchemaOutputs['schemas.forWriting']> {
+    const schema = await this.#version(subject, 'latest');
+    const parsed = await this.#parsed(subject, schema).catch((error: unknown) => {
+      if (!(error instanceof InvalidSchema)) throw error;
+      throw new ClusterError('INVALID_SCHEMA', `the schema of ${subject} can’t be used: ${error.message}`, null, error);
+    });
+    const place = { subject, version: schema.version ?? 0, id: schema.id ?? 0, guid: schema.guid };
+    return { ...place, kind: schema.kind, text: parsed.standalone(), fields: fieldsOf(parsed) };
+  }
+
+  /** In the default context; null: the registry does not know it, or no GUIDs. */
+  async #idOf(guid: string): Promise<number | null> {
+    const places = await this.#client.ask('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
+    const own = listOf(places ?? []).find((each) => isObject(each) && each['context'] === '.');
+    const { id } = isObject(own ?? null) ? (own as { readonly id?: unknown }) : {};
+    return typeof id === 'number' ? id : null;
+  }
+
+  /** Null: nobody knows it. */
+  async #forReading(id: number): Promise<SchemaForReading | null> {
+    const known = this.#byId.get(id);
+    if (known !== undefined) return known;
+    const schema = await this.#client.ask('GET', `/schemas/ids/${id}`).then(remoteSchema, unlessGone);
+    if (schema === null) return null;
+    const [place = { subject: schema.subject ?? '', version: schema.version ?? 0 }] = await this.#placesOf(id);
+    const parsed = await this.#parsed(place.subject, schema).catch(unlessInvalid);
+    // Readers of messages ask less of a schema than a registry does.
+    const text = parsed?.standalone() ?? (schema.references.length === 0 ? schema.text : null);
+    if (text === null) return null;
+    const found = { id, kind: schema.kind, text, ...place };
+    keep(this.#byId, id, found);
+    return found;
+  }
+
+  /** Throws InvalidSchema. */
+  async #parsed(subject: string, schema: Pick<RemoteSchema, 'kind' | 'text' | 'references'>): Promise<ParsedSchema> {
+    const references = new Map<string, ResolvedReference>();
+    await this.#collect(subject, schema.references, references);
+    return parseSchema(schema.kind, schema.text, { references: [...references.values()], isNew: false });
+  }
+
+  /** What a schema refers to needs its own references first. */
+  async #collect(
+    parent: string,
+    references: RemoteSchema['references'],
+    found: Map<string, ResolvedReference>,
+  ): Promise<void> {
+    for (const { name, subject, version } of references) {
+      if (found.has(name)) continue;
+      const full = relativeTo(parent, subject);
+      const schema = await this.#version(full, version);
+      await this.#collect(full, schema.references, found);
+      found.set(name, { name, schema: schema.text });
+    }
+  }
+}
+
+const pathOf = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;
+
+/** Python's serializer registers compiled descriptors in base64, and Apicurio gives them back as they came. */
+function readable({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): string {
+  return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
+}
+
+function latestOf({ kind, id, version, registeredMs }: Omit<RemoteSchema, 'subject'>): LatestView | null {
+  return id === null || version === null ? null : { kind, id, version, registeredMs };
+}
+
+function hasOthersThanLevel(config: Json): boolean {
+  const settings = Object.entries(isObject(config) ? config : {});
+  return settings.some(([name, value]) => name !== 'compatibilityLevel' && value !== null);
+}
+
+function levelOf(answer: Json): string | null {
+  const { compatibilityLevel: level } = isObject(answer) ? answer : {};
+  return typeof level === 'string' ? level : null;
+}
+
+const isGone = (error: unknown): boolean => error instanceof RemoteRefusal && /^40[45]/.test(String(error.errorCode));
+
+/** Not there, or not known to this registry. */
+function unlessGone(error: unknown): null {
+  if (isGone(error)) return null;
+  throw error;
+}
+
+/** The subject has no level of its own, which is what was wanted. Other registries can't remove one at all. */
+const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
+
+function unlessWithoutLevel(error: unknown): void {
+  if (!(error instanceof RemoteRefusal) || !withoutLevel.includes(error.errorCode)) throw error;
+}
+
+function unlessInvalid(error: unknown): null {
+  if (error instanceof InvalidSchema) return null;
+  return unlessGone(error);
+}
+
+function keep<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
+  const [oldest] = map.keys();
+  if (map.size >= keptMax && oldest !== undefined) map.delete(oldest);
+  map.set(key, value);
+}
+
+/** Some at a time, so that a registry is not flooded; answers in the order of the questions. */
+async function inTurns<Item, Answer>(items: readonly Item[], ask: (item: Item) => Promise<Answer>): Promise<Answer[]> {
+  const answers: Answer[] = [];
+  for (let from = 0; from < items.length; from += requestsAtOnce) {
+    answers.push(...(await Promise.all(items.slice(from, from + requestsAtOnce).map(ask))));
+  }
+  return answers;
+}

@@ -1,0 +1,135 @@
+// Whether a reader's schema can read what was written with another: the specification's schema resolution, with the kinds and
+// places of errors that Java's library names. Pure.
+
+import type { Incompatibility } from '../parsed-schema.ts';
+import {
+  fullName,
+  typeOf,
+  type AvroType,
+  type EnumType,
+  type Field,
+  type FixedType,
+  type Named,
+  type RecordType,
+} from '../../../serde/schemas/avro/avro-types.ts';
+
+type Path = readonly (string | number)[];
+type Type = ReturnType<typeof typeOf>;
+
+/** What a reader of the key's type also takes. */
+const promotions: Readonly<Partial<Record<Type['kind'], readonly Type['kind'][]>>> = {
+  long: ['int'],
+  float: ['int', 'long'],
+  double: ['int', 'long', 'float'],
+  bytes: ['string'],
+  string: ['bytes'],
+};
+
+export function avroIncompatibilities(reader: AvroType, writer: AvroType): readonly Incompatibility[] {
+  return new Comparison().compare(reader, writer, []);
+}
+
+class Comparison {
+  /** Pairs that were begun or judged: a record may hold itself. */
+  readonly #seen = new Map<Type, Map<Type, readonly Incompatibility[]>>();
+
+  compare(readerType: AvroType, writerType: AvroType, path: Path): readonly Incompatibility[] {
+    const [reader, writer] = [typeOf(readerType), typeOf(writerType)];
+    const ofReader = this.#seen.get(reader) ?? new Map<Type, readonly Incompatibility[]>();
+    this.#seen.set(reader, ofReader);
+    const known = ofReader.get(writer);
+    if (known !== undefined) return known;
+    ofReader.set(writer, []);
+    const found = this.#judge(reader, writer, path);
+    ofReader.set(writer, found);
+    return found;
+  }
+
+  #judge(reader: Type, writer: Type, path: Path): readonly Incompatibility[] {
+    if (writer.kind === 'union') return this.#writtenUnion(reader, writer.branches, path);
+    if (reader.kind === 'union') {
+      const fits = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0);
+      return fits ? [] : [missingBranch(writer, path)];
+    }
+    if (reader.kind === 'record' && writer.kind === 'record') {
+      return [...differentName(reader, writer, path), ...this.#fields(reader, writer, path)];
+    }
+    if (reader.kind === 'enum' && writer.kind === 'enum') {
+      return [...differentName(reader, writer, path), ...missingSymbols(reader, writer, path)];
+    }
+    if (reader.kind === 'fixed' && writer.kind === 'fixed') {
+      return [...differentName(reader, writer, path), ...differentSize(reader, writer, path)];
+    }
+    if (reader.kind === 'array' && writer.kind === 'array') {
+      return this.compare(reader.items, writer.items, [...path, 'items']);
+    }
+    if (reader.kind === 'map' && writer.kind === 'map') {
+      return this.compare(reader.items, writer.items, [...path, 'values']);
+    }
+    if (reader.kind === writer.kind || promotions[reader.kind]?.includes(writer.kind) === true) return [];
+    const message = `${shown(writer)} was written, which can't be read as ${shown(reader)}`;
+    return [{ type: 'TYPE_MISMATCH', path: pathText(path), message }];
+  }
+
+  /** A reader must take whatever branch was written. */
+  #writtenUnion(reader: Type, branches: readonly AvroType[], path: Path): readonly Incompatibility[] {
+    return branches.flatMap((branch, index) => {
+      const found = this.compare(reader, branch, [...path, index]);
+      return found.length === 0 || reader.kind !== 'union' ? found : [missingBranch(typeOf(branch), [...path, index])];
+    });
+  }
+
+  #fields(reader: RecordType, writer: RecordType, path: Path): readonly Incompatibility[] {
+    return reader.fields.flatMap((field, index) => {
+      const [written, another] = writtenFields(writer, field);
+      if (another !== undefined) return [severalFields(field, [...path, 'fields', index])];
+      if (written !== undefined) return this.compare(field.type, written.type, [...path, 'fields', index, 'type']);
+      if (field.default !== undefined) return [];
+      const message = `field "${field.name}" has no default, and older data does not have it`;
+      return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: pathText([...path, 'fields', index]), message }];
+    });
+  }
+}
+
+/** Of one that is there under its name and under an alias Java's library can't tell which to read. */
+function writtenFields(writer: RecordType, field: Field): readonly Field[] {
+  return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
+}
+
+function severalFields({ name, aliases }: Field, path: Path): Incompatibility {
+  const message = `several fields were written that "${name}" names, by itself or by an alias: ${aliases.join(', ')}`;
+  return { type: 'NAME_MISMATCH', path: pathText(path), message };
+}
+
+/** Namespaces do not count: only the last part of a name does. */
+function differentName(reader: Named, writer: Named, path: Path): readonly Incompatibility[] {
+  if (reader.name.name === writer.name.name) return [];
+  if (reader.aliases.some((alias) => fullName(alias) === fullName(writer.name))) return [];
+  const message = `${fullName(writer.name)} was written, and ${fullName(reader.name)} does not have that name as an alias`;
+  return [{ type: 'NAME_MISMATCH', path: pathText([...path, 'name']), message }];
+}
+
+function missingSymbols(reader: EnumType, writer: EnumType, path: Path): readonly Incompatibility[] {
+  const missing = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol));
+  if (missing.length === 0 || reader.default !== null) return [];
+  const message = `enum ${fullName(reader.name)} has no default and lacks ${missing.join(', ')}`;
+  return [{ type: 'MISSING_ENUM_SYMBOLS', path: pathText([...path, 'symbols']), message }];
+}
+
+function differentSize(reader: FixedType, writer: FixedType, path: Path): readonly Incompatibility[] {
+  if (reader.size === writer.size) return [];
+  const message = `${fullName(reader.name)} has ${reader.size} bytes instead of ${writer.size}`;
+  return [{ type: 'FIXED_SIZE_MISMATCH', path: pathText([...path, 'size']), message }];
+}
+
+function missingBranch(writer: Type, path: Path): Incompatibility {
+  return { type: 'MISSING_UNION_BRANCH', path: pathText(path), message: `the union can't hold ${shown(writer)}` };
+}
+
+function shown(type: Type): string {
+  return 'name' in type ? `${type.kind} ${fullName(type.name)}` : type.kind;
+}
+
+function pathText(path: Path): string {
+  return `/${path.join('/')}`;
+}

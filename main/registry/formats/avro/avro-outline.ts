@@ -1,0 +1,85 @@
+// The fields of an Avro schema as a list, for differences in words. Pure.
+
+import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
+import type { OutlinePart } from '../outline.ts';
+import {
+  fullName,
+  typeOf,
+  type AvroType,
+  type Field,
+  type Named,
+  type Properties,
+} from '../../../serde/schemas/avro/avro-types.ts';
+
+export function avroOutline(root: AvroType): readonly OutlinePart[] {
+  const own = typeOf(root);
+  const parts = fieldsOf(own, '', new Set());
+  return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
+}
+
+/** `inside`: records around, which may hold themselves. */
+function fieldsOf(type: AvroType, path: string, inside: ReadonlySet<Named>): readonly OutlinePart[] {
+  const own = typeOf(type);
+  switch (own.kind) {
+    case 'array':
+    case 'map':
+      return fieldsOf(own.items, path, inside);
+    case 'union':
+      return own.branches.flatMap((branch) => fieldsOf(branch, path, inside));
+    case 'record': {
+      if (inside.has(own)) return [];
+      const around = new Set([...inside, own]);
+      return own.fields.flatMap((field) => {
+        const name = path === '' ? field.name : `${path}.${field.name}`;
+        return [part(name, field.type, field), ...fieldsOf(field.type, name, around)];
+      });
+    }
+    default:
+      return [];
+  }
+}
+
+function part(name: string, type: AvroType, field: Field | null): OutlinePart {
+  const fallback = field?.default === undefined ? '' : `, default ${printJson(field.default)}`;
+  return { key: name, name, text: `${typeText(type)}${fallback}`, unit: unitOf(type) };
+}
+
+function typeText(type: AvroType): string {
+  const own = typeOf(type);
+  switch (own.kind) {
+    case 'union':
+      return own.branches.map(typeText).join(' or ');
+    case 'array':
+      return `list of ${typeText(own.items)}`;
+    case 'map':
+      return `map of ${typeText(own.items)}`;
+    case 'record':
+      return `record ${fullName(own.name)}`;
+    case 'enum':
+      return `enum ${fullName(own.name)} (${own.symbols.join(', ')})`;
+    case 'fixed':
+      return logicalText(own.properties) ?? `${own.size} bytes`;
+    default:
+      return logicalText(own.properties) ?? own.kind;
+  }
+}
+
+function logicalText(properties: Properties): string | null {
+  const type = properties.get('logicalType');
+  if (typeof type !== 'string') return null;
+  return type === 'decimal' ? `decimal(${numberOf(properties, 'precision')}, ${numberOf(properties, 'scale')})` : type;
+}
+
+function unitOf(type: AvroType): string | null {
+  const own = typeOf(type);
+  if (own.kind === 'union') return own.branches.map(unitOf).find((unit) => unit !== null) ?? null;
+  if (!('properties' in own)) return null;
+  const logical = own.properties.get('logicalType');
+  if (logical === 'decimal') return `scale ${numberOf(own.properties, 'scale')}`;
+  return typeof logical === 'string' ? (/(?:millis|micros|nanos)$/.exec(logical)?.[0] ?? null) : null;
+}
+
+function numberOf(properties: Properties, name: string): string {
+  const value = properties.get(name);
+  return value instanceof JsonNumber ? value.text : '0';
+}

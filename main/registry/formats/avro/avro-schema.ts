@@ -1,0 +1,56 @@
+// The door to Avro: a text and its references in, a schema that can be compared out. Pure.
+
+import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
+import { avroIncompatibilities } from './avro-compatibility.ts';
+import { avroOutline } from './avro-outline.ts';
+import { AvroParser } from '../../../serde/schemas/avro/avro-parser.ts';
+import { avroText } from './avro-text.ts';
+import { fullName, type AvroType } from '../../../serde/schemas/avro/avro-types.ts';
+
+class AvroSchema implements ParsedSchema {
+  readonly type = 'AVRO';
+  readonly canonical: string;
+  readonly #root: AvroType;
+  readonly #referenced: readonly string[];
+
+  constructor(text: string, { references, isNew }: ParseOptions) {
+    const parser = new AvroParser({ isNew });
+    this.#referenced = references.flatMap(({ schema }) => {
+      const type = parser.parse(schema);
+      return 'name' in type ? [fullName(type.name)] : [];
+    });
+    this.#root = parser.parse(text);
+    this.canonical = avroText(this.#root, { known: this.#referenced, isNormalized: false });
+  }
+
+  normalized(): string {
+    return avroText(this.#root, { known: this.#referenced, isNormalized: true });
+  }
+
+  formatted(format: string): string {
+    return format === 'resolved' ? this.standalone() : this.canonical;
+  }
+
+  standalone(): string {
+    return avroText(this.#root, { known: [], isNormalized: false });
+  }
+
+  /** With its references put into it, and without regard to the order of properties. */
+  meaning(): string {
+    return avroText(this.#root, { known: [], isNormalized: true });
+  }
+
+  outline(): ReturnType<ParsedSchema['outline']> {
+    return avroOutline(this.#root);
+  }
+
+  incompatibilities(writer: ParsedSchema): ReturnType<ParsedSchema['incompatibilities']> {
+    if (!(writer instanceof AvroSchema)) throw new InvalidSchema('only Avro schemas can be compared with this one');
+    return avroIncompatibilities(this.#root, writer.#root);
+  }
+}
+
+/** Throws InvalidSchema or JsonProblem. */
+export function parseAvro(text: string, options: ParseOptions): ParsedSchema {
+  return new AvroSchema(text, options);
+}

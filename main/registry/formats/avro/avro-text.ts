@@ -1,0 +1,145 @@
+// Avro schemas as text: the canonical one, which is what Java's library prints, and the normalised one, in which properties
+// and aliases are sorted first. Pure.
+
+import { JsonNumber, printJson, type Json, type Printable } from '../../../serde/json/json-tree.ts';
+import { asJavaDouble, javaDouble } from '../../../serde/schemas/java-numbers.ts';
+import {
+  fullName,
+  isPrimitiveName,
+  type AvroName,
+  type AvroType,
+  type Field,
+  type Named,
+  type Properties,
+} from '../../../serde/schemas/avro/avro-types.ts';
+
+export type TextOptions = {
+  /** Full names of types that are defined elsewhere, and only named here. */
+  readonly known: Iterable<string>;
+  readonly isNormalized: boolean;
+};
+
+export function avroText(type: AvroType, { known, isNormalized }: TextOptions): string {
+  return printJson(new Printer(known, isNormalized).type(type, ''));
+}
+
+type Entries = [string, Printable][];
+
+const complexTypeNames = ['record', 'enum', 'array', 'map', 'union', 'fixed'];
+
+class Printer {
+  readonly #known: Set<string>;
+  readonly #isNormalized: boolean;
+
+  constructor(known: Iterable<string>, isNormalized: boolean) {
+    this.#known = new Set(known);
+    this.#isNormalized = isNormalized;
+  }
+
+  type(type: AvroType, space: string): Printable {
+    switch (type.kind) {
+      case 'reference':
+        return type.target === null ? null : this.#named(type.target, space);
+      case 'union':
+        return type.branches.map((branch) => this.type(branch, space));
+      case 'array':
+      case 'map': {
+        const items = [type.kind === 'array' ? 'items' : 'values', this.type(type.items, space)] as const;
+        return new Map<string, Printable>([['type', type.kind], items, ...this.#properties(type.properties)]);
+      }
+      case 'record':
+      case 'enum':
+      case 'fixed':
+        return this.#named(type, space);
+      default: {
+        const properties = this.#properties(type.properties);
+        return properties.length === 0 ? type.kind : new Map<string, Printable>([['type', type.kind], ...properties]);
+      }
+    }
+  }
+
+  #named(type: Named, space: string): Printable {
+    const name = fullName(type.name);
+    if (this.#known.has(name)) return shortName(type.name, space);
+    this.#known.add(name);
+    const doc = this.#isNormalized && type.doc === '' ? null : type.doc;
+    const entries: Entries = [
+      ['type', type.kind === 'record' && type.isError ? 'error' : type.kind],
+      ['name', type.name.name],
+      ...(type.name.space === space ? [] : [['namespace', type.name.space] satisfies Entries[number]]),
+      ...(doc === null ? [] : [['doc', doc] satisfies Entries[number]]),
+      ...this.#body(type),
+      ...this.#properties(type.properties),
+    ];
+    if (type.aliases.length > 0) {
+      const aliases = this.#isNormalized
+        ? type.aliases.toSorted((a, b) => (fullName(a) < fullName(b) ? -1 : 1))
+        : type.aliases;
+      entries.push(['aliases', aliases.map((alias) => shortName(alias, type.name.space))]);
+    }
+    return new Map(entries);
+  }
+
+  #body(type: Named): Entries {
+    switch (type.kind) {
+      case 'record':
+        return [['fields', type.fields.map((field) => this.#field(field, type.name.space))]];
+      case 'enum':
+        return [
+          ['symbols', type.symbols],
+          ...(type.default === null ? [] : [['default', type.default] as Entries[number]]),
+        ];
+      case 'fixed':
+        return [['size', type.size]];
+    }
+  }
+
+  #field(field: Field, space: string): Printable {
+    const entries: Entries = [
+      ['name', field.name],
+      ['type', this.type(field.type, space)],
+    ];
+    if (field.doc !== null) entries.push(['doc', field.doc]);
+    if (field.default !== undefined) {
+      entries.push([
+        'default',
+        javaNumbers(this.#isNormalized ? typedDefault(field.type, field.default) : field.default),
+      ]);
+    }
+    if (field.order !== 'ascending') entries.push(['order', field.order]);
+    if (field.aliases.length > 0) {
+      entries.push(['aliases', this.#isNormalized ? field.aliases.toSorted() : field.aliases]);
+    }
+    return new Map([...entries, ...this.#properties(field.properties)]);
+  }
+
+  #properties(properties: Properties): Entries {
+    const entries = [...properties].map(([key, value]): Entries[number] => [key, javaNumbers(value)]);
+    if (!this.#isNormalized) return entries;
+    const rank = (key: string): number => {
+      const place = ['logicalType', 'precision', 'scale'].indexOf(key);
+      return place < 0 || !properties.has('logicalType') ? 3 : place;
+    };
+    return entries.toSorted(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1));
+  }
+}
+
+/** Without its namespace where that is the one around it. A type named like one of Avro's own must always say it. */
+function shortName(name: AvroName, space: string): string {
+  const isAvros = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);
+  return name.space === space && !isAvros ? name.name : fullName(name);
+}
+
+/** A default of a floating-point field is printed as one once it went through Java's types. */
+function typedDefault(type: AvroType, value: Json): Json {
+  const own = type.kind === 'union' ? type.branches[0] : type;
+  const isFloating = own?.kind === 'double' || own?.kind === 'float';
+  return isFloating && value instanceof JsonNumber ? new JsonNumber(javaDouble(Number(value.text))) : value;
+}
+
+function javaNumbers(value: Json): Json {
+  if (value instanceof JsonNumber) return asJavaDouble(value);
+  if (value instanceof Map)
+    return new Map([...(value as ReadonlyMap<string, Json>)].map(([k, v]) => [k, javaNumbers(v)]));
+  return Array.isArray(value) ? (value as readonly Json[]).map(javaNumbers) : value;
+}

@@ -1,0 +1,26 @@
+// Compares two schemas under a compatibility level.
+
+import type { Incompatibility, ParsedSchema } from './parsed-schema.ts';
+
+/** Why a level does not allow one schema after the other. */
+export function reasonsOf(
+  next: ParsedSchema,
+  old: ParsedSchema,
+  level: string,
+  isLenient: boolean,
+): readonly Incompatibility[] {
+  if (next.type !== old.type) {
+    return [{ type: 'SCHEMA_TYPE_CHANGED', path: null, message: `the schema was ${old.type} and is ${next.type}` }];
+  }
+  const isBackward = level.startsWith('BACKWARD') || level.startsWith('FULL');
+  const isForward = level.startsWith('FORWARD') || level.startsWith('FULL');
+  const said = (who: string, found: readonly Incompatibility[]) =>
+    found.map((each) => ({ ...each, message: `${who}: ${each.message}` }));
+  return [
+    ...(isBackward ? said("the new schema can't read old data", next.incompatibilities(old, isLenient)) : []),
+    ...(isForward ? said("the old schema can't read new data", old.incompatibilities(next, isLenient)) : []),
+  ];
+}
+
+export const reasonText = ({ path, message }: Incompatibility): string =>
+  path === null ? message : `${message} (${path})`;

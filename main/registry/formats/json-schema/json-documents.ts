@@ -1,0 +1,99 @@
+// Where a `$ref` leads: into the schema itself, or into one of its references. Nothing is fetched. Pure.
+
+import { isArray, isObject, parseJson, type Json } from '../../../serde/json/json-tree.ts';
+import { InvalidSchema, type ResolvedReference } from '../parsed-schema.ts';
+
+/** A place in a document: the base is what relative references there begin from. */
+export type JsonPlace = { readonly json: Json; readonly document: Json; readonly base: string };
+
+/** For schemas without an `$id`. */
+const noBase = 'schema:///';
+const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d-\d\d)\//;
+/** Schemas that name themselves this deep are still found. */
+const depthMax = 100;
+
+export class JsonDocuments {
+  readonly root: JsonPlace;
+  /** By address without its fragment, and with it for anchors. */
+  readonly #places = new Map<string, JsonPlace>();
+
+  constructor(document: Json, references: readonly ResolvedReference[]) {
+    this.root = this.#add(document, noBase);
+    for (const { name, schema } of references) {
+      const json = parseJson(schema);
+      const address = resolved(name, this.root.base);
+      this.#places.set(address, { json, document: json, base: address });
+      this.#places.set(resolved(name, noBase), { json, document: json, base: address });
+      this.#add(json, address);
+    }
+  }
+
+  /** Throws InvalidSchema when there is nothing. */
+  find(reference: string, from: JsonPlace): JsonPlace {
+    const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
+    if (metaSchema.test(address)) return { json: true, document: true, base: address };
+    const document = reference.startsWith('#') ? { ...from, json: from.document } : this.#places.get(address);
+    const pointer = decoded(fragment);
+    if (document !== undefined && pointer === '') return document;
+    const found = pointer.startsWith('/')
+      ? document && follow(document, pointer)
+      : this.#places.get(`${address}#${pointer}`);
+    if (found) return found;
+    const hint = reference.startsWith('#')
+      ? ''
+      : '. Register that schema and name it in "references" with this very name';
+    throw new InvalidSchema(`"$ref": "${reference}" leads nowhere${hint}`);
+  }
+
+  /** Notes every schema in a document that has an address of its own. */
+  #add(document: Json, base: string): JsonPlace {
+    const note = (json: Json, around: string, depth: number): string => {
+      if (depth > depthMax || typeof json !== 'object' || json === null) return around;
+      if (isArray(json)) {
+        for (const item of json) note(item, around, depth + 1);
+        return around;
+      }
+      if (!isObject(json)) return around;
+      const id = json.get('$id') ?? json.get('id');
+      const own = typeof id === 'string' ? resolved(id, around) : around;
+      if (own !== around)
+        this.#places.set(own.replace(/#$/, ''), { json, document: own.includes('#/') ? document : json, base: own });
+      for (const anchor of [json.get('$anchor'), json.get('$dynamicAnchor')]) {
+        if (typeof anchor === 'string')
+          this.#places.set(`${own.split('#')[0]}#${anchor}`, { json, document, base: own });
+      }
+      for (const [key, value] of json) if (key !== 'enum' && key !== 'const') note(value, own, depth + 1);
+      return own;
+    };
+    return { json: document, document, base: note(document, base, 0) };
+  }
+}
+
+function resolved(reference: string, base: string): string {
+  return URL.canParse(reference, base) ? new URL(reference, base).href : reference;
+}
+
+function follow(from: JsonPlace, pointer: string): JsonPlace | null {
+  let { json } = from;
+  for (const [index, part] of pointer.slice(1).split('/').entries()) {
+    const key = part.replaceAll('~1', '/').replaceAll('~0', '~');
+    let next: Json | undefined;
+    if (isObject(json)) next = json.get(key) ?? (index === 0 ? json.get(otherName[key] ?? '') : undefined);
+    else if (isArray(json)) next = json[Number(key)];
+    if (next === undefined) return null;
+    json = next;
+  }
+  return { ...from, json };
+}
+
+/** Either place is found under both names. */
+const otherName: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
+
+function decoded(fragment: string): string {
+  try {
+    return decodeURIComponent(fragment);
+  } catch {
+    // A lone % stands for itself.
+    return fragment;
+  }
+}

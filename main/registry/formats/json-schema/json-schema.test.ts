@@ -1,0 +1,150 @@
+import { expect, test } from 'vitest';
+import { parseJson } from '../../../serde/json/json-tree.ts';
+import { jsonChecker } from '../../../serde/schemas/json/json-checker.ts';
+import { parseSchema } from '../parse-schema.ts';
+import { InvalidSchema } from '../parsed-schema.ts';
+
+const parse = (schema: unknown, references: Record<string, unknown> = {}) =>
+  parseSchema('JSON', typeof schema === 'string' ? schema : JSON.stringify(schema), {
+    references: Object.entries(references).map(([name, each]) => ({ name, schema: JSON.stringify(each) })),
+    isNew: true,
+  });
+const breaks = (next: ReturnType<typeof parse>, old: ReturnType<typeof parse>, isLenient = false) =>
+  next.incompatibilities(old, isLenient).map(({ type, path }) => `${type} ${path}`);
+
+test('numbers and the order of keys stay; the normal form sorts them', () => {
+  const schema = parse('{ "type": "number", "multipleOf": 0.10, "maximum": 12345678901234567890 }');
+  expect(schema.canonical).toBe('{"type":"number","multipleOf":0.10,"maximum":12345678901234567890}');
+  expect(schema.normalized()).toBe('{"maximum":12345678901234567890,"multipleOf":0.10,"type":"number"}');
+});
+
+test.each([
+  ['by the name of a reference', { $ref: 'money.json' }, {}],
+  ['relative to the address of the schema', { $ref: 'money.json' }, { $id: 'https://example.org/shop/order.json' }],
+  ['by a pointer into it', { $ref: 'money.json#/definitions/amount' }, {}],
+  ['by an anchor in it', { $ref: 'money.json#amount' }, {}],
+  ['by a full address', { $ref: 'https://example.org/money.json' }, {}],
+  [
+    'within itself, whatever the draft calls the place',
+    { $ref: '#/$defs/own' },
+    { definitions: { own: { type: 'integer' } } },
+  ],
+])('$ref leads %s', (_name, property, around) => {
+  const amount = { $anchor: 'amount', type: 'integer' };
+  const references = {
+    'money.json': { type: 'integer', definitions: { amount } },
+    'https://example.org/money.json': amount,
+  };
+  const order = parse({ ...around, type: 'object', properties: { price: property } }, references);
+  const plain = parse({ type: 'object', properties: { price: { type: 'string' } } });
+  expect(breaks(order, plain)).toEqual(['TYPE_CHANGED #/properties/price']);
+});
+
+test('a schema that holds itself is compared once', () => {
+  const tree = (type: string) =>
+    parse({ type: 'object', properties: { value: { type }, left: { $ref: '#' }, right: { $ref: '#' } } });
+  expect(breaks(tree('number'), tree('integer'))).toEqual([]);
+  expect(breaks(tree('integer'), tree('number'))).toEqual(['TYPE_NARROWED #/properties/value']);
+});
+
+test('choices that refer to each other are judged quickly, and rightly', () => {
+  const node = (index: number) => ({ $ref: `#/definitions/n${index % 20}` });
+  const graph = (leaf: string) => {
+    const definitions = Object.fromEntries(
+      Array.from({ length: 20 }, (_, index) => [
+        `n${index}`,
+        { type: 'object', properties: { next: { anyOf: [node(index + 1), node(index * 3), { type: leaf }] } } },
+      ]),
+    );
+    return parse({ definitions, ...node(0) });
+  };
+  expect(breaks(graph('string'), graph('string'))).toEqual([]);
+  expect(breaks(graph('string'), graph('integer'))).not.toEqual([]);
+});
+
+test('choices with parts that are only true or false come to a verdict', () => {
+  const choice = (part: boolean) =>
+    parse({ anyOf: [{ type: 'object', properties: { a: part }, additionalProperties: false }, { type: 'string' }] });
+  expect(breaks(choice(true), choice(true))).toEqual([]);
+  expect(breaks(choice(true), choice(false))).toEqual([]);
+  expect(breaks(choice(false), choice(true))).not.toEqual([]);
+});
+
+test('since draft 2019-09 what stands beside a $ref counts, too', () => {
+  const withLimit = (minimum: number, $schema: string) =>
+    parse({ $schema, $defs: { n: { type: 'integer' } }, $ref: '#/$defs/n', minimum });
+  const [modern, old] = ['https://json-schema.org/draft/2020-12/schema', 'http://json-schema.org/draft-07/schema#'];
+  expect(breaks(withLimit(5, modern), withLimit(1, modern))).not.toEqual([]);
+  expect(breaks(withLimit(5, old), withLimit(1, old))).toEqual([]);
+});
+
+test('keywords of draft 2019-09 and later mean nothing in a schema that does not name such a draft', () => {
+  const closed = (properties: object, around: object) =>
+    parse({ ...around, type: 'object', properties, unevaluatedProperties: false });
+  const added = (around: object) =>
+    breaks(closed({ a: {}, b: { type: 'string' } }, around), closed({ a: {} }, around)).length;
+  expect(added({ $schema: 'https://json-schema.org/draft/2020-12/schema' })).toBe(0);
+  expect(added({})).toBe(1);
+  expect(added({ $schema: 'http://json-schema.org/draft-07/schema#' })).toBe(1);
+});
+
+test('the lenient policy lets an open object have a new property', () => {
+  const [old, next] = [
+    parse({ type: 'object', properties: { a: { type: 'integer' } } }),
+    parse({ type: 'object', properties: { a: { type: 'integer' }, b: { type: 'string' } } }),
+  ];
+  expect(breaks(next, old)).toEqual(['OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL #/properties/b']);
+  expect(breaks(next, old, true)).toEqual([]);
+});
+
+const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
+
+test('expressions that only Java knows are no mistakes, nor is what an earlier version kept', () => {
+  expect(() => parse({ pattern: '(?i)\\p{Alpha}++\\Q[\\E' })).not.toThrow();
+  const kept = { references: [], isNew: false };
+  expect(() => parseSchema('JSON', JSON.stringify({ ...since2019, title: 5 }), kept)).not.toThrow();
+});
+
+test('what says nothing in draft 2020-12 changes nothing', () => {
+  const of = (rest: object) => parse({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...rest });
+  expect(breaks(of({ properties: {} }), of({}))).toEqual([]);
+  const numbers = { type: 'array', contains: { type: 'number' } };
+  expect(breaks(of({ ...numbers, minContains: 1 }), of(numbers))).toEqual([]);
+  expect(breaks(of({ ...numbers, minContains: 2 }), of(numbers))).not.toEqual([]);
+});
+
+test.each([
+  [3, 'a schema is an object in braces, true or false, not 3'],
+  [{ type: 'objec' }, '"objec" is not a type. There are string, number, integer, boolean, null, object, array'],
+  [{ properties: { a: [] } }, 'a schema is an object in braces, true or false, not []'],
+  [{ type: 'object', required: 'a' }, '"required" must be a list of names'],
+  [{ type: 'string', minLength: 'a' }, '"minLength" must be a whole number'],
+  [{ ...since2019, maxLength: true }, '"maxLength" must be a number'],
+  [{ ...since2019, items: [{ type: 'string' }] }, '"items" must be a schema: an object in braces, true or false'],
+  [{ ...since2019, title: 5 }, '"title" must be a text'],
+  [{ ...since2019, $defs: { a: { type: 'objec' } } }, '"objec" is not a type'],
+  [{ ...since2019, properties: { a: { contains: { type: 'objec' } } } }, '"objec" is not a type'],
+  [{ pattern: '[a-z' }, '"pattern" must be a regular expression'],
+  [{ oneOf: [] }, '"oneOf" must be a list of schemas'],
+  [{ $ref: '#/definitions/a' }, '"$ref": "#/definitions/a" leads nowhere'],
+  [{ $ref: '#' }, 'a "$ref" leads back to itself'],
+  [
+    { $ref: 'other.json' },
+    '"$ref": "other.json" leads nowhere. Register that schema and name it in "references" with this very name',
+  ],
+])('%j is refused: %s', (schema, message) => {
+  expect(() => parse(schema)).toThrow(InvalidSchema);
+  expect(() => parse(schema)).toThrow(message);
+});
+
+test.each([
+  ['without an address', {}],
+  ['with an address of its own', { $id: 'https://example.org/types/amount' }],
+])('a schema with its references in it checks values by them: one %s', (_name, around) => {
+  const order = { $id: 'https://example.org/shop/order.json', properties: { price: { $ref: 'money.json' } } };
+  const money = { ...around, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
+  const schema = parse(order, { 'money.json': { ...money, definitions: { cents: { type: 'integer' } } } });
+  const check = jsonChecker(schema.standalone());
+  expect(() => check(parseJson('{"price":{"cents":5}}'))).not.toThrow();
+  expect(() => check(parseJson('{"price":{"cents":"x"}}'))).toThrow('price.cents: "integer" is needed');
+});

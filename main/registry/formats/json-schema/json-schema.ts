@@ -1,0 +1,83 @@
+// The door to JSON Schema: a text and its references in, a schema that can be compared out. Pure.
+
+import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
+import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
+import { InvalidSchema, type ParsedSchema, type ParseOptions, type ResolvedReference } from '../parsed-schema.ts';
+import { jsonIncompatibilities } from './json-compatibility.ts';
+import { jsonOutline } from './json-outline.ts';
+import { SchemaLoader } from './schema-loader.ts';
+import type { Subschema } from './schema-node.ts';
+
+class JsonSchema implements ParsedSchema {
+  readonly type = 'JSON';
+  readonly canonical: string;
+  readonly #document: Json;
+  readonly #root: Subschema;
+  readonly #references: readonly ResolvedReference[];
+
+  constructor(text: string, options: ParseOptions) {
+    this.#references = options.references;
+    this.#document = withNumbers(parseJson(text));
+    this.#root = new SchemaLoader(this.#document, options).load();
+    this.canonical = printJson(this.#document);
+  }
+
+  normalized(): string {
+    return printJson(withSortedKeys(this.#document));
+  }
+
+  formatted(): string {
+    return this.canonical;
+  }
+
+  standalone(): string {
+    if (this.#references.length === 0 || !isObject(this.#document)) return this.canonical;
+    const own = this.#document.get('$defs');
+    const all = new Map([...(isObject(own) ? own : []), ...this.#references.map(withAddress)]);
+    return printJson(new Map([...this.#document, ['$defs', all]]));
+  }
+
+  meaning(): string {
+    return this.canonical;
+  }
+
+  outline(): ReturnType<ParsedSchema['outline']> {
+    return jsonOutline(this.#root);
+  }
+
+  incompatibilities(writer: ParsedSchema, isLenient: boolean): ReturnType<ParsedSchema['incompatibilities']> {
+    if (!(writer instanceof JsonSchema)) throw new InvalidSchema('only JSON Schemas can be compared with this one');
+    return jsonIncompatibilities(this.#root, writer.#root, isLenient);
+  }
+}
+
+/** Throws InvalidSchema, and JsonProblem for a text that is not JSON. */
+export function parseJsonSchema(text: string, options: ParseOptions): ParsedSchema {
+  return new JsonSchema(text, options);
+}
+
+/** Under the name by which `$ref` calls it. One with an address of its own is found under both. */
+function withAddress({ name, schema }: ResolvedReference): readonly [string, Json] {
+  const json = parseJson(schema);
+  const own = isObject(json) ? (json.get('$id') ?? json.get('id')) : undefined;
+  if (isObject(json) && (own === undefined || own === name)) return [name, new Map([['$id', name], ...json])];
+  return [
+    name,
+    new Map<string, Json>([
+      ['$id', name],
+      ['allOf', [json]],
+    ]),
+  ];
+}
+
+function withNumbers(value: Json): Json {
+  if (value instanceof JsonNumber) return asBigDecimal(value);
+  if (isArray(value)) return value.map(withNumbers);
+  return isObject(value) ? new Map([...value].map(([key, each]) => [key, withNumbers(each)])) : value;
+}
+
+function withSortedKeys(value: Json): Json {
+  if (isArray(value)) return value.map(withSortedKeys);
+  if (!isObject(value)) return value;
+  return new Map([...value].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, each]) => [key, withSortedKeys(each)]));
+}

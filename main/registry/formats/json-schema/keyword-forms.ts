@@ -1,0 +1,87 @@
+// What each keyword of a JSON Schema may hold, by draft, as Confluent's registry takes it. What it passes over in a draft is not
+// looked at here either. Pure.
+
+import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
+import { InvalidSchema } from '../parsed-schema.ts';
+
+/** 6 is judged as 7, and 2019-09 as 2020-12. */
+export type Draft = 4 | 7 | 2020;
+
+type Form = readonly [what: string, fits: (value: Json) => boolean];
+
+const isText = (value: Json): boolean => typeof value === 'string';
+const isSchema = (value: Json): boolean => typeof value === 'boolean' || isObject(value);
+const isMapOf = (fits: (value: Json) => boolean) => (value: Json) => isObject(value) && [...value.values()].every(fits);
+
+const text: Form = ['a text', isText];
+const flag: Form = ['true or false', (value) => typeof value === 'boolean'];
+const number: Form = ['a number', (value) => value instanceof JsonNumber];
+const whole: Form = ['a whole number', (value) => value instanceof JsonNumber && /^-?\d+$/.test(value.text)];
+const notZero: Form = ['a number, and not 0', (value) => value instanceof JsonNumber && Number(value.text) !== 0];
+const names: Form = ['a list of names', (value) => isArray(value) && value.every(isText)];
+const schema: Form = ['a schema: an object in braces, true or false', isSchema];
+const schemas: Form = ['an object that has a schema for each name', isMapOf(isSchema)];
+const pattern: Form = ['a regular expression', (value) => typeof value === 'string' && !isUnterminated(value)];
+const patterns: Form = [
+  'an object that has a schema for each regular expression',
+  (value) => isObject(value) && [...value].every(([key, each]) => !isUnterminated(key) && isSchema(each)),
+];
+const nameLists: Form = ['an object that has a list of names for each name', isMapOf(names[1])];
+
+const always: Readonly<Record<string, Form>> = {
+  ...{ $ref: text, title: text, description: text, format: text, pattern, patternProperties: patterns },
+  ...{ uniqueItems: flag, required: names, maximum: number, minimum: number },
+};
+const counts = ['maxLength', 'minLength', 'maxItems', 'minItems', 'maxProperties', 'minProperties'] as const;
+const countsAs = (form: Form) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
+const since7 = {
+  ...{ exclusiveMaximum: number, exclusiveMinimum: number, readOnly: flag, writeOnly: flag },
+  ...{ contains: schema, propertyNames: schema, if: schema },
+};
+
+const forms: Readonly<Record<Draft, Readonly<Record<string, Form>>>> = {
+  4: { ...always, ...countsAs(whole), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
+  7: { ...always, ...countsAs(whole), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
+  2020: {
+    ...{ ...always, ...countsAs(number), ...since7, deprecated: flag, items: schema, $defs: schemas },
+    ...{ $dynamicRef: text, $dynamicAnchor: text, unevaluatedItems: schema, unevaluatedProperties: schema },
+    ...{ dependentRequired: nameLists, dependentSchemas: schemas },
+  },
+};
+
+/** Schemas that say nothing for comparisons, but must be schemas. */
+const further: Readonly<Record<Draft, readonly string[]>> = {
+  4: [],
+  7: ['contains', 'propertyNames', 'if', 'then', 'else'],
+  2020: ['contains', 'propertyNames', 'if', 'unevaluatedItems', 'unevaluatedProperties'],
+};
+
+export function draftOf(schema: Json): Draft {
+  const named = isObject(schema) ? schema.get('$schema') : undefined;
+  if (typeof named !== 'string') return 7;
+  if (/draft\/20\d\d-\d\d\//.test(named)) return 2020;
+  return /draft-04\//.test(named) ? 4 : 7;
+}
+
+/** Throws InvalidSchema. Returns the schemas in it that no comparison looks at. */
+export function checkForms(json: JsonObject, draft: Draft): readonly Json[] {
+  for (const [keyword, value] of json) {
+    const form = Object.hasOwn(forms[draft], keyword) ? forms[draft][keyword] : undefined;
+    if (form !== undefined && !form[1](value)) throw new InvalidSchema(`"${keyword}" must be ${form[0]}`);
+  }
+  const definitions = draft === 2020 ? json.get('$defs') : undefined;
+  return [
+    ...further[draft].flatMap((keyword) => json.get(keyword) ?? []),
+    ...(isObject(definitions) ? definitions.values() : []),
+  ];
+}
+
+/** Java has expressions that JavaScript does not know. Without their end both refuse them, but where Java quotes. */
+function isUnterminated(expression: string): boolean {
+  try {
+    return new RegExp(expression) === null;
+  } catch (error) {
+    const isCut = error instanceof SyntaxError && /unterminated (?:character class|group)/i.test(error.message);
+    return isCut && !/\\Q|\(\?[a-z]*x/.test(expression);
+  }
+}

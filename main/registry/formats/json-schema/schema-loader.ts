@@ -1,0 +1,332 @@
+// From JSON to nodes: checks that keywords hold what they must, and takes apart what several of them say together. Drafts 4 to
+// 2020-12. Pure.
+
+import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
+import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
+import { JsonDocuments, type JsonPlace } from './json-documents.ts';
+import { checkForms, draftOf, type Draft } from './keyword-forms.ts';
+import {
+  limitKeywords,
+  type ArrayNode,
+  type Criterion,
+  type Limits,
+  type ObjectNode,
+  type Rest,
+  type SchemaNode,
+  type Subschema,
+} from './schema-node.ts';
+
+const types = ['string', 'number', 'integer', 'boolean', 'null', 'object', 'array'] as const;
+type TypeName = (typeof types)[number];
+
+/** Without a `type`, these tell what a schema is about. */
+const keywordsOf: readonly (readonly [type: TypeName, keywords: readonly string[]])[] = [
+  ['string', ['minLength', 'maxLength', 'pattern']],
+  ['array', ['items', 'prefixItems', 'additionalItems', 'minItems', 'maxItems', 'uniqueItems', 'contains']],
+  [
+    'object',
+    [
+      ...['properties', 'required', 'minProperties', 'maxProperties', 'dependencies', 'dependentRequired'],
+      ...['dependentSchemas', 'patternProperties', 'additionalProperties', 'propertyNames'],
+    ],
+  ],
+  ['number', ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']],
+];
+/** Without a meaning before draft 2019-09: Confluent's registry, too, passes over them there. */
+const modernKeywords: ReadonlySet<string> = new Set([
+  ...['prefixItems', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties', 'unevaluatedItems'],
+]);
+/** Their meaning went to others in draft 2019-09. */
+const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
+const criteria: readonly Criterion[] = ['allOf', 'anyOf', 'oneOf'];
+
+/** One for all places: comparing ends when it meets only pairs of nodes that it knows. */
+const anything: SchemaNode = { kind: 'any' };
+const nothing: SchemaNode = { kind: 'never' };
+
+export class SchemaLoader {
+  readonly #documents: JsonDocuments;
+  readonly #draft: Draft;
+  readonly #isNew: boolean;
+  /** Parts that no comparison looks at. */
+  readonly #further: Subschema[] = [];
+  /** By what stands there: a schema that holds itself comes back to the same node. */
+  readonly #nodes = new Map<Json, SchemaNode>();
+  readonly #making = new Set<Json>();
+
+  constructor(document: Json, { references, isNew }: ParseOptions) {
+    this.#draft = draftOf(document);
+    this.#isNew = isNew;
+    this.#documents = new JsonDocuments(document, references);
+  }
+
+  get #isModern(): boolean {
+    return this.#draft === 2020;
+  }
+
+  /** Throws InvalidSchema when any part of the schema is none. */
+  load(): Subschema {
+    const root = this.#subschema(this.#documents.root);
+    const checked = new Set<SchemaNode>();
+    this.#check(root, checked);
+    for (let part = this.#further.pop(); part !== undefined; part = this.#further.pop()) this.#check(part, checked);
+    return root;
+  }
+
+  /** Makes all nodes once, so that faults come out when the schema is registered and not when it is compared. */
+  #check(schema: Subschema, checked: Set<SchemaNode>): void {
+    const node = schema.node();
+    if (checked.has(node)) return;
+    checked.add(node);
+    for (const part of partsOf(node)) this.#check(part, checked);
+  }
+
+  #subschema(place: JsonPlace): Subschema {
+    const { json } = place;
+    if (typeof json !== 'boolean' && !isObject(json)) {
+      throw new InvalidSchema(`a schema is an object in braces, true or false, not ${printJson(json).slice(0, 80)}`);
+    }
+    const own = isObject(json) ? json : null;
+    return {
+      node: () => this.#node(place),
+      text: printJson(json),
+      hasDefault: own?.has('default') === true,
+      isConnectBytes: own?.get('connect.type') === 'bytes',
+    };
+  }
+
+  #node(place: JsonPlace): SchemaNode {
+    const known = this.#nodes.get(place.json);
+    if (known !== undefined) return known;
+    // Parts are made later: only references to references come back here.
+    if (this.#making.has(place.json)) throw new InvalidSchema('a "$ref" leads back to itself');
+    if (typeof place.json === 'object') this.#making.add(place.json);
+    const node = this.#made(place);
+    if (typeof place.json === 'object') this.#nodes.set(place.json, node);
+    return node;
+  }
+
+  #made(place: JsonPlace): SchemaNode {
+    const { json } = place;
+    if (json === true) return anything;
+    if (json === false) return nothing;
+    if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
+    // What was kept before must go on being read.
+    const further = this.#isNew ? checkForms(json, this.#draft) : [];
+    this.#further.push(...further.map((each) => this.#subschema({ ...place, json: each })));
+    const reference = json.get('$ref');
+    if (typeof reference === 'string') {
+      const beside = this.#isModern ? new Map([...json].filter(([key]) => key !== '$ref')) : new Map<string, Json>();
+      const parts = this.#parts({ ...place, json: beside });
+      const target = this.#documents.find(reference, place);
+      if (parts.length === 0) return this.#node(target);
+      return { kind: 'combined', criterion: 'allOf', parts: [this.#subschema(target), ...parts.map(asSubschema)] };
+    }
+    const parts = this.#parts({ ...place, json });
+    const [only] = parts;
+    if (only === undefined) return { kind: 'any' };
+    return parts.length === 1 ? only : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
+  }
+
+  /** What each group of keywords says for itself. */
+  #parts(given: JsonPlace & { readonly json: JsonObject }): SchemaNode[] {
+    const json = this.#isModern ? modern(given.json) : withoutKeys(given.json, modernKeywords);
+    const place = { ...given, json };
+    const parts: SchemaNode[] = [];
+    const values = json.get('enum');
+    if (values !== undefined) {
+      if (!isArray(values)) throw new InvalidSchema('"enum" must be a list of values');
+      parts.push({ kind: 'enum', values: values.map(sortedText) });
+    }
+    for (const criterion of criteria) {
+      const list = json.get(criterion);
+      if (list === undefined) continue;
+      if (!isArray(list) || list.length === 0) throw new InvalidSchema(`"${criterion}" must be a list of schemas`);
+      parts.push({ kind: 'combined', criterion, parts: list.map((each) => this.#subschema({ ...place, json: each })) });
+    }
+    const not = json.get('not');
+    if (not !== undefined) parts.push({ kind: 'not', schema: this.#subschema({ ...place, json: not }) });
+    const constant = json.get('const');
+    if (constant !== undefined) parts.push({ kind: 'const', value: sortedText(constant) });
+    return [...parts, ...this.#typed(place)];
+  }
+
+  #typed(place: JsonPlace & { readonly json: JsonObject }): readonly SchemaNode[] {
+    const type = place.json.get('type');
+    if (type === undefined) {
+      const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => place.json.has(keyword)));
+      return implied.map(([each]) => this.#ofType(each, place));
+    }
+    if (!isArray(type)) return [this.#ofType(type, place)];
+    const nodes = type.map((each) => this.#ofType(each, place));
+    const [only] = nodes;
+    if (nodes.length === 1 && only !== undefined) return [only];
+    return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
+  }
+
+  #ofType(given: Json, place: JsonPlace & { readonly json: JsonObject }): SchemaNode {
+    const type = types.find((each) => each === given);
+    const { json } = place;
+    switch (type) {
+      case 'string':
+        return { kind: 'string', limits: limitsOf(json, limitKeywords.string), pattern: textOf(json, 'pattern') };
+      case 'number':
+      case 'integer': {
+        const multipleOf = json.get('multipleOf');
+        if (multipleOf !== undefined && !(multipleOf instanceof JsonNumber)) {
+          throw new InvalidSchema('"multipleOf" must be a number');
+        }
+        const limits = limitsOf(json, limitKeywords.number);
+        return { kind: 'number', isInteger: type === 'integer', limits, multipleOf: multipleOf?.text ?? null };
+      }
+      case 'boolean':
+      case 'null':
+        return { kind: type };
+      case 'object':
+        return this.#object(place);
+      case 'array':
+        return this.#array(place);
+      case undefined:
+        throw new InvalidSchema(`${printJson(given)} is not a type. There are ${types.join(', ')}`);
+    }
+  }
+
+  #object(place: JsonPlace & { readonly json: JsonObject }): ObjectNode {
+    const { json } = place;
+    const dependencies = new Map<string, readonly string[] | Subschema>();
+    for (const keyword of ['dependencies', 'dependentRequired', 'dependentSchemas']) {
+      for (const [key, value] of entriesOf(json, keyword)) {
+        dependencies.set(key, isArray(value) ? textsOf(value, keyword) : this.#subschema({ ...place, json: value }));
+      }
+    }
+    const named = (keyword: string) =>
+      entriesOf(json, keyword).map(([key, value]) => [key, this.#subschema({ ...place, json: value })] as const);
+    return {
+      kind: 'object',
+      properties: new Map(named('properties')),
+      patterns: named('patternProperties'),
+      required: new Set(requiredOf(json)),
+      rest: this.#rest(place, 'additionalProperties', 'unevaluatedProperties'),
+      dependencies,
+      limits: limitsOf(json, limitKeywords.object),
+    };
+  }
+
+  #array(place: JsonPlace & { readonly json: JsonObject }): ArrayNode {
+    const { json } = place;
+    const [items, prefix] = [json.get('items'), json.get('prefixItems')];
+    const tuple = prefix ?? (isArray(items) ? items : null);
+    if (tuple !== null && !isArray(tuple)) throw new InvalidSchema('"prefixItems" must be a list of schemas');
+    const isForAll = items !== undefined && tuple === null;
+    // Since 2020-12 `items` is for those behind the first ones.
+    const restKeyword = prefix === undefined ? 'additionalItems' : 'items';
+    return {
+      kind: 'array',
+      items: isForAll ? this.#subschema({ ...place, json: items }) : null,
+      tuple: (tuple ?? []).map((each) => this.#subschema({ ...place, json: each })),
+      rest: this.#rest(place, restKeyword, 'unevaluatedItems'),
+      isUnique: json.get('uniqueItems') === true,
+      limits: limitsOf(json, limitKeywords.array),
+    };
+  }
+
+  #rest(place: JsonPlace & { readonly json: JsonObject }, ...keywords: readonly string[]): Rest {
+    const given = keywords.map((keyword) => place.json.get(keyword)).find((value) => value !== undefined);
+    if (given === undefined || given === true) return 'anything';
+    return given === false ? 'nothing' : this.#subschema({ ...place, json: given });
+  }
+}
+
+/** Since draft 2019-09 names without a schema say nothing, and `contains` wants one item unless told otherwise. */
+function modern(json: JsonObject): JsonObject {
+  const isEmpty = (keyword: string): boolean => {
+    const value = json.get(keyword);
+    return isObject(value) && value.size === 0;
+  };
+  const silent = ['properties', 'patternProperties'].filter(isEmpty);
+  const limits = json.has('contains') ? [] : ['minContains', 'maxContains'];
+  const rest = withoutKeys(json, new Set([...formerKeywords, ...silent, ...limits]));
+  if (!json.has('contains') || json.has('minContains')) return rest;
+  return new Map<string, Json>([...rest, ['minContains', new JsonNumber('1')]]);
+}
+
+function withoutKeys(json: JsonObject, keys: ReadonlySet<string>): JsonObject {
+  return new Map([...json].filter(([key]) => !keys.has(key)));
+}
+
+function partsOf(node: SchemaNode): readonly Subschema[] {
+  const rest = (value: Rest) => (typeof value === 'string' ? [] : [value]);
+  switch (node.kind) {
+    case 'combined':
+      return node.parts;
+    case 'not':
+      return [node.schema];
+    case 'object': {
+      const dependencies = [...node.dependencies.values()].filter((each): each is Subschema => 'node' in each);
+      return [
+        ...node.properties.values(),
+        ...node.patterns.map(([, each]) => each),
+        ...rest(node.rest),
+        ...dependencies,
+      ];
+    }
+    case 'array':
+      return [...(node.items === null ? [] : [node.items]), ...node.tuple, ...rest(node.rest)];
+    default:
+      return [];
+  }
+}
+
+/** A part of a schema that has no text of its own. */
+function asSubschema(node: SchemaNode, index: number): Subschema {
+  return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };
+}
+
+function limitsOf(json: JsonObject, keywords: readonly string[]): Limits {
+  const limits = new Map<string, number>();
+  for (const keyword of keywords) {
+    const value = json.get(keyword);
+    if (value instanceof JsonNumber) limits.set(keyword, Number(value.text));
+    // Draft 4 has `"exclusiveMaximum": true` beside "maximum".
+    else if (value !== undefined && typeof value !== 'boolean')
+      throw new InvalidSchema(`"${keyword}" must be a number`);
+  }
+  return limits;
+}
+
+function entriesOf(json: JsonObject, keyword: string): readonly (readonly [string, Json])[] {
+  const value = json.get(keyword);
+  if (value === undefined) return [];
+  if (!isObject(value)) throw new InvalidSchema(`"${keyword}" must be an object in braces`);
+  return [...value];
+}
+
+function textsOf(value: Json, keyword: string): readonly string[] {
+  if (isArray(value) && value.every((each) => typeof each === 'string')) return value;
+  throw new InvalidSchema(`"${keyword}" must be a list of names`);
+}
+
+/** Draft 3 had a boolean there, which says nothing of an object's properties. */
+function requiredOf(json: JsonObject): readonly string[] {
+  const required = json.get('required') ?? false;
+  return typeof required === 'boolean' ? [] : textsOf(required, 'required');
+}
+
+function textOf(json: JsonObject, keyword: string): string | null {
+  const value = json.get(keyword);
+  if (value === undefined) return null;
+  if (typeof value !== 'string') throw new InvalidSchema(`"${keyword}" must be a text`);
+  return value;
+}
+
+/** Equal for values that are equal, whatever the order of their keys. */
+function sortedText(value: Json): string {
+  const sorted = (each: Json): Json => {
+    if (isArray(each)) return each.map(sorted);
+    if (!isObject(each)) return each;
+    return new Map(
+      [...each].map(([key, inside]) => [key, sorted(inside)] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
+    );
+  };
+  return printJson(sorted(value));
+}

@@ -1,0 +1,47 @@
+// Options as descriptors hold them. Those that programs define for themselves are left out: a descriptor has their numbers and
+// not their names. Pure.
+
+import { optionsOf, type NewDescriptor, type OptionsName } from './descriptor-codec.ts';
+import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
+
+/** Of no meaning for who reads messages, and left out by Confluent's registry, too. */
+const passedOver: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
+
+/** Options that are one of some words. */
+const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  optimize_for: { SPEED: 1, CODE_SIZE: 2, LITE_RUNTIME: 3 },
+  ctype: { STRING: 0, CORD: 1, STRING_PIECE: 2 },
+  jstype: { JS_NORMAL: 0, JS_STRING: 1, JS_NUMBER: 2 },
+  retention: { RETENTION_UNKNOWN: 0, RETENTION_RUNTIME: 1, RETENTION_SOURCE: 2 },
+  idempotency_level: { IDEMPOTENCY_UNKNOWN: 0, NO_SIDE_EFFECTS: 1, IDEMPOTENT: 2 },
+};
+
+type Values = Readonly<Record<string, string | number | boolean | undefined>>;
+
+export function readOptions(options: Values | undefined): ProtoOption[] {
+  return Object.entries(options ?? {}).flatMap(([name, value]) => {
+    const read = value === undefined || passedOver.includes(name) ? null : readValue(name, value);
+    return read === null ? [] : [{ name, value: read }];
+  });
+}
+
+function readValue(name: string, value: string | number | boolean): OptionValue | null {
+  if (typeof value === 'string') return { kind: 'text', text: value };
+  if (typeof value === 'boolean') return { kind: 'word', word: String(value) };
+  const word = Object.entries(words[name] ?? {}).find(([, number]) => number === value)?.[0];
+  return word === undefined ? null : { kind: 'word', word };
+}
+
+/** undefined: none of the options is one that descriptors know. */
+export function writeOptions<Name extends OptionsName>(
+  kind: Name,
+  options: readonly ProtoOption[],
+): NewDescriptor<Name> | undefined {
+  const known = optionsOf(kind).flatMap(({ name, type }) => {
+    const text = optionText(options, name);
+    if (text === null) return [];
+    const value = type === 'text' ? text : type === 'flag' ? text === 'true' : words[name]?.[text];
+    return value === undefined ? [] : [[name, value] as const];
+  });
+  return known.length === 0 ? undefined : (Object.fromEntries(known) as NewDescriptor<Name>);
+}

@@ -1,0 +1,141 @@
+// A compiled descriptor (FileDescriptorProto) as the .proto file that it stands for: clients in Python register those. Pure.
+
+import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
+import { fieldTypes, labels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
+import { readOptions } from './descriptor-options.ts';
+import type {
+  Extend,
+  Field,
+  Message,
+  Numbers,
+  ProtoEnum,
+  ProtoFile,
+  ProtoOption,
+  Service,
+} from '../../../serde/schemas/protobuf/proto-file.ts';
+
+const fieldTypeNames = new Map<number, string>(Object.entries(fieldTypes).map(([name, type]) => [type, name]));
+
+/** null: these bytes are not a descriptor. */
+export function readDescriptor(bytes: Uint8Array): ProtoFile | null {
+  const file = descriptorOf(bytes);
+  if (file === null) return null;
+  const isProto3 = file.syntax === 'proto3';
+  const isPublic = (index: number) => file.publicImports.includes(index);
+  const isPlain = (index: number) => !isPublic(index) && !file.weakImports.includes(index);
+  return {
+    syntax: isProto3 || file.syntax === 'proto2' ? file.syntax : null,
+    packageName: file.package || null,
+    imports: file.imports.filter((_path, index) => isPlain(index)),
+    publicImports: file.imports.filter((_path, index) => isPublic(index)),
+    options: readOptions(file.options),
+    types: [...file.messages.map((each) => messageOf(each, isProto3)), ...file.enums.map(enumOf)],
+    extensions: extensionsOf(file.extensions, isProto3),
+    services: file.services.map(serviceOf),
+  };
+}
+
+function descriptorOf(bytes: Uint8Array): Descriptor<'file'> | null {
+  try {
+    return readDescriptorBytes(bytes);
+  } catch (error) {
+    if (!(error instanceof SchemaProblem)) throw error;
+    return null;
+  }
+}
+
+function messageOf(message: Descriptor<'message'>, isProto3: boolean): Message {
+  const fields = message.fields.map((field) => ({ field, oneof: oneofOf(field) }));
+  return {
+    kind: 'message',
+    name: message.name,
+    reserved: [
+      ...message.reservedRanges.map(({ start, end }) => rangeOf(start, end - 1)),
+      ...message.reservedNames.map((name) => [name]),
+    ],
+    options: readOptions(message.options),
+    fields: fields.flatMap(({ field, oneof }) =>
+      oneof === null ? [fieldOf(field, labelOf(field, isProto3), isProto3)] : [],
+    ),
+    oneofs: message.oneofs.flatMap(({ name }, index) => {
+      const own = fields.filter(({ oneof }) => oneof === index).map(({ field }) => fieldOf(field, null, isProto3));
+      return own.length === 0 ? [] : [{ name, options: [], fields: own, groups: [] }];
+    }),
+    groups: [],
+    extensionRanges: message.extensionRanges.map(({ start, end }) => ({
+      numbers: rangeOf(start, end - 1),
+      options: [],
+    })),
+    extensions: extensionsOf(message.extensions, isProto3),
+    types: [...message.messages.map((each) => messageOf(each, isProto3)), ...message.enums.map(enumOf)],
+  };
+}
+
+/** An `optional` field of proto3 is alone in a oneof that nobody wrote. */
+function oneofOf(field: Descriptor<'field'>): number | null {
+  return field.isProto3Optional ? null : (field.oneof ?? null);
+}
+
+function labelOf(field: Descriptor<'field'>, isProto3: boolean): Field['label'] {
+  if (field.label === labels.repeated) return 'repeated';
+  if (isProto3) return field.isProto3Optional ? 'optional' : null;
+  return field.label === labels.required ? 'required' : 'optional';
+}
+
+function fieldOf(field: Descriptor<'field'>, label: Field['label'], isProto3: boolean): Field {
+  const options: ProtoOption[] = readOptions(field.options);
+  if (!isProto3 && field.fallback !== undefined) {
+    const isText = field.type === fieldTypes.string;
+    const text = field.fallback;
+    options.push({ name: 'default', value: isText ? { kind: 'text', text } : { kind: 'word', word: text } });
+  }
+  if (field.jsonName !== undefined) options.push({ name: 'json_name', value: { kind: 'text', text: field.jsonName } });
+  const type = field.typeName || (fieldTypeNames.get(field.type ?? fieldTypes.double) ?? '');
+  return { label, type, name: field.name, number: field.number, options };
+}
+
+function extensionsOf(fields: readonly Descriptor<'field'>[], isProto3: boolean): readonly Extend[] {
+  const names = [...new Set(fields.map(({ extendee }) => extendee ?? ''))];
+  return names.map((name) => ({
+    name,
+    fields: fields
+      .filter((field) => (field.extendee ?? '') === name)
+      .map((field) => fieldOf(field, labelOf(field, isProto3), isProto3)),
+  }));
+}
+
+function enumOf(type: Descriptor<'enum'>): ProtoEnum {
+  return {
+    kind: 'enum',
+    name: type.name,
+    reserved: [
+      ...type.reservedRanges.map(({ start, end }) => rangeOf(start, end)),
+      ...type.reservedNames.map((name) => [name]),
+    ],
+    options: readOptions(type.options),
+    values: type.values.map(({ name, number, options }) => ({
+      name,
+      number,
+      options: readOptions(options),
+    })),
+  };
+}
+
+function serviceOf({ name, options, methods }: Descriptor<'service'>): Service {
+  return {
+    name,
+    options: readOptions(options),
+    methods: methods.map((each) => ({
+      name: each.name,
+      input: each.input,
+      output: each.output,
+      isInputStream: each.isInputStream ?? false,
+      isOutputStream: each.isOutputStream ?? false,
+      options: readOptions(each.options),
+    })),
+  };
+}
+
+function rangeOf(from: number, to: number): Numbers {
+  return [from === to ? from : [from, to]];
+}

@@ -1,0 +1,166 @@
+// A .proto file as a compiled descriptor (FileDescriptorProto), so that a client needs no parser. Pure.
+
+import { fieldTypes, labels, writeDescriptorBytes, type NewDescriptor } from './descriptor-codec.ts';
+import { writeOptions } from './descriptor-options.ts';
+import {
+  mapTypeOf,
+  optionText,
+  scalarTypes,
+  type Field,
+  type Message,
+  type Numbers,
+  type ProtoEnum,
+  type ProtoFile,
+} from '../../../serde/schemas/protobuf/proto-file.ts';
+import { inner, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+
+/** What Confluent's registry calls a file that nobody named. */
+const fileName = 'default';
+
+export function writeDescriptor(file: ProtoFile, names: ProtoNames): Uint8Array {
+  return writeDescriptorBytes(new DescriptorWriter(file, names).file());
+}
+
+type NewMessage = NewDescriptor<'message'>;
+type NewField = NewDescriptor<'field'>;
+type Place = { readonly oneof?: number; readonly isProto3Optional?: boolean; readonly extendee?: string };
+
+class DescriptorWriter {
+  readonly #file: ProtoFile;
+  readonly #names: ProtoNames;
+
+  constructor(file: ProtoFile, names: ProtoNames) {
+    this.#file = file;
+    this.#names = names;
+  }
+
+  file(): NewDescriptor<'file'> {
+    const { syntax, packageName, imports, publicImports, types, services, extensions } = this.#file;
+    const scope = this.#names.packageName;
+    return {
+      name: fileName,
+      package: packageName ?? undefined,
+      imports: [...imports, ...publicImports],
+      publicImports: publicImports.map((_path, index) => imports.length + index),
+      messages: types.flatMap((type) => (type.kind === 'message' ? [this.#message(type, scope)] : [])),
+      enums: types.flatMap((type) => (type.kind === 'enum' ? [newEnum(type)] : [])),
+      extensions: this.#extensions(extensions, scope),
+      services: services.map(({ name, options, methods }) => ({
+        name,
+        options: writeOptions('serviceOptions', options),
+        methods: methods.map((method) => ({
+          name: method.name,
+          input: method.input,
+          output: method.output,
+          isInputStream: method.isInputStream || undefined,
+          isOutputStream: method.isOutputStream || undefined,
+          options: writeOptions('methodOptions', method.options),
+        })),
+      })),
+      options: writeOptions('fileOptions', this.#file.options),
+      syntax: syntax ?? undefined,
+    };
+  }
+
+  #message(message: Message, around: string): NewMessage {
+    const scope = inner(around, message.name);
+    const isOptional = ({ label }: Field) => label === 'optional' && this.#file.syntax === 'proto3';
+    const optional = message.fields.filter(isOptional);
+    const placeOf = (field: Field) => message.oneofs.length + optional.indexOf(field);
+    return {
+      name: message.name,
+      fields: [
+        ...message.oneofs.flatMap(({ fields }, oneof) => fields.map((field) => this.#field(field, scope, { oneof }))),
+        ...message.fields.map((field) =>
+          this.#field(field, scope, isOptional(field) ? { oneof: placeOf(field), isProto3Optional: true } : {}),
+        ),
+      ],
+      messages: [
+        ...message.types.flatMap((type) => (type.kind === 'message' ? [this.#message(type, scope)] : [])),
+        ...message.fields.flatMap((field) => this.#mapEntry(field, scope)),
+      ],
+      enums: message.types.flatMap((type) => (type.kind === 'enum' ? [newEnum(type)] : [])),
+      oneofs: [...message.oneofs.map(({ name }) => ({ name })), ...optional.map(({ name }) => ({ name: `_${name}` }))],
+      extensionRanges: message.extensionRanges.flatMap(({ numbers }) => rangesOf(numbers, 1)),
+      extensions: this.#extensions(message.extensions, scope),
+      reservedRanges: message.reserved.flatMap((numbers) => rangesOf(numbers, 1)),
+      reservedNames: message.reserved.flatMap(namesOf),
+      options: writeOptions('messageOptions', message.options),
+    };
+  }
+
+  #extensions(extensions: ProtoFile['extensions'], scope: string): NewField[] {
+    return extensions.flatMap(({ name, fields }) =>
+      fields.map((field) => this.#field(field, scope, { extendee: name })),
+    );
+  }
+
+  #field(field: Field, scope: string, { oneof, isProto3Optional, extendee }: Place): NewField {
+    const isMap = mapTypeOf(field.type) !== null;
+    const label = isMap ? 'repeated' : oneof === undefined ? field.label : 'optional';
+    return {
+      name: field.name,
+      number: field.number,
+      label: label === null ? undefined : labels[label],
+      ...this.#type(isMap ? entryName(field.name) : field.type, scope),
+      extendee,
+      fallback: optionText(field.options, 'default') ?? undefined,
+      oneof,
+      jsonName: optionText(field.options, 'json_name') ?? undefined,
+      isProto3Optional,
+      options: writeOptions('fieldOptions', field.options),
+    };
+  }
+
+  #type(type: string, scope: string): Pick<NewField, 'type' | 'typeName'> {
+    if (scalarTypes.has(type)) return { type: fieldTypes[type as keyof typeof fieldTypes] };
+    const isEnum = this.#names.find(type, scope)?.kind === 'enum';
+    return { type: isEnum ? fieldTypes.enum : fieldTypes.message, typeName: type };
+  }
+
+  /** A map is a list of messages that hold a key and a value. */
+  #mapEntry(field: Field, scope: string): NewMessage[] {
+    const map = mapTypeOf(field.type);
+    if (map === null) return [];
+    const part = (name: string, number: number, type: string) => ({ name, number, ...this.#type(type, scope) });
+    return [
+      {
+        name: entryName(field.name),
+        fields: [part('key', 1, map.key), part('value', 2, map.value)],
+        options: { map_entry: true },
+      },
+    ];
+  }
+}
+
+function newEnum(type: ProtoEnum): NewDescriptor<'enum'> {
+  return {
+    name: type.name,
+    values: type.values.map(({ name, number, options }) => ({
+      name,
+      number,
+      options: writeOptions('enumValueOptions', options),
+    })),
+    reservedRanges: type.reserved.flatMap((numbers) => rangesOf(numbers, 0)),
+    reservedNames: type.reserved.flatMap(namesOf),
+    options: writeOptions('enumOptions', type.options),
+  };
+}
+
+/** `beyond`: 1 where a range's end is the first number that it does not hold. */
+function rangesOf(numbers: Numbers, beyond: 0 | 1): { start: number; end: number }[] {
+  return numbers.flatMap((each) => {
+    if (typeof each === 'string') return [];
+    const [start, end] = typeof each === 'number' ? [each, each] : each;
+    return [{ start, end: end + beyond }];
+  });
+}
+
+function namesOf(numbers: Numbers): string[] {
+  return numbers.filter((each) => typeof each === 'string');
+}
+
+/** As protoc names it: `last_seen` has LastSeenEntry. */
+function entryName(field: string): string {
+  return `${field.replace(/(?:^|_)([a-z\d])/gi, (_all, letter: string) => letter.toUpperCase())}Entry`;
+}

@@ -1,0 +1,174 @@
+// Whether data of one .proto file can be read with another: fields are known by their numbers, messages by their names. Pure.
+
+import type { Incompatibility } from '../parsed-schema.ts';
+import {
+  scalarTypes,
+  type Field,
+  type Message,
+  type ProtoFile,
+  type ProtoType,
+} from '../../../serde/schemas/protobuf/proto-file.ts';
+import { inner, isMapEntry, type NamedType, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+
+export type ProtoSide = { readonly file: ProtoFile; readonly names: ProtoNames };
+type Place = { readonly path: string; readonly reader: string; readonly writer: string };
+
+/** Types whose bytes can stand for each other. */
+const wireGroups: readonly (readonly string[])[] = [
+  ['int32', 'int64', 'uint32', 'uint64', 'bool', 'enum'],
+  ['sint32', 'sint64'],
+  ['fixed32', 'sfixed32'],
+  ['fixed64', 'sfixed64'],
+  ['string', 'bytes'],
+  ['float'],
+  ['double'],
+];
+
+export function protoIncompatibilities(reader: ProtoSide, writer: ProtoSide): readonly Incompatibility[] {
+  const [was, is] = [writer.names.packageName, reader.names.packageName];
+  const moved = was === is ? [] : [problem('PACKAGE_CHANGED', null, `the package was "${was}" and is "${is}"`)];
+  const comparison = new Comparison(reader.names, writer.names);
+  return [...moved, ...comparison.types(reader.file.types, writer.file.types, { path: '#', reader: is, writer: was })];
+}
+
+class Comparison {
+  readonly #reader: ProtoNames;
+  readonly #writer: ProtoNames;
+  /** Messages of other files that were compared, or are being: they may hold themselves. */
+  readonly #seen = new Set<string>();
+
+  constructor(reader: ProtoNames, writer: ProtoNames) {
+    this.#reader = reader;
+    this.#writer = writer;
+  }
+
+  types(reader: readonly ProtoType[], writer: readonly ProtoType[], around: Place): readonly Incompatibility[] {
+    return writer.flatMap((was) => {
+      if (was.kind === 'enum' || isMapEntry(was)) return [];
+      const place = within(around, was.name);
+      const is = reader.find((type) => type.kind === 'message' && type.name === was.name);
+      if (is?.kind === 'message') return this.#message(is, was, place);
+      return [problem('MESSAGE_REMOVED', place.path, `message ${was.name} was removed`)];
+    });
+  }
+
+  #message(reader: Message, writer: Message, place: Place): readonly Incompatibility[] {
+    const [is, was] = [fieldsByNumber(reader), fieldsByNumber(writer)];
+    const numbers = [...new Set([...was.keys(), ...is.keys()])].sort((a, b) => a - b);
+    return [
+      ...newlyExclusive(reader, was, place),
+      ...numbers.flatMap((number) => this.#field(number, is, was, place)),
+      ...this.types(reader.types, writer.types, place),
+    ];
+  }
+
+  #field(number: number, reader: FieldsByNumber, writer: FieldsByNumber, place: Place): readonly Incompatibility[] {
+    const [is, was] = [reader.get(number), writer.get(number)];
+    const at = (field: PlacedField) => `${place.path}/${field.oneof === null ? '' : `${field.oneof}/`}${number}`;
+    if (is !== undefined && was !== undefined) return this.#types(is.field, was.field, { ...place, path: at(is) });
+    if (is !== undefined) {
+      if (is.field.label !== 'required') return [];
+      return [problem('REQUIRED_FIELD_ADDED', at(is), `older data lacks the required field "${is.field.name}"`)];
+    }
+    if (was === undefined) return [];
+    if (was.field.label === 'required') {
+      return [problem('REQUIRED_FIELD_REMOVED', at(was), `the required field "${was.field.name}" was removed`)];
+    }
+    // A oneof that is gone as a whole is no loss that its readers could see.
+    const isPartOf = [...writer.values()].some((each) => each.oneof === was.oneof && reader.has(each.field.number));
+    const remains = was.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === was.oneof));
+    if (!remains) return [];
+    return [problem('ONEOF_FIELD_REMOVED', at(was), `"${was.field.name}" was removed from the oneof "${was.oneof}"`)];
+  }
+
+  #types(reader: Field, writer: Field, place: Place): readonly Incompatibility[] {
+    const [isMap, wasMap] = [
+      this.#reader.mapType(reader.type, place.reader),
+      this.#writer.mapType(writer.type, place.writer),
+    ];
+    if (isMap !== null && wasMap !== null) {
+      return [
+        ...this.#values(isMap.key, wasMap.key, reader.name, place),
+        ...this.#values(isMap.value, wasMap.value, reader.name, place),
+      ];
+    }
+    if (isMap !== null || wasMap !== null) return [kindChanged(reader.name, place)];
+    const found = this.#values(reader.type, writer.type, reader.name, place);
+    if (found.length > 0 || reader.label === null || writer.label === null || reader.label === writer.label)
+      return found;
+    const group = groupOf(reader.type, this.#reader.find(reader.type, place.reader));
+    if (group === null || group.includes('string')) return [];
+    const message = `field "${reader.name}" was ${writer.label} and is ${reader.label}`;
+    return [problem('FIELD_NUMERIC_LABEL_CHANGED', place.path, message)];
+  }
+
+  #values(reader: string, writer: string, field: string, place: Place): readonly Incompatibility[] {
+    const is = scalarTypes.has(reader) ? null : this.#reader.find(reader, place.reader);
+    const was = scalarTypes.has(writer) ? null : this.#writer.find(writer, place.writer);
+    const [isGroup, wasGroup] = [groupOf(reader, is), groupOf(writer, was)];
+    if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, place)];
+    if (isGroup !== null || is === null || was === null) {
+      if (isGroup === wasGroup) return [];
+      const message = `field "${field}" was ${writer} and is ${reader}, whose bytes are others`;
+      return [problem('FIELD_SCALAR_KIND_CHANGED', place.path, message)];
+    }
+    const changed = problem('FIELD_NAMED_TYPE_CHANGED', place.path, `field "${field}" was ${writer} and is ${reader}`);
+    if (is.localName !== was.localName) return [changed];
+    const inside = this.#referred(is, was);
+    return inside.length === 0 ? [] : [...inside, changed];
+  }
+
+  /** Messages of this file are compared where they are defined. */
+  #referred(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
+    const pair = `${reader.fullName} ${writer.fullName}`;
+    if (!(reader.isForeign || writer.isForeign) || this.#seen.has(pair)) return [];
+    this.#seen.add(pair);
+    if (reader.type?.kind !== 'message' || writer.type?.kind !== 'message') return [];
+    const path = `#/${reader.localName.replaceAll('.', '/')}`;
+    return this.#message(reader.type, writer.type, { path, reader: reader.fullName, writer: writer.fullName });
+  }
+}
+
+type PlacedField = { readonly field: Field; readonly oneof: string | null };
+type FieldsByNumber = ReadonlyMap<number, PlacedField>;
+
+function fieldsByNumber({ fields, oneofs }: Message): FieldsByNumber {
+  const placed: PlacedField[] = [
+    ...fields.map((field) => ({ field, oneof: null })),
+    ...oneofs.flatMap(({ name, fields: own }) => own.map((field) => ({ field, oneof: name }))),
+  ];
+  return new Map(placed.map((each) => [each.field.number, each]));
+}
+
+/** Fields that could be set together, and now push each other out. */
+function newlyExclusive(reader: Message, writer: FieldsByNumber, { path }: Place): readonly Incompatibility[] {
+  return reader.oneofs.flatMap(({ name, fields }) => {
+    const known = fields.flatMap(({ number }) => writer.get(number) ?? []);
+    const free = known.filter(({ oneof }) => oneof === null);
+    const oneofs = new Set(known.flatMap(({ oneof }) => oneof ?? []));
+    if (free.length + oneofs.size < 2) return [];
+    const type = free.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF';
+    const names = known.map(({ field }) => field.name).join(', ');
+    return [
+      problem(type, `${path}/${name}`, `only one of ${names} is kept now, since they are in the oneof "${name}"`),
+    ];
+  });
+}
+
+/** null: a message. */
+function groupOf(type: string, named: NamedType | null): readonly string[] | null {
+  const name = named?.kind === 'enum' ? 'enum' : type;
+  return wireGroups.find((group) => group.includes(name)) ?? null;
+}
+
+function kindChanged(field: string, { path }: Place): Incompatibility {
+  return problem('FIELD_KIND_CHANGED', path, `field "${field}" changed between scalar, map and message`);
+}
+
+function within({ path, reader, writer }: Place, name: string): Place {
+  return { path: `${path}/${name}`, reader: inner(reader, name), writer: inner(writer, name) };
+}
+
+function problem(type: string, path: string | null, message: string): Incompatibility {
+  return { type, path, message };
+}

@@ -1,0 +1,133 @@
+// A .proto file in its normal form: fields by number, imports by name, full names of types. The order of messages stays, as it
+// is part of every message that is written. Also finds names that lead nowhere. Pure.
+
+import {
+  scalarTypes,
+  type Extend,
+  type Field,
+  type Message,
+  type Numbers,
+  type OptionValue,
+  type ProtoFile,
+  type ProtoOption,
+  type ProtoType,
+} from '../../../serde/schemas/protobuf/proto-file.ts';
+import { inner, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+
+/** Throws InvalidSchema when a type is used that is not there. */
+export function normalProto(file: ProtoFile, names: ProtoNames): ProtoFile {
+  const scope = names.packageName;
+  return {
+    ...file,
+    syntax: file.syntax === 'proto3' ? file.syntax : null,
+    imports: [...new Set(file.imports)].sort(),
+    publicImports: [...new Set(file.publicImports)].sort(),
+    options: normalOptions(file.options),
+    types: normalTypes(file.types, names, scope),
+    extensions: normalExtensions(file.extensions, names, scope),
+    services: file.services.map((service) => ({
+      ...service,
+      options: normalOptions(service.options),
+      methods: service.methods.map((method) => ({
+        ...method,
+        input: `.${names.require(method.input, scope).fullName}`,
+        output: `.${names.require(method.output, scope).fullName}`,
+        options: normalOptions(method.options),
+      })),
+    })),
+  };
+}
+
+function normalTypes(types: readonly ProtoType[], names: ProtoNames, scope: string): readonly ProtoType[] {
+  const shown = types.filter((type) => !isMapEntry(type));
+  return shown.map((type) => {
+    if (type.kind === 'message') return normalMessage(type, names, inner(scope, type.name));
+    const values = type.values.map((value) => ({ ...value, options: normalOptions(value.options) }));
+    return {
+      ...type,
+      reserved: normalNumbers(type.reserved).map((each) => [each]),
+      options: normalOptions(type.options),
+      values: values.toSorted((a, b) => a.number - b.number || (a.name < b.name ? -1 : 1)),
+    };
+  });
+}
+
+function normalMessage(message: Message, names: ProtoNames, scope: string): Message {
+  const fieldsOf = (fields: readonly Field[]) => fields.map((field) => normalField(field, names, scope)).sort(byNumber);
+  const groupsOf = (groups: Message['groups']) =>
+    groups.map((group) => ({ ...group, fields: fieldsOf(group.fields) })).sort(byNumber);
+  const oneofs = message.oneofs
+    .filter(({ fields }) => fields.length > 0)
+    .map((oneof) => ({
+      ...oneof,
+      options: normalOptions(oneof.options),
+      fields: fieldsOf(oneof.fields),
+      groups: groupsOf(oneof.groups),
+    }));
+  return {
+    ...message,
+    reserved: normalNumbers(message.reserved).map((each) => [each]),
+    options: normalOptions(message.options),
+    fields: fieldsOf(message.fields),
+    oneofs: oneofs.sort((a, b) => (a.fields[0]?.number ?? 0) - (b.fields[0]?.number ?? 0)),
+    groups: groupsOf(message.groups),
+    extensionRanges: message.extensionRanges
+      .flatMap(({ numbers, options }) => numbers.map((each) => ({ numbers: [each], options: normalOptions(options) })))
+      .sort((a, b) => startOf(a.numbers[0] ?? 0) - startOf(b.numbers[0] ?? 0)),
+    extensions: normalExtensions(message.extensions, names, scope),
+    types: normalTypes(message.types, names, scope),
+  };
+}
+
+function normalField(field: Field, names: ProtoNames, scope: string): Field {
+  const options = normalOptions(field.options);
+  if (scalarTypes.has(field.type)) return { ...field, options };
+  const map = names.mapType(field.type, scope);
+  if (map === null) return { ...field, type: `.${names.require(field.type, scope).fullName}`, options };
+  const value = scalarTypes.has(map.value) ? map.value : `.${names.require(map.value, scope).fullName}`;
+  return { ...field, label: null, type: `map<${map.key}, ${value}>`, options };
+}
+
+/** One for each message that is extended. */
+function normalExtensions(extensions: readonly Extend[], names: ProtoNames, scope: string): readonly Extend[] {
+  const byName = new Map<string, Field[]>();
+  for (const { name, fields } of extensions) {
+    const fullName = `.${names.require(name, scope).fullName}`;
+    byName.set(fullName, [...(byName.get(fullName) ?? []), ...fields.map((field) => normalField(field, names, scope))]);
+  }
+  return [...byName].map(([name, fields]) => ({ name, fields: fields.sort(byNumber) }));
+}
+
+function normalNumbers(reserved: readonly Numbers[]): readonly Numbers[number][] {
+  const single = reserved.flat().map((each) => (Array.isArray(each) && each[0] === each[1] ? Number(each[0]) : each));
+  return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
+}
+
+/** Names come last. */
+function startOf(each: Numbers[number]): number {
+  return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
+}
+
+function normalOptions(options: readonly ProtoOption[]): readonly ProtoOption[] {
+  const plain = ({ name }: ProtoOption) => name.replace(/^\(\.?|\)$/g, '');
+  return options
+    .map(({ name, value }) => ({ name, value: normalValue(value) }))
+    .sort((a, b) => (plain(a) < plain(b) ? -1 : plain(a) > plain(b) ? 1 : 0));
+}
+
+function normalValue(value: OptionValue): OptionValue {
+  if (value.kind === 'list') return { kind: 'list', items: value.items.map(normalValue) };
+  if (value.kind !== 'fields') return value;
+  const fields = value.fields
+    .filter(([, each]) => each.kind !== 'list' || each.items.length > 0)
+    .map(([key, each]) => {
+      const normal = normalValue(each);
+      const [only] = normal.kind === 'list' && normal.items.length === 1 ? normal.items : [];
+      return [key, only ?? normal] as const;
+    });
+  return { kind: 'fields', fields: fields.sort(([a], [b]) => (a < b ? -1 : 1)) };
+}
+
+function byNumber(a: { readonly number: number }, b: { readonly number: number }): number {
+  return a.number - b.number;
+}

@@ -1,0 +1,29 @@
+// The fields of a .proto file as a list, for differences in words. Pure.
+
+import type { OutlinePart } from '../outline.ts';
+import type { Field, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';
+import { isMapEntry } from '../../../serde/schemas/protobuf/proto-names.ts';
+
+export function protoOutline({ types }: ProtoFile): readonly OutlinePart[] {
+  return types.flatMap((type) => typeParts(type, ''));
+}
+
+function typeParts(type: ProtoType, around: string): readonly OutlinePart[] {
+  const path = `${around}${type.name}`;
+  if (isMapEntry(type)) return [];
+  if (type.kind === 'enum') {
+    const values = type.values.map((value) => `${value.name} = ${value.number}`).join(', ');
+    return [{ key: path, name: path, text: `enum (${values})`, unit: null }];
+  }
+  const partOf = (field: Field, oneof: string | null): OutlinePart => {
+    const text = `${field.label === null ? '' : `${field.label} `}${field.type} = ${field.number}`;
+    const inside = oneof === null ? '' : `, in the oneof ${oneof}`;
+    return { key: `${path} ${field.number}`, name: `${path}.${field.name}`, text: `${text}${inside}`, unit: null };
+  };
+  return [
+    { key: path, name: path, text: 'message', unit: null },
+    ...type.fields.map((field) => partOf(field, null)),
+    ...type.oneofs.flatMap(({ name, fields }) => fields.map((field) => partOf(field, name))),
+    ...type.types.flatMap((nested) => typeParts(nested, `${path}.`)),
+  ];
+}

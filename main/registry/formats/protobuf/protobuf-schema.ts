@@ -1,0 +1,69 @@
+// The door to Protobuf: a .proto text, or a compiled descriptor in base64, and its references in, a schema that can be compared
+// out. Pure.
+
+import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
+import { readDescriptor } from './descriptor-reader.ts';
+import { writeDescriptor } from './descriptor-writer.ts';
+import { protoIncompatibilities } from './proto-compatibility.ts';
+import type { ProtoFile } from '../../../serde/schemas/protobuf/proto-file.ts';
+import { ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { normalProto } from './proto-normal.ts';
+import { protoOutline } from './proto-outline.ts';
+import { parseProto } from '../../../serde/schemas/protobuf/proto-parser.ts';
+import { protoText } from './proto-text.ts';
+
+class ProtobufSchema implements ParsedSchema {
+  readonly type = 'PROTOBUF';
+  readonly canonical: string;
+  readonly #file: ProtoFile;
+  readonly #names: ProtoNames;
+  readonly #references: readonly ProtoFile[];
+
+  constructor(text: string, { references, isNew }: ParseOptions) {
+    this.#file = fileOf(text);
+    this.#references = references.map(({ schema }) => fileOf(schema));
+    this.#names = new ProtoNames(this.#file, this.#references);
+    // Finds types that are not there.
+    if (isNew) normalProto(this.#file, this.#names);
+    this.canonical = protoText(this.#file);
+  }
+
+  normalized(): string {
+    return protoText(normalProto(this.#file, this.#names));
+  }
+
+  formatted(format: string): string {
+    if (format !== 'serialized') return this.canonical;
+    return Buffer.from(writeDescriptor(this.#file, this.#names)).toString('base64');
+  }
+
+  /** Its own file comes first: places of messages count from there. */
+  standalone(): string {
+    return [this.#file, ...this.#references].map(protoText).join('\n');
+  }
+
+  meaning(): string {
+    return this.canonical;
+  }
+
+  outline(): ReturnType<ParsedSchema['outline']> {
+    return protoOutline(this.#file);
+  }
+
+  incompatibilities(writer: ParsedSchema): ReturnType<ParsedSchema['incompatibilities']> {
+    if (!(writer instanceof ProtobufSchema))
+      throw new InvalidSchema('only Protobuf schemas can be compared with this one');
+    const sideOf = (schema: ProtobufSchema) => ({ file: schema.#file, names: schema.#names });
+    return protoIncompatibilities(sideOf(this), sideOf(writer));
+  }
+}
+
+/** Throws InvalidSchema. */
+export function parseProtobuf(text: string, options: ParseOptions): ParsedSchema {
+  return new ProtobufSchema(text, options);
+}
+
+function fileOf(text: string): ProtoFile {
+  const isBase64 = /^[A-Za-z\d+/\s]+={0,2}\s*$/.test(text);
+  return (isBase64 ? readDescriptor(Buffer.from(text, 'base64')) : null) ?? parseProto(text);
+}

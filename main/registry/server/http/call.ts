@@ -1,0 +1,124 @@
+// One request as the routes see it, with its parameters read and checked. Pure.
+
+import {
+  isArray,
+  isObject,
+  JsonProblem,
+  parseJson,
+  printJson,
+  type Json,
+  type JsonObject,
+} from '../../../serde/json/json-tree.ts';
+import { schemaTypes, type SchemaType } from '../../formats/parsed-schema.ts';
+import { RegistryError } from '../../registry-error.ts';
+import type { SentSchema } from '../operations/registration.ts';
+import { numberOf, readMetadata, readReferences } from '../state/records.ts';
+import type { VersionFilter } from '../state/registry-state.ts';
+
+const versionMax = 2 ** 31 - 1;
+
+export class Call {
+  readonly #parameters: ReadonlyMap<string, string>;
+  readonly #query: URLSearchParams;
+  readonly #body: string;
+
+  constructor(parameters: ReadonlyMap<string, string>, query: URLSearchParams, body: string) {
+    this.#parameters = parameters;
+    this.#query = query;
+    this.#body = body;
+  }
+
+  /** A part of the path; '' where the route has none. */
+  parameter(name: string): string {
+    return this.#parameters.get(name) ?? '';
+  }
+
+  /** A version of the path: a number from 1, `latest` or −1. */
+  get version(): number {
+    const given = this.parameter('version');
+    if (given === 'latest' || given === '-1') return -1;
+    const version = /^\d+$/.test(given) ? Number(given) : 0;
+    if (version >= 1 && version <= versionMax) return version;
+    throw new RegistryError('invalidVersion', `${given} is not a version. Versions are numbers from 1, and "latest"`);
+  }
+
+  get id(): number {
+    const given = this.parameter('id');
+    if (/^\d{1,10}$/.test(given)) return Number(given);
+    throw new RegistryError('notFound', `${given} is not the id of a schema`);
+  }
+
+  text(name: string): string {
+    return this.#query.get(name) ?? '';
+  }
+
+  texts(name: string): readonly string[] {
+    return this.#query.getAll(name);
+  }
+
+  isSet(name: string): boolean {
+    return this.text(name).toLowerCase() === 'true';
+  }
+
+  get filter(): VersionFilter {
+    return this.isSet('deletedOnly') ? 'deleted' : this.isSet('deleted') ? 'all' : 'live';
+  }
+
+  /** The part of a list that `offset` and `limit` ask for. */
+  page<Item>(items: readonly Item[], limitMax = Infinity): readonly Item[] {
+    const offset = this.#count('offset') ?? 0;
+    return items.slice(offset, offset + Math.min(limitMax, this.#count('limit') ?? limitMax));
+  }
+
+  #count(name: string): number | null {
+    const given = this.text(name);
+    // A negative limit means none, as in Confluent's registry.
+    if (given === '' || /^-\d+$/.test(given)) return null;
+    if (/^\d+$/.test(given)) return Number(given);
+    throw new RegistryError('notFound', `${name} must be a whole number, not "${given}"`);
+  }
+
+  get body(): JsonObject {
+    try {
+      const value = parseJson(this.#body);
+      if (isObject(value)) return value;
+      throw new JsonProblem('an object in braces is expected');
+    } catch (error) {
+      if (!(error instanceof JsonProblem)) throw error;
+      throw new RegistryError('badRequest', `the body of the request is not valid JSON: ${error.message}`, error);
+    }
+  }
+
+  get schema(): SentSchema {
+    const { body } = this;
+    const schema = body.get('schema') ?? '';
+    const type = body.get('schemaType') ?? 'AVRO';
+    if (typeof schema !== 'string') {
+      const hint = 'as text: write quotes around it and \\" inside';
+      throw new RegistryError('badRequest', `"schema" must hold the schema ${hint}`);
+    }
+    if (!isSchemaType(type)) {
+      throw new RegistryError(
+        'invalidSchema',
+        `${printJson(type)} is not a schema type. There are AVRO, PROTOBUF and JSON`,
+      );
+    }
+    const references = body.get('references') ?? null;
+    if (references !== null && !(isArray(references) && references.every(isObject))) {
+      throw new RegistryError('badRequest', '"references" must be a list of {"name", "subject", "version"}');
+    }
+    const id = numberOf(body, 'id') ?? -1;
+    return {
+      schema,
+      schemaType: type,
+      references: readReferences(references),
+      metadata: readMetadata(body.get('metadata')),
+      id: id < 0 ? null : id,
+      version: numberOf(body, 'version') ?? 0,
+    };
+  }
+}
+
+function isSchemaType(type: Json): type is SchemaType {
+  return (schemaTypes as readonly Json[]).includes(type);
+}

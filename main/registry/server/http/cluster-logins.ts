@@ -1,0 +1,77 @@
+// Who may use the registry where clients of the cluster log in: whoever can log in to a broker. It is asked over the wire, so
+// that users who came later, and changed passwords, count, too.
+
+import { createHash } from 'node:crypto';
+import { NetworkError, type Runtime } from '../../../runtime/runtime.ts';
+import type { ClientTlsContext } from '../../../runtime/tls.ts';
+import type { NodeEndpoint } from '../../../wire/net/node-connections.ts';
+import { RpcClient } from '../../../wire/net/rpc-client.ts';
+import { LoginError, logIn, type SaslCredentials } from '../../../wire/net/sasl/sasl-client.ts';
+import { RegistryError } from '../../registry-error.ts';
+
+export type ClusterLoginsOptions = {
+  readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
+  /** Listeners that ask for a login. */
+  readonly brokers: readonly NodeEndpoint[];
+  readonly tls: ClientTlsContext | null;
+};
+
+/** Serializers send the password with each request, and a login takes a broker some milliseconds. */
+const rememberedMs = 60_000;
+const rememberedMax = 1000;
+const connectTimeoutMs = 2000;
+const requestTimeoutMs = 5000;
+/** PLAIN knows the users of the command line only, and they can use the others, too. */
+const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
+
+export class ClusterLogins {
+  readonly #options: ClusterLoginsOptions;
+  readonly #acceptedUntilMs = new Map<string, number>();
+
+  constructor(options: ClusterLoginsOptions) {
+    this.#options = options;
+  }
+
+  /** `header`: Authorization of HTTP. Throws RegistryError for whoever can't log in. */
+  async require(header: string | undefined): Promise<void> {
+    const [, encoded = ''] = /^basic\s+(\S+)\s*$/i.exec(header ?? '') ?? [];
+    const [, user = '', password = ''] = /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, 'base64').toString('utf8')) ?? [];
+    if (user !== '' && (await this.#accepts(user, password))) return;
+    throw new RegistryError('unauthorized', 'log in with a user of the cluster and the password (HTTP Basic)');
+  }
+
+  async #accepts(user: string, password: string): Promise<boolean> {
+    const { clock } = this.#options.runtime;
+    const key = createHash('sha256')
+      .update(JSON.stringify([user, password]))
+      .digest('base64');
+    if ((this.#acceptedUntilMs.get(key) ?? -Infinity) > clock.monotonicMs()) return true;
+    for (const mechanism of mechanisms) {
+      if (!(await this.#canLogIn({ mechanism, user, password }))) continue;
+      if (this.#acceptedUntilMs.size >= rememberedMax) this.#acceptedUntilMs.clear();
+      this.#acceptedUntilMs.set(key, clock.monotonicMs() + rememberedMs);
+      return true;
+    }
+    return false;
+  }
+
+  async #canLogIn(credentials: SaslCredentials): Promise<boolean> {
+    const { runtime, brokers, tls } = this.#options;
+    const security = {
+      tls: () => tls,
+      logIn: (line: Parameters<typeof logIn>[0]) => logIn(line, credentials, runtime.random),
+    };
+    const common = { ...runtime, clientId: 'schema-registry', connectTimeoutMs, requestTimeoutMs, security };
+    for (const broker of brokers) {
+      try {
+        const client = await RpcClient.connect({ ...common, ...broker });
+        client.close();
+        return true;
+      } catch (error) {
+        if (!(error instanceof NetworkError)) throw error;
+        if (error.cause instanceof LoginError) return false;
+      }
+    }
+    throw new RegistryError('failed', 'no broker answers, so that the login can’t be checked');
+  }
+}

@@ -1,0 +1,65 @@
+// Confluent's REST API: all routes, and how a request finds its own.
+
+import { RegistryError } from '../../registry-error.ts';
+import type { Registry } from '../operations/registry.ts';
+import { joinSubject } from '../../subjects.ts';
+import { Call } from './call.ts';
+import { parametersOf, partsOf, type Answer, type Route, type Write } from './route.ts';
+import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
+import { settingRoutes } from './setting-routes.ts';
+import { subjectRoutes } from './subject-routes.ts';
+
+/** Of the API that is served: some clients choose by it what they ask for. */
+const apiVersion = '8.5.0-0';
+
+export function registryRoutes(registry: Registry, write: Write, clusterId: () => string): readonly Route[] {
+  return [
+    { method: 'GET', path: '/', answer: () => ({}) },
+    { method: 'GET', path: '/schemas/types', answer: () => registry.schemaTypes },
+    {
+      method: 'GET',
+      path: '/v1/metadata/id',
+      answer: () => ({
+        scope: { path: [], clusters: { 'kafka-cluster': clusterId(), 'schema-registry-cluster': 'schema-registry' } },
+      }),
+    },
+    { method: 'GET', path: '/v1/metadata/version', answer: () => ({ version: apiVersion, commitId: 'highwater' }) },
+    ...subjectRoutes(registry, write),
+    ...schemaRoutes(registry),
+    ...compatibilityRoutes(registry),
+    ...settingRoutes(registry, write),
+  ];
+}
+
+export type RegistryRequest = { readonly method: string; readonly url: string; readonly body: string };
+
+/** Throws RegistryError. */
+export async function answerTo(routes: readonly Route[], { method, url, body }: RegistryRequest): Promise<Answer> {
+  const { pathname, searchParams } = new URL(url, 'http://localhost');
+  const all = partsOf(pathname).map(decoded);
+  // /contexts/.NAME/subjects is /subjects of that context.
+  const context = all[0] === 'contexts' && all.length > 2 ? (all[1] ?? null) : null;
+  const parts = context === null ? all : all.slice(2);
+  const matching = routes.flatMap((route) => {
+    const parameters = parametersOf(route, parts);
+    return parameters === null ? [] : [{ route, parameters }];
+  });
+  if (matching.length === 0) throw new RegistryError('notFound', `there is nothing at ${pathname}`);
+  const found = matching.find(({ route }) => route.method === method);
+  if (found === undefined) throw new RegistryError('methodNotAllowed', `${pathname} does not take ${method}`);
+  const { route, parameters } = found;
+  if (context !== null) {
+    parameters.set('subject', joinSubject(context, parameters.get('subject') ?? ''));
+    for (const name of ['subject', 'subjectPrefix'])
+      searchParams.set(name, joinSubject(context, searchParams.get(name) ?? ''));
+  }
+  return route.answer(new Call(parameters, searchParams, body));
+}
+
+function decoded(part: string): string {
+  try {
+    return decodeURIComponent(part);
+  } catch {
+    throw new RegistryError('notFound', `"${part}" is not a valid part of a path: % begins two hexadecimal digits`);
+  }
+}

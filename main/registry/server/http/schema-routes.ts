@@ -1,0 +1,125 @@
+// Schemas by their ids and GUIDs, and all of them; whether one would be compatible.
+
+import type { Printable } from '../../../serde/json/json-tree.ts';
+import { errorCodes, RegistryError } from '../../registry-error.ts';
+import { conflictTexts } from '../operations/compatibility.ts';
+import type { Registry } from '../operations/registry.ts';
+import type { SchemaVersion } from '../state/registry-state.ts';
+import { contextOf, normalSubject, splitSubject } from '../../subjects.ts';
+import type { Call } from './call.ts';
+import { BareText, type Route } from './route.ts';
+import { isUnder } from './subject-prefix.ts';
+import { versionView } from './views.ts';
+
+/** As many as Confluent's registry gives at once. */
+const schemasMax = 1000;
+
+export function schemaRoutes(registry: Registry): readonly Route[] {
+  const { state } = registry;
+  const withId = (call: Call) => registry.withId(call.id, normalSubject(call.text('subject')));
+  const first = (call: Call): SchemaVersion => {
+    const [version] = withId(call);
+    if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
+    return version;
+  };
+  const using = (call: Call) => {
+    const wanted = splitSubject(call.text('subject')).subject;
+    return withId(call).filter(
+      ({ subject, deleted }) =>
+        (call.isSet('deleted') || !deleted) && (wanted === '' || splitSubject(subject).subject === wanted),
+    );
+  };
+  return [
+    {
+      method: 'GET',
+      path: '/schemas',
+      answer: (call) => {
+        // Unlike the list of subjects, it has those of the default context unless others are asked for.
+        const subjects = state.subjects(call.filter).filter(isUnder(call.text('subjectPrefix') || ':.:'));
+        const versions = subjects.flatMap((subject) => {
+          const all = state.versions(subject, call.filter);
+          return call.isSet('latestOnly') ? all.slice(-1) : all;
+        });
+        return call.page(versions, schemasMax).map((version) => versionView(version));
+      },
+    },
+    {
+      method: 'GET',
+      path: '/schemas/ids/{id}',
+      answer: (call) => {
+        const version = first(call);
+        const maxId = call.isSet('fetchMaxId') ? registry.maxIdBeside(version) : undefined;
+        return versionView(version, { id: undefined, schema: registry.textOf(version, call.text('format')), maxId });
+      },
+    },
+    {
+      method: 'GET',
+      path: '/schemas/ids/{id}/schema',
+      answer: (call) => new BareText(registry.textOf(first(call), call.text('format'))),
+    },
+    {
+      method: 'GET',
+      path: '/schemas/ids/{id}/subjects',
+      answer: (call) => call.page([...new Set(using(call).map(({ subject }) => subject))]),
+    },
+    {
+      method: 'GET',
+      path: '/schemas/ids/{id}/versions',
+      answer: (call) => call.page(using(call).map(({ subject, version }) => ({ subject, version }))),
+    },
+    {
+      method: 'GET',
+      path: '/schemas/guids/{guid}',
+      answer: (call) => {
+        const [version] = registry.withGuid(call.parameter('guid'));
+        if (version === undefined) throw new RegistryError('schemaNotFound', 'there is no schema with this GUID');
+        const schema = registry.textOf(version, call.text('format'));
+        return versionView(version, { subject: undefined, version: undefined, id: undefined, schema });
+      },
+    },
+    {
+      method: 'GET',
+      path: '/schemas/guids/{guid}/ids',
+      answer: (call) =>
+        registry.withGuid(call.parameter('guid')).map(({ subject, id }) => ({ context: contextOf(subject), id })),
+    },
+  ];
+}
+
+export function compatibilityRoutes(registry: Registry): readonly Route[] {
+  const answer = (call: Call, previous: readonly SchemaVersion[]): Printable => {
+    const isVerbose = call.isSet('verbose');
+    const subject = normalSubject(call.parameter('subject'));
+    try {
+      const conflict = registry.registration.conflictWith(subject, call.schema, previous, call.isSet('normalize'));
+      const messages = conflict === null ? [] : conflictTexts(conflict);
+      return { is_compatible: messages.length === 0, messages: isVerbose ? messages : undefined };
+    } catch (error) {
+      if (!isVerbose || !(error instanceof RegistryError) || error.code !== errorCodes.invalidSchema) throw error;
+      return { is_compatible: false, messages: [error.message] };
+    }
+  };
+  return [
+    {
+      method: 'POST',
+      path: '/compatibility/subjects/{subject}/versions/{version}',
+      answer: (call) => {
+        const { version } = call;
+        const live = registry.state.versions(normalSubject(call.parameter('subject')), 'live');
+        const chosen = version === -1 ? live.slice(-1) : live.filter((each) => each.version === version);
+        if (chosen.length === 0 && version !== -1) {
+          throw new RegistryError(
+            'versionNotFound',
+            `subject "${call.parameter('subject')}" has no version ${version}`,
+          );
+        }
+        return answer(call, chosen);
+      },
+    },
+    {
+      method: 'POST',
+      path: '/compatibility/subjects/{subject}/versions',
+      answer: (call) => answer(call, registry.state.versions(normalSubject(call.parameter('subject')), 'live')),
+    },
+  ];
+}

@@ -1,0 +1,103 @@
+// Compatibility levels, modes and contexts.
+
+import { RegistryError } from '../../registry-error.ts';
+import { deleteContext } from '../operations/deletion.ts';
+import type { Registry } from '../operations/registry.ts';
+import {
+  configInScope,
+  deleteConfig,
+  deleteMode,
+  modeInScope,
+  updateConfig,
+  updateMode,
+} from '../operations/settings.ts';
+import { configValue, readConfig } from '../state/records.ts';
+import { normalSubject } from '../../subjects.ts';
+import type { Call } from './call.ts';
+import type { Route, Write } from './route.ts';
+import { changedConfig } from './views.ts';
+
+export function settingRoutes(registry: Registry, write: Write): readonly Route[] {
+  const { state } = registry;
+  const both = (path: string, routes: readonly Omit<Route, 'path'>[]): readonly Route[] =>
+    [path, `${path}/{subject}`].flatMap((each) => routes.map((route) => ({ ...route, path: each })));
+  return [
+    ...both('/config', [
+      {
+        method: 'GET',
+        answer: (call) => {
+          const subject = settingOf(call);
+          if (subject === null || call.isSet('defaultToGlobal')) return configValue(configInScope(state, subject));
+          const config = state.config(subject);
+          if (config === null)
+            throw new RegistryError('configNotFound', `subject "${subject}" has no config of its own`);
+          return configValue({ compatibilityLevel: configInScope(state, null).compatibilityLevel, ...config });
+        },
+      },
+      {
+        method: 'PUT',
+        answer: async (call) => {
+          const { body } = call;
+          const { compatibilityLevel: _ignored, ...changes } = readConfig(body);
+          const level = body.get('compatibility');
+          if (level !== undefined && level !== null) {
+            if (typeof level !== 'string') throw new RegistryError('invalidLevel', '"compatibility" must be a text');
+            Object.assign(changes, { compatibilityLevel: level });
+          }
+          const cleared = [...body]
+            .filter(([key, value]) => value === null && key !== 'compatibilityLevel')
+            .map(([key]) => (key === 'compatibility' ? 'compatibilityLevel' : key));
+          const config = await write(() => updateConfig(state, settingOf(call), { changes, cleared }));
+          return changedConfig(config);
+        },
+      },
+      {
+        method: 'DELETE',
+        answer: async (call) => configValue(await write(() => deleteConfig(state, settingOf(call)))),
+      },
+    ]),
+    ...both('/mode', [
+      {
+        method: 'GET',
+        answer: (call) => {
+          const subject = settingOf(call);
+          const own = state.mode(subject);
+          if (own === null && subject !== null && !call.isSet('defaultToGlobal')) {
+            throw new RegistryError('modeNotFound', `subject "${subject}" has no mode of its own`);
+          }
+          return { mode: own ?? modeInScope(state, subject) };
+        },
+      },
+      {
+        method: 'PUT',
+        answer: async (call) => {
+          const mode = call.body.get('mode');
+          if (typeof mode !== 'string') throw new RegistryError('invalidMode', '"mode" is missing');
+          return { mode: await write(() => updateMode(state, settingOf(call), mode, call.isSet('force'))) };
+        },
+      },
+      {
+        method: 'DELETE',
+        answer: async (call) => ({
+          mode: await write(() => deleteMode(state, settingOf(call), call.isSet('recursive'))),
+        }),
+      },
+    ]),
+    {
+      method: 'GET',
+      path: '/contexts',
+      answer: (call) => call.page(state.contexts().filter((context) => context.startsWith(call.text('contextPrefix')))),
+    },
+    {
+      method: 'DELETE',
+      path: '/contexts/{context}',
+      answer: (call) => write(() => deleteContext(state, call.parameter('context'))),
+    },
+  ];
+}
+
+/** Whose setting is meant: the default context's is everybody's. */
+function settingOf(call: Call): string | null {
+  const subject = normalSubject(call.parameter('subject'));
+  return subject === '' ? null : subject;
+}

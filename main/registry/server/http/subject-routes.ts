@@ -1,0 +1,109 @@
+// Subjects and their versions: list, register, find, delete.
+
+import { RegistryError } from '../../registry-error.ts';
+import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
+import type { Registry } from '../operations/registry.ts';
+import type { SchemaVersion } from '../state/registry-state.ts';
+import { normalSubject, relativeTo } from '../../subjects.ts';
+import type { Call } from './call.ts';
+import { BareText, type Route, type Write } from './route.ts';
+import { isUnder } from './subject-prefix.ts';
+import { schemaParts, versionView } from './views.ts';
+
+export function subjectRoutes(registry: Registry, write: Write): readonly Route[] {
+  const { state, registration } = registry;
+  const subjectOf = (call: Call) => aliased(registry, normalSubject(call.parameter('subject')));
+  const chosen = (call: Call) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
+  const view = (call: Call, version: SchemaVersion) =>
+    versionView(version, { schema: registry.textOf(version, call.text('format')) });
+  return [
+    {
+      method: 'GET',
+      path: '/subjects',
+      answer: (call) => call.page(state.subjects(call.filter).filter(isUnder(call.text('subjectPrefix')))),
+    },
+    {
+      method: 'GET',
+      path: '/subjects/{subject}/versions',
+      answer: (call) => {
+        const subject = subjectOf(call);
+        // Whether the subject is there is one question, which of its versions are wanted another.
+        registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
+        const isNegative = call.isSet('deletedAsNegative');
+        const versions = state.versions(subject, isNegative ? 'all' : call.filter);
+        return call.page(versions.map(({ version, deleted }) => (isNegative && deleted ? -version : version)));
+      },
+    },
+    {
+      method: 'POST',
+      path: '/subjects/{subject}/versions',
+      answer: async (call) => {
+        const options = { normalize: call.isSet('normalize'), force: call.isSet('force') };
+        const sent = call.schema;
+        const { version, id, ...rest } = await write(() => registration.register(subjectOf(call), sent, options));
+        return { id, version, ...schemaParts(rest) };
+      },
+    },
+    {
+      method: 'POST',
+      path: '/subjects/{subject}',
+      answer: (call) => {
+        const subject = subjectOf(call);
+        const deleted = call.isSet('deleted');
+        registry.versionsOf(subject, deleted ? 'all' : 'live');
+        const found = registration.find(subject, call.schema, { normalize: call.isSet('normalize'), deleted });
+        if (found === null) throw new RegistryError('schemaNotFound', `subject "${subject}" has no such schema`);
+        return { subject: found.subject, version: found.version, id: found.id, ...schemaParts(found) };
+      },
+    },
+    { method: 'GET', path: '/subjects/{subject}/versions/{version}', answer: (call) => view(call, chosen(call)) },
+    {
+      method: 'GET',
+      path: '/subjects/{subject}/versions/{version}/schema',
+      answer: (call) => new BareText(registry.textOf(chosen(call), call.text('format'))),
+    },
+    {
+      method: 'GET',
+      path: '/subjects/{subject}/versions/{version}/referencedby',
+      answer: (call) => {
+        // Of a deleted version, too: it is why it can't be deleted for good.
+        const { subject, version } = registry.versionOf(subjectOf(call), call.version, true);
+        const ids = state.referringTo(subject, version, call.filter).map(({ id }) => id);
+        return call.page([...new Set(ids)].sort((a, b) => a - b));
+      },
+    },
+    {
+      method: 'GET',
+      path: '/subjects/{subject}/metadata',
+      answer: (call) => {
+        const values = call.texts('value');
+        const wanted = call.texts('key').map((key, index) => [key, values[index]] as const);
+        const versions = registry.versionsOf(subjectOf(call), call.filter).toReversed();
+        const found = versions.find(({ metadata }) =>
+          wanted.every(([key, value]) => metadata?.properties?.get(key) === value),
+        );
+        if (found === undefined) throw new RegistryError('schemaNotFound', 'no version has these properties');
+        return view(call, found);
+      },
+    },
+    {
+      method: 'DELETE',
+      path: '/subjects/{subject}/versions/{version}',
+      answer: (call) =>
+        write(() => {
+          const version = registry.versionOf(subjectOf(call), call.version, true);
+          return deleteVersion(state, version, call.isSet('permanent'));
+        }),
+    },
+    {
+      method: 'DELETE',
+      path: '/subjects/{subject}',
+      answer: (call) => write(() => deleteSubject(state, subjectOf(call), call.isSet('permanent'))),
+    },
+  ];
+}
+
+function aliased({ state }: Registry, subject: string): string {
+  const alias = state.config(subject)?.alias ?? '';
+  return alias === '' ? subject : relativeTo(subject, alias);
+}

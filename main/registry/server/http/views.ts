@@ -1,0 +1,48 @@
+// Schemas and settings as answers hold them: the same parts in the same order as Confluent's registry. Pure.
+
+import type { Printable } from '../../../serde/json/json-tree.ts';
+import type { Registered } from '../operations/registration.ts';
+import { configValue, type StoredConfig } from '../state/records.ts';
+import type { SchemaVersion } from '../state/registry-state.ts';
+
+type Parts = Pick<Registered, 'guid' | 'schemaType' | 'references' | 'metadata' | 'schema'>;
+
+export function schemaParts({ guid, schemaType, references, metadata, schema }: Parts) {
+  return {
+    guid,
+    schemaType,
+    references: references.length === 0 ? undefined : references,
+    metadata: metadata ?? undefined,
+    schema,
+  };
+}
+
+type Changes = { readonly [key: string]: Printable };
+
+/** Everything of a stored version. `changes`: undefined leaves a part out. */
+export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): Printable {
+  const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
+  const { schema, ...parts } = schemaParts(version);
+  return {
+    subject,
+    version: number,
+    id,
+    ...parts,
+    ruleSet: ruleSet ?? undefined,
+    schema,
+    maxId,
+    ts: writtenMs,
+    deleted,
+    ...changes,
+  };
+}
+
+/** A change is answered in the words of the request. */
+export function changedConfig({ compatibilityLevel, ...config }: StoredConfig): Printable {
+  const entries = Object.entries(configValue({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
+  return new Map(
+    entries.map(([key, value]) =>
+      key === 'compatibilityLevel' ? ['compatibility', value === '' ? undefined : value] : [key, value],
+    ),
+  );
+}

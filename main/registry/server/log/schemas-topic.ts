@@ -1,0 +1,61 @@
+// The topic that holds a registry's state: one partition, compacted. Made when it is missing; one that is there is taken over.
+
+import { resourceType } from '../../../cluster/admin/config-views.ts';
+import { untilSeen } from '../../../cluster/client/until-seen.ts';
+import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
+import { ClusterError, requireOk } from '../../../cluster/cluster-error.ts';
+import type { Clock } from '../../../runtime/runtime.ts';
+import { ErrorCode } from '../../../wire/protocol/errors.ts';
+import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
+import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
+import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
+
+export const schemasTopic = '_schemas';
+
+const timeoutMs = 10_000;
+const replicasMax = 3;
+const cleanupPolicy = 'cleanup.policy';
+
+/** Resolves when the topic has a leader. Throws ClusterError when it can't hold schemas. */
+export async function provideSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
+  await client.refresh([schemasTopic]);
+  if (client.topic(schemasTopic) === null) await create(client);
+  else await requireCompaction(client);
+  await untilSeen(clock, async () => {
+    if (client.leaderOf(schemasTopic, 0) >= 0) return true;
+    await client.refresh([schemasTopic]);
+    return client.leaderOf(schemasTopic, 0) >= 0;
+  });
+  const count = client.topic(schemasTopic)?.partitions.length ?? 0;
+  if (count <= 1) return;
+  throw new ClusterError(
+    'INVALID_PARTITIONS',
+    `topic ${schemasTopic} has ${count} partitions, and schemas need the order of one`,
+    `delete the topic ${schemasTopic}, then start the schema registry again`,
+  );
+}
+
+async function create(client: ClusterClient): Promise<void> {
+  const replicationFactor = Math.min(replicasMax, client.nodeIds.length);
+  const configs = [{ name: cleanupPolicy, value: 'compact' }];
+  const topics = [{ name: schemasTopic, numPartitions: 1, replicationFactor, configs }];
+  const answer = await client.sendToController(createTopicsApi, { topics, timeoutMs }, timeoutMs);
+  const { errorCode, errorMessage } = answer.topics[0] ?? {
+    errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
+    errorMessage: null,
+  };
+  if (errorCode !== ErrorCode.TOPIC_ALREADY_EXISTS) requireOk(errorCode, errorMessage);
+}
+
+/** Any other policy would delete schemas after a week. */
+async function requireCompaction(client: ClusterClient): Promise<void> {
+  const resource = { resourceType: resourceType.topic, resourceName: schemasTopic };
+  const asked = { resources: [{ ...resource, configurationKeys: [cleanupPolicy] }] };
+  const [described] = (await client.sendToAny(describeConfigsApi, asked, timeoutMs)).results;
+  if (described?.configs.find(({ name }) => name === cleanupPolicy)?.value === 'compact') return;
+  const configs = [{ name: cleanupPolicy, configOperation: 0, value: 'compact' }];
+  const [changed] = (
+    await client.sendToAny(incrementalAlterConfigsApi, { resources: [{ ...resource, configs }] }, timeoutMs)
+  ).responses;
+  requireOk(changed?.errorCode, changed?.errorMessage ?? null);
+}

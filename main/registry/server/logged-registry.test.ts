@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest';
+import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
+import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { schemasTopic } from './log/schemas-topic.ts';
+import { LoggedRegistry } from './logged-registry.ts';
+import { RegistryError } from '../registry-error.ts';
+
+const options = { normalize: false, force: false };
+/** Named after its number, so that each is another schema. */
+const schemaOf = (number: number) => ({
+  schema: `{"type":"fixed","name":"F${number}","size":${number}}`,
+  schemaType: 'AVRO' as const,
+  references: [],
+  metadata: null,
+  id: null,
+  version: 0,
+});
+
+let nextNode = 200;
+
+async function openRegistry(cluster: SimulatedCluster): Promise<LoggedRegistry> {
+  const runtime = cluster.world.runtimeFor(nextNode++);
+  const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
+  const logged = new LoggedRegistry(
+    new ClusterClient({ runtime, bootstrap, clientId: 'schema-registry' }),
+    runtime.clock,
+  );
+  await logged.open();
+  return logged;
+}
+
+const register = (logged: LoggedRegistry, subject: string, number: number) =>
+  logged.write(() => logged.registry.registration.register(subject, schemaOf(number), options));
+
+test.each([1, 2, 3])('seed %i: what was acknowledged is there, whoever died meanwhile', async (seed) => {
+  const cluster = new SimulatedCluster(seed);
+  const { world } = cluster;
+  await cluster.startAll();
+  const logged = await world.settle(openRegistry(cluster), 30_000);
+  const random = world.runtimeFor(99).random;
+
+  const acknowledged = new Map<number, number>();
+  let isOver = false;
+  const registering = (async () => {
+    for (let number = 1; !isOver; number++) {
+      try {
+        acknowledged.set(number, (await register(logged, `s${number}`, number)).id);
+      } catch (error) {
+        // No majority for too long: it was told so, and may be written all the same.
+        if (!(error instanceof RegistryError)) throw error;
+      }
+    }
+  })();
+  for (let round = 0; round < 4; round++) {
+    const victim = 1 + random.below(3);
+    await world.runFor(random.below(400));
+    world.kill(victim);
+    await world.runFor(random.below(3000));
+    await cluster.start(victim);
+  }
+  isOver = true;
+  await world.settle(registering, 60_000);
+
+  const anew = await world.settle(openRegistry(cluster), 30_000);
+  expect(acknowledged.size).toBeGreaterThan(20);
+  for (const [number, id] of acknowledged) {
+    expect(anew.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
+  }
+  // Both came to the same state, one by writing and one by reading.
+  const all = (each: LoggedRegistry) =>
+    each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
+  expect(all(anew)).toEqual(all(logged));
+});
+
+test('a topic that was deleted is made anew, and the registry is empty like it', async () => {
+  const cluster = new SimulatedCluster(7);
+  const { world } = cluster;
+  await cluster.startAll();
+  const logged = await world.settle(openRegistry(cluster), 30_000);
+  await world.settle(register(logged, 'old', 1), 10_000);
+  await cluster.ask(1, deleteTopicsApi, { topics: [{ name: schemasTopic }], timeoutMs: 5000 });
+  await world.settle(register(logged, 'new', 2), 30_000);
+  expect(logged.registry.state.subjects('all')).toEqual(['new']);
+});
+
+test('without a majority a change times out, reads go on, and what was given up does not happen later', async () => {
+  const cluster = new SimulatedCluster(8);
+  const { world } = cluster;
+  await cluster.startAll();
+  const logged = await world.settle(openRegistry(cluster), 30_000);
+  await world.settle(register(logged, 'a', 1), 10_000);
+  world.kill(2);
+  world.kill(3);
+  const refused = Promise.allSettled([register(logged, 'b', 2), register(logged, 'c', 3)]);
+  const outcomes = await world.settle(refused, 60_000);
+  expect(outcomes.map((each) => each.status === 'rejected' && (each.reason as RegistryError).code)).toEqual([
+    50002, 50002,
+  ]);
+  expect(logged.registry.versionOf('a', 1, false).id).toBe(1);
+  await cluster.start(2, 3);
+  await world.settle(register(logged, 'd', 4), 30_000);
+  // The first was under way and is written; the second had not begun.
+  expect(logged.registry.state.subjects('all')).toEqual(['a', 'b', 'd']);
+});

@@ -1,0 +1,53 @@
+// What a compatibility level asks of a new schema, and the reasons when it is not met. Pure.
+
+import { reasonsOf } from '../../formats/incompatibilities.ts';
+import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.ts';
+import type { Metadata, StoredConfig } from '../state/records.ts';
+import type { SchemaVersion } from '../state/registry-state.ts';
+import type { SchemaReader } from './schema-reader.ts';
+import { defaultLevel } from './settings.ts';
+
+/** The newest version that a schema does not fit with, and why. */
+export type Conflict = {
+  readonly with: SchemaVersion;
+  readonly level: string;
+  readonly reasons: readonly Incompatibility[];
+};
+
+/** null: compatible with all that the level asks for. */
+export function conflictOf(
+  next: { readonly parsed: ParsedSchema; readonly metadata: Metadata | null },
+  previous: readonly SchemaVersion[],
+  config: StoredConfig,
+  reader: SchemaReader,
+): Conflict | null {
+  const { compatibilityLevel: level = defaultLevel, compatibilityGroup: group } = config;
+  if (level === 'NONE') return null;
+  const groupOf = (metadata: Metadata | null) => (group === undefined ? undefined : metadata?.properties?.get(group));
+  const concerned = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
+  const compared = level.endsWith('_TRANSITIVE') ? concerned.toReversed() : concerned.slice(-1);
+  for (const version of compared) {
+    const reasons = reasonsOf(
+      next.parsed,
+      reader.parseVersion(version),
+      level,
+      config.compatibilityPolicy === 'LENIENT',
+    );
+    if (reasons.length > 0) return { with: version, level, reasons };
+  }
+  return null;
+}
+
+/** As answers hold them: tools look for `errorType`, people read the rest. */
+export function conflictTexts({ with: old, level, reasons }: Conflict): readonly string[] {
+  const texts = reasons.map(({ type, path, message }) => {
+    const where = path === null ? '' : ` at path '${path}'`;
+    return `{errorType:'${type}', description:'${message}${where}'}`;
+  });
+  return [
+    ...texts,
+    `{oldSchemaVersion: ${old.version}}`,
+    `{oldSchema: '${old.schema}'}`,
+    `{compatibility: '${level}'}`,
+  ];
+}

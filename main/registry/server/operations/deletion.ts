@@ -1,0 +1,100 @@
+// Deleting in two steps, as Confluent's registry does: a soft delete hides a schema, and its id still answers; only what was
+// hidden can be deleted for good. Pure.
+
+import { RegistryError } from '../../registry-error.ts';
+import type { RegistryRecord } from '../state/records.ts';
+import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
+import { defaultContext, joinSubject } from '../../subjects.ts';
+import { requireWritable, type Decision } from './settings.ts';
+
+/** Answers the number of the version. */
+export function deleteVersion(state: RegistryState, version: SchemaVersion, isPermanent: boolean): Decision<number> {
+  const { subject, version: number } = version;
+  if (!isPermanent && version.deleted) {
+    const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it for good`;
+    throw new RegistryError('versionSoftDeleted', message);
+  }
+  requireWritable(state, subject);
+  requireUnreferenced(state, subject, number, isPermanent, null);
+  if (!isPermanent) {
+    const { guid: _guid, writtenMs: _writtenMs, ...stored } = version;
+    return {
+      records: [{ type: 'schema', subject, version: number, value: { ...stored, deleted: true } }],
+      answer: number,
+    };
+  }
+  if (!version.deleted) {
+    const message = `version ${number} of "${subject}" must be deleted first without ?permanent=true`;
+    throw new RegistryError('versionNotSoftDeleted', message);
+  }
+  const isLast = state.versions(subject, 'all').length === 1;
+  return {
+    records: [
+      { type: 'schema', subject, version: number, value: null },
+      ...(isLast ? withoutSettings(state, subject) : []),
+    ],
+    answer: number,
+  };
+}
+
+/** Answers the numbers of the versions. */
+export function deleteSubject(
+  state: RegistryState,
+  subject: string,
+  isPermanent: boolean,
+): Decision<readonly number[]> {
+  const all = state.versions(subject, 'all');
+  if (all.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
+  const live = all.filter(({ deleted }) => !deleted);
+  if (!isPermanent && live.length === 0) {
+    const message = `subject "${subject}" is deleted already. Add ?permanent=true to delete it for good`;
+    throw new RegistryError('subjectSoftDeleted', message);
+  }
+  requireWritable(state, subject);
+  const concerned = isPermanent ? all : live;
+  for (const { version } of concerned) requireUnreferenced(state, subject, version, isPermanent, subject);
+  const answer = concerned.map(({ version }) => version);
+  if (!isPermanent) return { records: [{ type: 'delete-subject', subject, value: answer.at(-1) ?? 0 }], answer };
+  if (live.length > 0) {
+    throw new RegistryError(
+      'subjectNotSoftDeleted',
+      `subject "${subject}" must be deleted first without ?permanent=true`,
+    );
+  }
+  // The newest first: it may refer to older ones.
+  const records = answer
+    .toReversed()
+    .map((version): RegistryRecord => ({ type: 'schema', subject, version, value: null }));
+  return { records: [...records, ...withoutSettings(state, subject)], answer };
+}
+
+export function deleteContext(state: RegistryState, context: string): Decision<null> {
+  if (state.subjectsUnder(joinSubject(context, '')).length > 0) {
+    throw new RegistryError('contextNotEmpty', `context "${context}" still has subjects, perhaps deleted ones`);
+  }
+  const isKnown = context !== defaultContext && state.contexts().includes(context);
+  return { records: isKnown ? [{ type: 'context', context, isDeleted: true }] : [], answer: null };
+}
+
+function withoutSettings(state: RegistryState, subject: string): readonly RegistryRecord[] {
+  return [
+    ...(state.mode(subject) === null ? [] : [{ type: 'mode', subject, value: null } as const]),
+    ...(state.config(subject) === null ? [] : [{ type: 'config', subject, value: null } as const]),
+  ];
+}
+
+/** `except`: a subject that is deleted as a whole may refer to itself. */
+function requireUnreferenced(
+  state: RegistryState,
+  subject: string,
+  version: number,
+  isPermanent: boolean,
+  except: string | null,
+): void {
+  const referring = state
+    .referringTo(subject, version, isPermanent ? 'all' : 'live')
+    .find((each) => each.subject !== except);
+  if (referring === undefined) return;
+  const where = `version ${referring.version} of "${referring.subject}"`;
+  throw new RegistryError('isReferenced', `version ${version} of "${subject}" is referred to by ${where}`);
+}

@@ -1,0 +1,237 @@
+// Finding and registering schemas: which are the same, which id and version a new one gets. Pure.
+
+import type { ParsedSchema, SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
+import { printJson } from '../../../serde/json/json-tree.ts';
+import { RegistryError } from '../../registry-error.ts';
+import { guidOf } from '../state/guid.ts';
+import {
+  metadataOf,
+  type Metadata,
+  type RegistryRecord,
+  type StoredConfig,
+  type StoredSchema,
+} from '../state/records.ts';
+import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
+import { contextOf, defaultContext, requireUsable } from '../../subjects.ts';
+import { conflictOf, conflictTexts, type Conflict } from './compatibility.ts';
+import type { SchemaReader } from './schema-reader.ts';
+import { configInScope, isImport, modeInScope, requireWritable, type Decision } from './settings.ts';
+
+/** A schema as a client sends it. */
+export type SentSchema = {
+  /** Empty: that of the latest version. */
+  readonly schema: string;
+  readonly schemaType: SchemaType;
+  readonly references: readonly SchemaReference[];
+  readonly metadata: Metadata | null;
+  /** Given on import only. */
+  readonly id: number | null;
+  /** 0: not said. */
+  readonly version: number;
+};
+
+export type Registered = Omit<StoredSchema, 'deleted' | 'ruleSet'> & { readonly guid: string };
+
+type Prepared = {
+  readonly parsed: ParsedSchema;
+  readonly stored: Pick<StoredSchema, 'schemaType' | 'references' | 'metadata' | 'schema'>;
+};
+
+/** Names the version in a schema's metadata, once a client has asked for one by its number. */
+const versionProperty = 'confluent:version';
+
+export class Registration {
+  readonly #state: RegistryState;
+  readonly #reader: SchemaReader;
+
+  constructor(state: RegistryState, reader: SchemaReader) {
+    this.#state = state;
+    this.#reader = reader;
+  }
+
+  /** The version of a subject that is this schema. */
+  find(subject: string, sent: SentSchema, options: { normalize: boolean; deleted: boolean }): SchemaVersion | null {
+    if (sent.schema.trim() === '') return null;
+    const config = configInScope(this.#state, subject);
+    const found = this.#findPrepared(
+      subject,
+      this.#prepare(subject, sent, config, options.normalize, false),
+      options.deleted,
+    );
+    if (found !== null) return found;
+    // A version may have taken over the metadata of the one before it.
+    const latest = this.#state.latest(subject);
+    if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
+    const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
+    return this.#findPrepared(
+      subject,
+      this.#prepare(subject, withMetadata, config, options.normalize, false),
+      options.deleted,
+    );
+  }
+
+  /** Throws RegistryError when the schema is not valid, not compatible or not permitted. */
+  register(subject: string, sent: SentSchema, options: { normalize: boolean; force: boolean }): Decision<Registered> {
+    requireUsable(subject);
+    const config = configInScope(this.#state, subject);
+    // What is there already is answered whatever the mode.
+    if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
+      const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
+      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
+    }
+    const mode = modeInScope(this.#state, subject);
+    this.#requirePermitted(subject, sent, mode);
+    const versions = this.#state.versions(subject, 'all');
+    const live = versions.filter(({ deleted }) => !deleted);
+    const next = (versions.at(-1)?.version ?? 0) + 1;
+    const complete = isImport(mode) ? sent : completed(sent, live.at(-1) ?? null, config, next);
+    if (complete.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
+    const isChecked = config.validateNewSchemas !== false && !isImport(mode);
+    const prepared = this.#prepare(subject, complete, config, options.normalize && !isImport(mode), isChecked);
+    if (sent.version === 0) {
+      const found = this.#findPrepared(subject, prepared, false);
+      if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
+    }
+    if (!isImport(mode) && !options.force) this.#requireCompatible(subject, prepared, live, config);
+    if (sent.version > 0 && sent.version !== next && !isImport(mode)) {
+      throw new RegistryError('invalidSchema', `version ${sent.version} is not the next one, which is ${next}`);
+    }
+    return this.#added(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
+  }
+
+  /** Against given versions; null: compatible. */
+  conflictWith(
+    subject: string,
+    sent: SentSchema,
+    previous: readonly SchemaVersion[],
+    normalize: boolean,
+  ): Conflict | null {
+    const config = configInScope(this.#state, subject);
+    if (sent.schema.trim() === '') throw new RegistryError('invalidSchema', 'the schema is empty');
+    const { parsed, stored } = this.#prepare(subject, sent, config, normalize, config.validateNewSchemas !== false);
+    return conflictOf({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
+  }
+
+  #prepare(subject: string, sent: SentSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
+    const isNormalized = normalize || config.normalize === true;
+    const numbered = this.#reader.numbered(subject, sent.references);
+    const references = isNormalized ? sortedReferences(numbered) : numbered;
+    const parsed = this.#reader.parse({ ...sent, subject, references }, isNew);
+    const schema = isNormalized ? parsed.normalized() : parsed.canonical;
+    return { parsed, stored: { schemaType: sent.schemaType, references, metadata: sent.metadata, schema } };
+  }
+
+  #findPrepared(subject: string, { parsed, stored }: Prepared, deleted: boolean): SchemaVersion | null {
+    const candidates = this.#state.versions(subject, deleted ? 'all' : 'live').toReversed();
+    const guid = guidOf(stored);
+    const same = candidates.find((version) => version.guid === guid);
+    if (same !== undefined) return same;
+    // Written in another way, or with its references put into it.
+    const references = printJson(stored.references);
+    const metadata = withoutVersion(stored.metadata);
+    return (
+      candidates.find(
+        (version) =>
+          version.schemaType === stored.schemaType &&
+          (stored.references.length === 0 || references === printJson(version.references)) &&
+          metadata === withoutVersion(version.metadata) &&
+          parsed.meaning() === this.#reader.parseVersion(version).meaning(),
+      ) ?? null
+    );
+  }
+
+  #requirePermitted(subject: string, { id }: SentSchema, mode: string): void {
+    requireWritable(this.#state, subject);
+    if (id !== null && !isImport(mode)) {
+      throw new RegistryError(
+        'notPermitted',
+        `"${subject}" takes schemas with an id only in mode IMPORT. Its mode is ${mode}`,
+      );
+    }
+    if (id === null && mode !== 'READWRITE') {
+      throw new RegistryError('notPermitted', `"${subject}" is in mode ${mode} and takes only schemas with an id`);
+    }
+  }
+
+  #requireCompatible(subject: string, prepared: Prepared, live: readonly SchemaVersion[], config: StoredConfig): void {
+    const { parsed, stored } = prepared;
+    const conflict = conflictOf({ parsed, metadata: stored.metadata }, live, config, this.#reader);
+    if (conflict === null) return;
+    const reasons = conflictTexts(conflict).join(', ');
+    const message = `the schema is not compatible with an earlier one of "${subject}": [${reasons}]`;
+    throw new RegistryError('incompatible', message);
+  }
+
+  #added(subject: string, { stored }: Prepared, given: { id: number | null; version: number }): Decision<Registered> {
+    const context = contextOf(subject);
+    const guid = guidOf(stored);
+    const [known] = this.#state.withGuid(context, guid);
+    const id = given.id ?? known?.id ?? this.#state.maxId(context) + 1;
+    const [owner] = this.#state.withId(context, id);
+    if (owner !== undefined && owner.guid !== guid) {
+      throw new RegistryError('notPermitted', `id ${id} belongs to another schema, that of "${owner.subject}"`);
+    }
+    const value: StoredSchema = { subject, version: given.version, id, ...stored, ruleSet: null, deleted: false };
+    const isNewContext = !this.#state.contexts().includes(context) && context !== defaultContext;
+    const records: RegistryRecord[] = [
+      ...(isNewContext ? [{ type: 'context', context, isDeleted: false } as const] : []),
+      ...this.#replaced(value),
+      { type: 'schema', subject, version: given.version, value },
+    ];
+    return { records, answer: { ...value, guid } };
+  }
+
+  /** Deleted versions with the same id make room, unless another schema still refers to them. */
+  #replaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
+    return this.#state
+      .versions(subject, 'deleted')
+      .filter((each) => each.id === id && each.version < version)
+      .filter((each) => this.#state.referringTo(subject, each.version, 'all').length === 0)
+      .map((each) => ({ type: 'schema', subject, version: each.version, value: null }));
+  }
+}
+
+/** What a client leaves out is taken over from the latest version and from the config. */
+function completed(sent: SentSchema, latest: SchemaVersion | null, config: StoredConfig, next: number): SentSchema {
+  const { schema, schemaType, references } = sent.schema.trim() === '' && latest !== null ? latest : sent;
+  const metadata = mergedMetadata(config, sent.metadata ?? latest?.metadata ?? null);
+  const isNumbered = sent.version !== 0 || metadata?.properties?.has(versionProperty) === true;
+  return {
+    ...sent,
+    schema,
+    schemaType,
+    references,
+    metadata: isNumbered ? joined(metadata, { properties: new Map([[versionProperty, String(next)]]) }) : metadata,
+  };
+}
+
+function mergedMetadata({ defaultMetadata, overrideMetadata }: StoredConfig, own: Metadata | null): Metadata | null {
+  return joined(joined(defaultMetadata ?? null, own), overrideMetadata ?? null);
+}
+
+function joined(first: Metadata | null, second: Metadata | null): Metadata | null {
+  return metadataOf({
+    tags: new Map([...(first?.tags ?? []), ...(second?.tags ?? [])]),
+    properties: new Map([...(first?.properties ?? []), ...(second?.properties ?? [])]),
+    sensitive: [...new Set([...(first?.sensitive ?? []), ...(second?.sensitive ?? [])])].sort(),
+  });
+}
+
+function withoutVersion(metadata: Metadata | null): string {
+  const properties = new Map(metadata?.properties);
+  properties.delete(versionProperty);
+  return printJson(metadataOf({ tags: new Map(), sensitive: [], ...metadata, properties }));
+}
+
+function sortedReferences(references: readonly SchemaReference[]): readonly SchemaReference[] {
+  const byText = new Map(
+    references.map(({ name, subject, version }) => [printJson([name, subject, version]), { name, subject, version }]),
+  );
+  return [...byText.values()].sort(
+    (a, b) => compared(a.subject, b.subject) || a.version - b.version || compared(a.name, b.name),
+  );
+}
+
+function compared(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}

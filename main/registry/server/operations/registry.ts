@@ -1,0 +1,80 @@
+// The registry without its log and its server: what a client asks, decided over the state. Pure: a decision names the records
+// that must be written before it is answered.
+
+import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
+import { RegistryError } from '../../registry-error.ts';
+import type { RegistryState, SchemaVersion, VersionFilter } from '../state/registry-state.ts';
+import { contextOf, defaultContext, joinSubject, splitSubject } from '../../subjects.ts';
+import { Registration } from './registration.ts';
+import { SchemaReader, type SchemaText } from './schema-reader.ts';
+
+export class Registry {
+  readonly state: RegistryState;
+  readonly registration: Registration;
+  readonly #reader: SchemaReader;
+
+  constructor(state: RegistryState) {
+    this.state = state;
+    this.#reader = new SchemaReader(state);
+    this.registration = new Registration(state, this.#reader);
+  }
+
+  get schemaTypes(): readonly string[] {
+    return schemaTypes;
+  }
+
+  /** Throws when the subject has no version that the filter lets through. */
+  versionsOf(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
+    const versions = this.state.versions(subject, filter);
+    if (versions.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
+    return versions;
+  }
+
+  /** `number`: −1 is the latest. */
+  versionOf(subject: string, number: number, withDeleted: boolean): SchemaVersion {
+    const versions = this.versionsOf(subject, withDeleted ? 'all' : 'live');
+    const live = versions.filter(({ deleted }) => !deleted);
+    const found = number === -1 ? (live.at(-1) ?? versions.at(-1)) : versions.find(({ version }) => version === number);
+    if (found !== undefined) return found;
+    throw new RegistryError('versionNotFound', `subject "${subject}" has no version ${number}`);
+  }
+
+  /**
+   * All versions with an id. An id means something in one context: that of `subject`, else the default one. A subject
+   * without a context is looked for in all of them.
+   */
+  withId(id: number, subject: string): readonly SchemaVersion[] {
+    const name = splitSubject(subject);
+    const contexts = name.context === defaultContext && name.subject !== '' ? this.state.contexts() : [name.context];
+    const found = contexts.map((context) => ({ context, versions: this.state.withId(context, id) }));
+    const ofSubject = found.find(({ context, versions }) =>
+      versions.some((version) => version.subject === joinSubject(context, name.subject)),
+    );
+    const versions = (ofSubject ?? found[0])?.versions ?? [];
+    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with id ${id}`);
+    const isNamed = (version: SchemaVersion) => splitSubject(version.subject).subject === name.subject;
+    return [...versions.filter(isNamed), ...versions.filter((version) => !isNamed(version))];
+  }
+
+  withGuid(guid: string): readonly SchemaVersion[] {
+    const versions = this.state
+      .contexts()
+      .flatMap((context) => this.state.withGuid(context, guid.toLowerCase()).slice(0, 1));
+    if (versions.length === 0) throw new RegistryError('schemaNotFound', `there is no schema with GUID ${guid}`);
+    return versions;
+  }
+
+  maxIdBeside(version: SchemaVersion): number {
+    return this.state.maxId(contextOf(version.subject));
+  }
+
+  /** A stored version, or a schema that was sent. Throws RegistryError. */
+  parsed(schema: SchemaVersion | SchemaText): ParsedSchema {
+    return 'guid' in schema ? this.#reader.parseVersion(schema) : this.#reader.parse(schema, false);
+  }
+
+  /** The text of a version, in a format if one is asked for. */
+  textOf(version: SchemaVersion, format: string): string {
+    return format === '' ? version.schema : this.#reader.parseVersion(version).formatted(format);
+  }
+}

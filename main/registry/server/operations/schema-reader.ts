@@ -1,0 +1,86 @@
+// From a stored or a sent schema to a parsed one: finds the schemas that it refers to, and theirs. Pure.
+
+import {
+  InvalidSchema,
+  type ParsedSchema,
+  type ResolvedReference,
+  type SchemaReference,
+  type SchemaType,
+} from '../../formats/parsed-schema.ts';
+import { parseSchema } from '../../formats/parse-schema.ts';
+import { RegistryError } from '../../registry-error.ts';
+import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
+import { relativeTo } from '../../subjects.ts';
+
+export type SchemaText = {
+  readonly subject: string;
+  readonly schemaType: SchemaType;
+  readonly references: readonly SchemaReference[];
+  readonly schema: string;
+};
+
+/** Parsed schemas of versions that were asked for last: one check may ask for the same ones again. */
+const parsedMax = 100;
+
+export class SchemaReader {
+  readonly #state: RegistryState;
+  readonly #parsed = new Map<SchemaVersion, ParsedSchema>();
+
+  constructor(state: RegistryState) {
+    this.#state = state;
+  }
+
+  /** Throws RegistryError when the text is not a schema or refers to something that is not there. */
+  parse(text: SchemaText, isNew: boolean): ParsedSchema {
+    const references = new Map<string, ResolvedReference>();
+    this.#collect(text.subject, text.references, references);
+    try {
+      return parseSchema(text.schemaType, text.schema, { references: [...references.values()], isNew });
+    } catch (error) {
+      if (!(error instanceof InvalidSchema)) throw error;
+      throw new RegistryError(
+        'invalidSchema',
+        `this is not a valid ${text.schemaType} schema: ${error.message}`,
+        error,
+      );
+    }
+  }
+
+  parseVersion(version: SchemaVersion): ParsedSchema {
+    const parsed = this.#parsed.get(version) ?? this.parse(version, false);
+    // The least recently used one is the first.
+    this.#parsed.delete(version);
+    this.#parsed.set(version, parsed);
+    const [oldest] = this.#parsed.keys();
+    if (oldest !== undefined && this.#parsed.size > parsedMax) this.#parsed.delete(oldest);
+    return parsed;
+  }
+
+  /** With the number of the latest version in place of −1. */
+  numbered(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
+    return references.map((reference) =>
+      reference.version === -1 ? { ...reference, version: this.#referred(subject, reference).version } : reference,
+    );
+  }
+
+  /** What a schema refers to needs its own references first. */
+  #collect(subject: string, references: readonly SchemaReference[], found: Map<string, ResolvedReference>): void {
+    for (const reference of references) {
+      if (found.has(reference.name)) continue;
+      const referred = this.#referred(subject, reference);
+      this.#collect(referred.subject, referred.references, found);
+      found.set(reference.name, { name: reference.name, schema: referred.schema });
+    }
+  }
+
+  #referred(parent: string, { name, subject, version }: SchemaReference): SchemaVersion {
+    const full = relativeTo(parent, subject);
+    const found = version === -1 ? this.#state.latest(full) : this.#state.version(full, version);
+    if (found !== null) return found;
+    const what = version === -1 ? 'a version' : `version ${version}`;
+    throw new RegistryError(
+      'invalidSchema',
+      `the reference "${name}" leads to ${what} of "${subject}", which is not there`,
+    );
+  }
+}

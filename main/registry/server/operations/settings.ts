@@ -1,0 +1,168 @@
+// Compatibility levels and modes: what holds for a subject, and how the settings change. Pure.
+
+import { RegistryError } from '../../registry-error.ts';
+import type { RegistryRecord, StoredConfig } from '../state/records.ts';
+import type { RegistryState } from '../state/registry-state.ts';
+import { contextOf, defaultContext, globalContext, joinSubject, splitSubject } from '../../subjects.ts';
+
+export const levels = [
+  'NONE',
+  'BACKWARD',
+  'BACKWARD_TRANSITIVE',
+  'FORWARD',
+  'FORWARD_TRANSITIVE',
+  'FULL',
+  'FULL_TRANSITIVE',
+] as const;
+export type Level = (typeof levels)[number];
+const policies = ['STRICT', 'LENIENT'];
+const modes = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'];
+
+export const defaultLevel = 'BACKWARD';
+const defaultMode = 'READWRITE';
+
+/** What a decision changes, and what the client is told once that is written. */
+export type Decision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
+
+/** Where a setting is looked for: the subject, its context, all contexts. The default context's is the global one. */
+function scopesOf(subject: string | null): readonly (string | null)[] {
+  const context = subject === null ? defaultContext : contextOf(subject);
+  return [subject, context === defaultContext ? null : joinSubject(context, ''), joinSubject(globalContext, '')];
+}
+
+/** The config that applies; the level is always set. What a subject leaves open comes from the global one. */
+export function configInScope(
+  state: RegistryState,
+  subject: string | null,
+): StoredConfig & { compatibilityLevel: string } {
+  const own = subject === null ? null : state.config(subject);
+  if (own !== null) {
+    const { normalize, validateFields, validateNewSchemas, validateRules, ...global } = state.config(null) ?? {};
+    const { compatibilityPolicy, compatibilityGroup } = global;
+    const inherited = {
+      normalize,
+      validateFields,
+      validateNewSchemas,
+      validateRules,
+      compatibilityPolicy,
+      compatibilityGroup,
+    };
+    const given = Object.fromEntries(Object.entries(inherited).filter(([, value]) => value !== undefined));
+    return { compatibilityLevel: defaultLevel, ...given, ...own };
+  }
+  const config = scopesOf(subject)
+    .map((scope) => state.config(scope))
+    .find((found) => found !== null);
+  return { compatibilityLevel: defaultLevel, ...config };
+}
+
+export function modeInScope(state: RegistryState, subject: string | null): string {
+  return (
+    scopesOf(subject)
+      .map((scope) => state.mode(scope))
+      .find((found) => found !== null) ?? defaultMode
+  );
+}
+
+export function isImport(mode: string): boolean {
+  return mode === 'IMPORT' || mode === 'FORWARD';
+}
+
+/** Throws when nothing may change there. */
+export function requireWritable(state: RegistryState, subject: string | null): void {
+  const mode = modeInScope(state, subject);
+  if (!mode.startsWith('READONLY')) return;
+  throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
+}
+
+/** `changes` has only what was said; null takes a setting back. */
+export function updateConfig(
+  state: RegistryState,
+  subject: string | null,
+  { changes, cleared }: { readonly changes: StoredConfig; readonly cleared: readonly string[] },
+): Decision<StoredConfig> {
+  const level = changes.compatibilityLevel?.toUpperCase();
+  if (level !== undefined && !(levels as readonly string[]).includes(level)) {
+    throw new RegistryError('invalidLevel', `${level} is not a compatibility level. There are ${levels.join(', ')}`);
+  }
+  const policy = changes.compatibilityPolicy?.toUpperCase();
+  if (policy !== undefined && !policies.includes(policy)) {
+    throw new RegistryError(
+      'invalidLevel',
+      `${policy} is not a compatibility policy. There are ${policies.join(', ')}`,
+    );
+  }
+  requireWritable(state, subject);
+  const kept = Object.entries(state.config(subject) ?? {}).filter(([key]) => !cleared.includes(key));
+  const config: StoredConfig = {
+    ...(Object.fromEntries(kept) as StoredConfig),
+    ...changes,
+    ...(level === undefined ? {} : { compatibilityLevel: level }),
+    ...(policy === undefined ? {} : { compatibilityPolicy: policy }),
+  };
+  return { records: [{ type: 'config', subject, value: config }], answer: config };
+}
+
+/** Takes back a level alone: what else was set stays. */
+export function deleteLevel(state: RegistryState, subject: string | null): Decision<StoredConfig> {
+  const others = Object.keys(state.config(subject) ?? {}).filter((key) => key !== 'compatibilityLevel');
+  if (others.length === 0) return deleteConfig(state, subject);
+  return updateConfig(state, subject, { changes: {}, cleared: ['compatibilityLevel'] });
+}
+
+/** Answers what the config was. */
+export function deleteConfig(state: RegistryState, subject: string | null): Decision<StoredConfig> {
+  const config = state.config(subject);
+  if (config === null && subject !== null) {
+    throw new RegistryError('subjectNotFound', `subject "${subject}" has no config of its own`);
+  }
+  requireWritable(state, subject);
+  return {
+    records: config === null ? [] : [{ type: 'config', subject, value: null }],
+    answer: { compatibilityLevel: defaultLevel, ...config },
+  };
+}
+
+export function updateMode(
+  state: RegistryState,
+  subject: string | null,
+  wanted: string,
+  force: boolean,
+): Decision<string> {
+  const mode = wanted.toUpperCase();
+  if (!modes.includes(mode)) {
+    throw new RegistryError('invalidMode', `${wanted} is not a mode. There are READWRITE, READONLY and IMPORT`);
+  }
+  const records: RegistryRecord[] = [];
+  if (mode === 'IMPORT' && modeInScope(state, subject) !== 'IMPORT' && !force) {
+    // Ids and versions that are brought along must not meet any that are there.
+    const subjects = state.subjectsUnder(subject);
+    if (subjects.some((each) => state.latest(each) !== null)) {
+      const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import beside them`;
+      throw new RegistryError('notPermitted', message);
+    }
+    for (const { subject: name, version } of subjects.flatMap((each) => state.versions(each, 'all'))) {
+      if (state.referringTo(name, version, 'all').length > 0) {
+        throw new RegistryError('isReferenced', `other schemas refer to version ${version} of "${name}"`);
+      }
+      records.push({ type: 'schema', subject: name, version, value: null });
+    }
+    records.push({ type: 'clear-subject', subject });
+  }
+  return { records: [...records, { type: 'mode', subject, value: mode }], answer: mode };
+}
+
+/** `recursive`: also those of the subjects in a context. */
+export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): Decision<string> {
+  const mode = state.mode(subject);
+  if (mode === null && subject !== null) {
+    throw new RegistryError('subjectNotFound', `subject "${subject}" has no mode of its own`);
+  }
+  const isContext = subject === null || splitSubject(subject).subject === '';
+  const below = recursive && isContext ? state.subjectsWithMode(contextOf(subject ?? '')) : [];
+  const own: readonly (string | null)[] = mode === null ? [] : [subject];
+  return {
+    records: [...below, ...own].map((each) => ({ type: 'mode', subject: each, value: null })),
+    answer: mode ?? defaultMode,
+  };
+}

@@ -1,0 +1,140 @@
+// Answers the Schemas screen, and whoever reads messages by the id of their schema.
+
+import type {
+  SchemaChangeView,
+  SchemaForReading,
+  SchemaVersionView,
+  SubjectView,
+} from '../../contract/endpoints/schemas.ts';
+import type { InputOf } from '../../contract/contract.ts';
+import type { SchemaHandlers } from '../schema-handlers.ts';
+import { ClusterError } from '../../cluster/cluster-error.ts';
+import { changesBetween, fieldsOf } from '../formats/outline.ts';
+import type { LoggedRegistry } from './logged-registry.ts';
+import { RegistryError } from '../registry-error.ts';
+import { reasonText } from '../formats/incompatibilities.ts';
+import { deleteSubject } from './operations/deletion.ts';
+import type { SentSchema } from './operations/registration.ts';
+import { configInScope, deleteLevel, updateConfig } from './operations/settings.ts';
+import type { SchemaVersion } from './state/registry-state.ts';
+
+const plain = { normalize: false, force: false };
+
+export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
+  const { registry } = logged;
+  const { state, registration } = registry;
+  const levelOf = (subject: string | null): string => configInScope(state, subject).compatibilityLevel;
+  return refusing({
+    'schemas.list': () => ({ level: levelOf(null), subjects: state.subjects('live').flatMap(rowOf) }),
+    'schemas.rows': ({ subjects }) => subjects.flatMap(rowOf),
+    'schemas.subject': ({ subject }) => {
+      const versions = registry.versionsOf(subject, 'live');
+      const views = versions.map((version, index): SchemaVersionView => ({
+        version: version.version,
+        id: version.id,
+        kind: version.schemaType,
+        text: version.schema,
+        references: version.references,
+        registeredMs: version.writtenMs,
+        changes: changes(versions[index - 1], version),
+        usedBy: state.referringTo(subject, version.version, 'live').map((each) => `${each.subject} v${each.version}`),
+      }));
+      return { level: levelOf(subject), versions: views.reverse() };
+    },
+    'schemas.check': (input) => {
+      const live = state.versions(input.subject, 'live');
+      try {
+        const known = registration.find(input.subject, sentOf(input), { normalize: false, deleted: false });
+        const conflict = registration.conflictWith(input.subject, sentOf(input), live, false);
+        const reasons = conflict?.reasons.map(reasonText);
+        return {
+          problem: null,
+          known: known?.version ?? null,
+          conflict: conflict && { version: conflict.with.version, reasons: reasons ?? [] },
+          changes: changesTo(live.at(-1), sentOf(input), input.subject),
+        };
+      } catch (error) {
+        if (!(error instanceof RegistryError)) throw error;
+        return { problem: error.message, known: null, conflict: null, changes: [] };
+      }
+    },
+    'schemas.register': async (input) => {
+      const { id, version } = await logged.write(() => registration.register(input.subject, sentOf(input), plain));
+      return { id, version };
+    },
+    'schemas.setLevel': async ({ subject, level }) => {
+      await logged.write(() =>
+        level === null
+          ? deleteLevel(state, subject)
+          : updateConfig(state, subject, { changes: { compatibilityLevel: level }, cleared: [] }),
+      );
+      return null;
+    },
+    'schemas.delete': async ({ subject }) => {
+      await logged.write(() => deleteSubject(state, subject, false));
+      return null;
+    },
+    'schemas.byIds': ({ ids }) => ids.flatMap((id): readonly SchemaForReading[] => forReading(id)),
+    'schemas.byGuids': ({ guids }) =>
+      guids.flatMap((guid) =>
+        state
+          .withGuid('.', guid)
+          .slice(0, 1)
+          .map((version) => ({ ...readingView(version), guid })),
+      ),
+    'schemas.forWriting': ({ subject }) => {
+      const latest = registry.versionOf(subject, -1, false);
+      return { ...readingView(latest), guid: latest.guid, fields: fieldsOf(registry.parsed(latest)) };
+    },
+  });
+
+  function rowOf(subject: string): SubjectView[] {
+    const latest = state.versions(subject, 'live').at(-1);
+    if (latest === undefined) return [];
+    const { schemaType: kind, id, version, writtenMs: registeredMs } = latest;
+    const config = state.config(subject);
+    const level = config?.compatibilityLevel ?? null;
+    const builtIn = config !== null && level === null ? { builtInLevel: levelOf(subject) } : {};
+    return [{ subject, latest: { kind, id, version, registeredMs }, level, ...builtIn }];
+  }
+
+  function changes(old: SchemaVersion | undefined, next: SchemaVersion): readonly SchemaChangeView[] {
+    if (old === undefined || old.schemaType !== next.schemaType) return [];
+    return changesBetween(registry.parsed(old).outline(), registry.parsed(next).outline());
+  }
+
+  function changesTo(old: SchemaVersion | undefined, sent: SentSchema, subject: string): readonly SchemaChangeView[] {
+    if (old === undefined || old.schemaType !== sent.schemaType) return [];
+    return changesBetween(registry.parsed(old).outline(), registry.parsed({ ...sent, subject }).outline());
+  }
+
+  function forReading(id: number): readonly SchemaForReading[] {
+    const [version] = state.withId('.', id);
+    return version === undefined ? [] : [readingView(version)];
+  }
+
+  function readingView(schema: SchemaVersion): SchemaForReading {
+    const { id, schemaType: kind, subject, version } = schema;
+    return { id, kind, text: registry.parsed(schema).standalone(), subject, version };
+  }
+}
+
+function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SentSchema {
+  return { schema: text, schemaType: kind, references, metadata: null, id: null, version: 0 };
+}
+
+/** What the registry refuses, a page shows like any refusal of the cluster. */
+function refusing(handlers: SchemaHandlers): SchemaHandlers {
+  const entries = Object.entries(handlers).map(([name, handler]) => [
+    name,
+    async (input: never) => {
+      try {
+        return await handler(input);
+      } catch (error) {
+        if (!(error instanceof RegistryError)) throw error;
+        throw new ClusterError(`REGISTRY_${error.code}`, error.message, null, error);
+      }
+    },
+  ]);
+  return Object.fromEntries(entries) as SchemaHandlers;
+}

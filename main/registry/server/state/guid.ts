@@ -1,0 +1,45 @@
+// The GUID of a schema: a hash of everything that makes it what it is, so that it is the same in every registry.
+
+import { createHash, type Hash } from 'node:crypto';
+import { isArray, isObject, type Json } from '../../../serde/json/json-tree.ts';
+import type { StoredSchema } from './records.ts';
+
+type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { readonly ruleSet?: Json };
+
+const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
+const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
+/** Tells what is there from what is not, even if it is empty. */
+const isThere = Buffer.of(1);
+
+export function guidOf({ schema, references, metadata, ruleSet = null }: Hashed): string {
+  const hash = createHash('md5').update(schema);
+  for (const { name, subject, version } of references) {
+    const bytes = Buffer.alloc(4);
+    bytes.writeInt32BE(version);
+    hash.update(name).update(subject).update(bytes);
+  }
+  if (metadata !== null) {
+    hash.update(isThere);
+    for (const [tag, values] of metadata.tags ?? []) hash.update(tag).update(values.join(''));
+    for (const [key, value] of metadata.properties ?? []) hash.update(key).update(value);
+    hash.update((metadata.sensitive ?? []).join(''));
+  }
+  if (ruleSet !== null) addRules(hash.update(isThere), ruleSet);
+  return hash.digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
+}
+
+function addRules(hash: Hash, ruleSet: Json): void {
+  if (!isObject(ruleSet)) return;
+  const rules = listsOfRules.flatMap((name) => ruleSet.get(name) ?? []);
+  for (const rule of rules.filter(isObject)) {
+    for (const part of partsOfRule) hash.update(textOf(rule.get(part)));
+    if (rule.get('disabled') === true) hash.update(isThere);
+  }
+  hash.update(textOf(ruleSet.get('enableAt')));
+}
+
+function textOf(value: Json | undefined): string {
+  if (typeof value === 'string') return value;
+  if (isArray(value)) return value.map(textOf).join('');
+  return isObject(value) ? [...value].map(([key, each]) => key + textOf(each)).join('') : '';
+}

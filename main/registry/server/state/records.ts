@@ -1,0 +1,276 @@
+// Records of the `_schemas` topic, byte for byte as Confluent's registry writes them: compaction compares the bytes of keys, and
+// either registry can take over the other's topic. Pure.
+
+import {
+  isArray,
+  isObject,
+  JsonNumber,
+  JsonProblem,
+  parseJson,
+  printJson,
+  type Json,
+  type JsonObject,
+} from '../../../serde/json/json-tree.ts';
+import type { SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
+
+/** Free properties of a schema. Maps are sorted by key and lists have no repeats, as Java's sorted collections print them. */
+export type Metadata = {
+  readonly tags?: ReadonlyMap<string, readonly string[]>;
+  readonly properties?: ReadonlyMap<string, string>;
+  readonly sensitive?: readonly string[];
+};
+
+export type StoredSchema = {
+  readonly subject: string;
+  readonly version: number;
+  readonly id: number;
+  /** Some versions of Confluent's registry keep it here. */
+  readonly md5?: string;
+  readonly schemaType: SchemaType;
+  readonly references: readonly SchemaReference[];
+  readonly metadata: Metadata | null;
+  /** Kept as it is: rules are carried out by serializers. */
+  readonly ruleSet: Json;
+  readonly schema: string;
+  readonly deleted: boolean;
+};
+
+/** `undefined` and null: not said. Keys in the order in which they are written. */
+export type StoredConfig = {
+  readonly alias?: string;
+  readonly normalize?: boolean;
+  readonly validateFields?: boolean;
+  readonly validateNewSchemas?: boolean;
+  readonly validateRules?: boolean;
+  readonly compatibilityLevel?: string;
+  readonly compatibilityPolicy?: string;
+  readonly compatibilityGroup?: string;
+  readonly defaultMetadata?: Metadata;
+  readonly overrideMetadata?: Metadata;
+};
+
+/** `subject` null: the setting of all. A null value removes what the key names. */
+export type RegistryRecord =
+  | { readonly type: 'schema'; readonly subject: string; readonly version: number; readonly value: StoredSchema | null }
+  | { readonly type: 'config'; readonly subject: string | null; readonly value: StoredConfig | null }
+  | { readonly type: 'mode'; readonly subject: string | null; readonly value: string | null }
+  | { readonly type: 'delete-subject'; readonly subject: string; readonly value: number | null }
+  | { readonly type: 'clear-subject'; readonly subject: string | null }
+  | { readonly type: 'context'; readonly context: string; readonly isDeleted: boolean };
+
+export type RecordText = { readonly key: string; readonly value: string | null };
+
+const tenant = 'default';
+
+export function writeRecord(record: RegistryRecord): RecordText {
+  switch (record.type) {
+    case 'schema': {
+      const { subject, version, value } = record;
+      return written({ keytype: 'SCHEMA', subject, version, magic: 1 }, value && schemaValue(value));
+    }
+    case 'config': {
+      const subject = record.subject ?? undefined;
+      const value = record.value && { subject, ...configValue(record.value) };
+      return written({ keytype: 'CONFIG', subject, magic: 0 }, value);
+    }
+    case 'mode': {
+      const subject = record.subject ?? undefined;
+      return written(
+        { keytype: 'MODE', subject, magic: 0 },
+        record.value === null ? null : { subject, mode: record.value },
+      );
+    }
+    case 'delete-subject': {
+      const { subject, value } = record;
+      return written(
+        { keytype: 'DELETE_SUBJECT', subject, magic: 0 },
+        value === null ? null : { subject, version: value },
+      );
+    }
+    case 'clear-subject': {
+      const subject = record.subject ?? undefined;
+      return written({ keytype: 'CLEAR_SUBJECT', subject, magic: 0 }, { subject });
+    }
+    case 'context': {
+      const { context, isDeleted } = record;
+      return written({ keytype: 'CONTEXT', tenant, context, magic: 0 }, isDeleted ? null : { tenant, context });
+    }
+  }
+}
+
+type Printed = Parameters<typeof printJson>[0];
+
+function written(key: Printed, value: Printed): RecordText {
+  return { key: printJson(key), value: value === null ? null : printJson(value) };
+}
+
+function schemaValue(value: StoredSchema): Printed {
+  const { subject, version, id, md5, schemaType, references, metadata, ruleSet, schema, deleted } = value;
+  return {
+    subject,
+    version,
+    id,
+    md5,
+    schemaType,
+    references: references.length === 0 ? undefined : references,
+    metadata: metadata ?? undefined,
+    ruleSet: ruleSet ?? undefined,
+    schema,
+    deleted,
+  };
+}
+
+/** In the order of Confluent's registry. */
+export function configValue(config: StoredConfig): { readonly [key: string]: Printed } {
+  return {
+    alias: config.alias,
+    normalize: config.normalize,
+    validateFields: config.validateFields,
+    validateNewSchemas: config.validateNewSchemas,
+    validateRules: config.validateRules,
+    compatibilityLevel: config.compatibilityLevel,
+    compatibilityPolicy: config.compatibilityPolicy,
+    compatibilityGroup: config.compatibilityGroup,
+    defaultMetadata: config.defaultMetadata,
+    overrideMetadata: config.overrideMetadata,
+  };
+}
+
+/** null: unreadable, or of a kind that this registry does not know; it is passed over, as Confluent's does. */
+export function readRecord({ key, value }: RecordText): RegistryRecord | null {
+  try {
+    // Karapace deletes with an empty value.
+    return recordOf(parseJson(key), value === null || value === '' ? null : parseJson(value));
+  } catch (error) {
+    if (error instanceof JsonProblem) return null;
+    throw error;
+  }
+}
+
+function recordOf(keyParts: Json, valueParts: Json): RegistryRecord | null {
+  if (!isObject(keyParts) || !(valueParts === null || isObject(valueParts))) return null;
+  const subject = textOf(keyParts, 'subject') ?? null;
+  switch (keyParts.get('keytype')) {
+    case 'SCHEMA': {
+      const version = numberOf(keyParts, 'version');
+      if (subject === null || version === undefined) return null;
+      return { type: 'schema', subject, version, value: valueParts && storedSchema(valueParts, subject, version) };
+    }
+    case 'CONFIG':
+      return { type: 'config', subject, value: valueParts && readConfig(valueParts) };
+    case 'MODE':
+      return { type: 'mode', subject, value: (valueParts && textOf(valueParts, 'mode')) ?? null };
+    case 'DELETE_SUBJECT':
+      if (subject === null) return null;
+      return { type: 'delete-subject', subject, value: (valueParts && numberOf(valueParts, 'version')) ?? null };
+    case 'CLEAR_SUBJECT':
+      return valueParts === null ? null : { type: 'clear-subject', subject };
+    case 'CONTEXT': {
+      const context = textOf(keyParts, 'context');
+      return context === undefined ? null : { type: 'context', context, isDeleted: valueParts === null };
+    }
+    default:
+      return null;
+  }
+}
+
+function storedSchema(value: JsonObject, subject: string, version: number): StoredSchema {
+  const md5 = textOf(value, 'md5');
+  const type = textOf(value, 'schemaType');
+  return {
+    subject,
+    version,
+    id: numberOf(value, 'id') ?? 0,
+    ...(md5 === undefined ? {} : { md5 }),
+    // Records of before 8.0 do not say it for Avro.
+    schemaType: type === 'JSON' || type === 'PROTOBUF' ? type : 'AVRO',
+    references: readReferences(value.get('references')),
+    metadata: readMetadata(value.get('metadata')),
+    ruleSet: value.get('ruleSet') ?? null,
+    schema: textOf(value, 'schema') ?? '',
+    deleted: value.get('deleted') === true,
+  };
+}
+
+export function readReferences(value: Json | undefined): readonly SchemaReference[] {
+  if (!isArray(value)) return [];
+  return value.filter(isObject).map((reference) => ({
+    name: textOf(reference, 'name') ?? '',
+    subject: textOf(reference, 'subject') ?? '',
+    version: numberOf(reference, 'version') ?? -1,
+  }));
+}
+
+export function readMetadata(value: Json | undefined): Metadata | null {
+  if (!isObject(value)) return null;
+  const [tags, properties, sensitive] = [value.get('tags'), value.get('properties'), value.get('sensitive')];
+  return metadataOf({
+    tags: sorted(isObject(tags) ? [...tags].map(([key, list]) => [key, sortedTexts(list)]) : []),
+    properties: sorted(isObject(properties) ? [...properties].map(([key, text]) => [key, scalar(text)]) : []),
+    sensitive: sortedTexts(sensitive ?? null),
+  });
+}
+
+/** What is empty is left out; null when nothing remains. */
+export function metadataOf({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
+  const metadata: Metadata = {
+    ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),
+    ...(properties.size === 0 ? {} : { properties: sorted([...properties]) }),
+    ...(sensitive.length === 0 ? {} : { sensitive }),
+  };
+  return Object.keys(metadata).length === 0 ? null : metadata;
+}
+
+export function readConfig(value: JsonObject): StoredConfig {
+  const [defaultMetadata, overrideMetadata] = [
+    readMetadata(value.get('defaultMetadata')),
+    readMetadata(value.get('overrideMetadata')),
+  ];
+  return {
+    ...texts(value, ['alias']),
+    ...switches(value, ['normalize', 'validateFields', 'validateNewSchemas', 'validateRules']),
+    ...texts(value, ['compatibilityLevel', 'compatibilityPolicy', 'compatibilityGroup']),
+    ...(defaultMetadata === null ? {} : { defaultMetadata }),
+    ...(overrideMetadata === null ? {} : { overrideMetadata }),
+  };
+}
+
+function texts<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, string>> {
+  const result: Partial<Record<Key, string>> = {};
+  for (const key of keys) {
+    const text = value.get(key);
+    if (typeof text === 'string') result[key] = text;
+  }
+  return result;
+}
+
+function switches<Key extends string>(value: JsonObject, keys: readonly Key[]): Partial<Record<Key, boolean>> {
+  const result: Partial<Record<Key, boolean>> = {};
+  for (const key of keys) {
+    const is = value.get(key);
+    if (typeof is === 'boolean') result[key] = is;
+  }
+  return result;
+}
+
+function textOf(value: JsonObject, key: string): string | undefined {
+  const text = value.get(key);
+  return typeof text === 'string' ? text : undefined;
+}
+
+export function numberOf(value: JsonObject, key: string): number | undefined {
+  const number = value.get(key);
+  return number instanceof JsonNumber ? Number(number.text) : undefined;
+}
+
+function sorted<Value>(entries: readonly (readonly [string, Value])[]): ReadonlyMap<string, Value> {
+  return new Map(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+function sortedTexts(value: Json): readonly string[] {
+  return isArray(value) ? [...new Set(value.map(scalar))].toSorted() : [];
+}
+
+function scalar(value: Json): string {
+  return typeof value === 'string' ? value : printJson(value);
+}

@@ -1,0 +1,178 @@
+// What the records of the topic add up to: subjects with their versions, ids, settings. Only `apply` changes it, record after
+// record in the order of the log, so that a registry that starts anew comes to the same state. Pure.
+
+import { contextOf, defaultContext, relativeTo, splitSubject } from '../../subjects.ts';
+import { guidOf } from './guid.ts';
+import type { RegistryRecord, StoredConfig, StoredSchema } from './records.ts';
+
+/** A stored schema with what its record says of it. */
+export type SchemaVersion = StoredSchema & { readonly guid: string; readonly writtenMs: number };
+
+export type VersionFilter = 'live' | 'deleted' | 'all';
+
+type ContextIds = {
+  /** The next id follows the highest that was ever seen, also after it was deleted for good. */
+  maxId: number;
+  /** All versions with an id, of whichever subjects. */
+  readonly byId: Map<number, Set<SchemaVersion>>;
+  readonly byGuid: Map<string, Set<SchemaVersion>>;
+};
+
+/** What Confluent's registry calls the setting of all subjects of the default context. */
+const ofAll = '';
+
+export class RegistryState {
+  readonly #subjects = new Map<string, Map<number, SchemaVersion>>();
+  readonly #ids = new Map<string, ContextIds>();
+  readonly #configs = new Map<string, StoredConfig>();
+  readonly #modes = new Map<string, string>();
+  readonly #contexts = new Set<string>();
+
+  apply(record: RegistryRecord, writtenMs: number): void {
+    switch (record.type) {
+      case 'schema':
+        return this.#put(record.subject, record.version, record.value, writtenMs);
+      case 'config':
+        return change(this.#configs, record.subject ?? ofAll, record.value);
+      case 'mode':
+        return change(this.#modes, record.subject ?? ofAll, record.value);
+      case 'delete-subject':
+        for (const version of this.versions(record.subject, 'live')) {
+          if (version.version > (record.value ?? 0)) continue;
+          this.#put(record.subject, version.version, { ...version, deleted: true }, version.writtenMs);
+        }
+        return;
+      case 'clear-subject':
+        for (const subject of this.subjectsUnder(record.subject)) {
+          for (const { version } of this.versions(subject, 'deleted')) this.#put(subject, version, null, writtenMs);
+        }
+        return;
+      case 'context':
+        if (record.isDeleted) this.#contexts.delete(record.context);
+        else this.#contexts.add(record.context);
+        return;
+    }
+  }
+
+  /** As it was before the first record. */
+  clear(): void {
+    for (const each of [this.#subjects, this.#ids, this.#configs, this.#modes, this.#contexts]) each.clear();
+  }
+
+  /** In order. Empty when there is no such subject. */
+  versions(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
+    const all = [...(this.#subjects.get(subject)?.values() ?? [])];
+    const chosen = all.filter(({ deleted }) => filter === 'all' || deleted === (filter === 'deleted'));
+    return chosen.sort((a, b) => a.version - b.version);
+  }
+
+  version(subject: string, version: number): SchemaVersion | null {
+    return this.#subjects.get(subject)?.get(version) ?? null;
+  }
+
+  latest(subject: string): SchemaVersion | null {
+    return this.versions(subject, 'live').at(-1) ?? null;
+  }
+
+  /** Names, sorted. 'deleted': those with deleted versions only. */
+  subjects(filter: VersionFilter): readonly string[] {
+    const names = [...this.#subjects].filter(([, versions]) => {
+      const isLive = [...versions.values()].some(({ deleted }) => !deleted);
+      return filter === 'all' || isLive === (filter === 'live');
+    });
+    return names.map(([name]) => name).sort();
+  }
+
+  /** The subject itself, or all of a context when only that is named; null: the default context. */
+  subjectsUnder(name: string | null): readonly string[] {
+    const { context, subject } = splitSubject(name ?? '');
+    if (subject !== '') return this.#subjects.has(name ?? '') ? [name ?? ''] : [];
+    return this.subjects('all').filter((each) => contextOf(each) === context);
+  }
+
+  /** All versions with this id, by subject; deleted ones too, as messages written with them are still about. */
+  withId(context: string, id: number): readonly SchemaVersion[] {
+    return sortedBySubject(this.#ids.get(context)?.byId.get(id));
+  }
+
+  withGuid(context: string, guid: string): readonly SchemaVersion[] {
+    return sortedBySubject(this.#ids.get(context)?.byGuid.get(guid));
+  }
+
+  maxId(context: string): number {
+    return this.#ids.get(context)?.maxId ?? 0;
+  }
+
+  /** Schemas that refer to this version. */
+  referringTo(subject: string, version: number, filter: VersionFilter): readonly SchemaVersion[] {
+    return this.subjects(filter).flatMap((each) =>
+      this.versions(each, filter).filter(({ references }) =>
+        references.some((one) => one.version === version && relativeTo(each, one.subject) === subject),
+      ),
+    );
+  }
+
+  config(subject: string | null): StoredConfig | null {
+    return this.#configs.get(subject ?? ofAll) ?? null;
+  }
+
+  mode(subject: string | null): string | null {
+    return this.#modes.get(subject ?? ofAll) ?? null;
+  }
+
+  /** Subjects below a context that have a mode of their own. */
+  subjectsWithMode(context: string): readonly string[] {
+    return [...this.#modes.keys()].filter(
+      (subject) => splitSubject(subject).subject !== '' && contextOf(subject) === context,
+    );
+  }
+
+  /** The default one first. */
+  contexts(): readonly string[] {
+    return [defaultContext, ...[...this.#contexts].filter((context) => context !== defaultContext).sort()];
+  }
+
+  #put(subject: string, version: number, value: StoredSchema | null, writtenMs: number): void {
+    const context = contextOf(subject);
+    const ids = this.#ids.get(context) ?? { maxId: 0, byId: new Map(), byGuid: new Map() };
+    this.#ids.set(context, ids);
+    const versions = this.#subjects.get(subject) ?? new Map<number, SchemaVersion>();
+    const before = versions.get(version);
+    if (before !== undefined) {
+      versions.delete(version);
+      removeFrom(ids.byId, before.id, before);
+      removeFrom(ids.byGuid, before.guid, before);
+    }
+    if (value !== null) {
+      const after = { ...value, guid: guidOf(value), writtenMs };
+      versions.set(version, after);
+      addTo(ids.byId, after.id, after);
+      addTo(ids.byGuid, after.guid, after);
+      ids.maxId = Math.max(ids.maxId, after.id);
+    }
+    if (versions.size === 0) this.#subjects.delete(subject);
+    else this.#subjects.set(subject, versions);
+  }
+}
+
+function change<Value>(map: Map<string, Value>, key: string, value: Value | null): void {
+  if (value === null) map.delete(key);
+  else map.set(key, value);
+}
+
+function addTo<Key>(map: Map<Key, Set<SchemaVersion>>, key: Key, version: SchemaVersion): void {
+  const known = map.get(key) ?? new Set();
+  map.set(key, known.add(version));
+}
+
+function removeFrom<Key>(map: Map<Key, Set<SchemaVersion>>, key: Key, version: SchemaVersion): void {
+  const known = map.get(key);
+  known?.delete(version);
+  if (known?.size === 0) map.delete(key);
+}
+
+function sortedBySubject(versions: ReadonlySet<SchemaVersion> | undefined): readonly SchemaVersion[] {
+  return [...(versions ?? [])].sort((a, b) =>
+    a.subject < b.subject ? -1 : a.subject > b.subject ? 1 : a.version - b.version,
+  );
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { explainSetting, presetNamed, presets, type SettingName } from './producer-presets.ts';
+
+function sentence(preset: string, setting: SettingName): string {
+  const settings = presetNamed(preset)?.settings;
+  return settings === undefined ? '' : explainSetting(setting, settings);
+}
+
+test('a producer that never retries neither doubles nor reorders, and its sentences do not claim it', () => {
+  for (const { name, settings } of presets.filter((preset) => preset.settings.retries === 0)) {
+    expect(sentence(name, 'enableIdempotence')).toBe('Nothing is sent twice: there are no retries.');
+    expect(sentence(name, 'maxInFlightRequestsPerConnection')).toContain('Without retries they stay in order');
+    for (const setting of Object.keys(settings) as SettingName[]) {
+      expect(sentence(name, setting), setting).not.toMatch(/retried|retry comes|between two retries/);
+    }
+  }
+  expect(sentence('no-idempotence', 'maxInFlightRequestsPerConnection')).toContain('can land behind a later one');
+});
+
+test('acks=all says that the leader alone can be all in-sync replicas', () => {
+  expect(sentence('durable', 'acks')).toContain('With min.insync.replicas=1, Kafka’s default');
+});

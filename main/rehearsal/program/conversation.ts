@@ -1,0 +1,117 @@
+// What the program says to the brokers: its requests by kind, and what it commits and when.
+
+import type { ConversationStep } from '../../contract/probe-views.ts';
+import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
+import type { RequestSource } from '../drill-world.ts';
+
+export type Commit = {
+  /** Wall clock: when the broker had the request. */
+  readonly atMs: number;
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly isTransactional: boolean;
+};
+
+const commits = ['OffsetCommit', 'TxnOffsetCommit'];
+
+export class Conversation {
+  /** By id, the newest state of each. */
+  readonly requests = new Map<number, RequestView>();
+  readonly commits: Commit[] = [];
+  /** Furthest commits by partition. */
+  readonly #furthest = new Map<string, number>();
+  readonly #software = new Set<string>();
+  readonly #source: RequestSource;
+  readonly #end: () => void;
+
+  constructor(source: RequestSource) {
+    this.#source = source;
+    this.#end = source.follow((push) => this.#note(push));
+  }
+
+  /** `kafkajs 2.2.4`. */
+  get clients(): readonly string[] {
+    return [...this.#software];
+  }
+
+  /** Records that were committed, of all partitions. */
+  get committed(): number {
+    return [...this.#furthest.values()].reduce((sum, offset) => sum + offset, 0);
+  }
+
+  close(): void {
+    this.#end();
+  }
+
+  /** Each kind of request once, in the order of their first coming; what came before `workingMs` alone belongs to the start. */
+  steps(workingMs: number): readonly ConversationStep[] {
+    const steps = new Map<string, ConversationStep>();
+    // Reports of several brokers come one after another, whatever came first.
+    const inOrder = [...this.requests.values()].sort((one, other) => one.wallMs - other.wallMs);
+    for (const { api, subject, wallMs } of inOrder) {
+      const known = steps.get(api);
+      const phase = wallMs > workingMs ? 'work' : 'start';
+      steps.set(api, {
+        api,
+        subject: known?.subject ?? subject,
+        count: (known?.count ?? 0) + 1,
+        phase: known?.phase === 'work' ? 'work' : phase,
+      });
+    }
+    return [...steps.values()];
+  }
+
+  /** Since the last request began, none being under way. */
+  silentMs(nowMs: number): number {
+    let lastMs = 0;
+    for (const { state, wallMs } of this.requests.values())
+      lastMs = Math.max(lastMs, state === 'under way' ? nowMs : wallMs);
+    return nowMs - lastMs;
+  }
+
+  /** Writes to the brokers have no answer yet. */
+  get isWriting(): boolean {
+    return [...this.requests.values()].some(({ api, state }) => api === 'Produce' && state === 'under way');
+  }
+
+  #note({ requests, clients }: RequestsPush): void {
+    for (const { kind, software } of clients ?? []) {
+      if (kind === 'client' && software !== null) this.#software.add(software);
+    }
+    for (const request of requests) {
+      if (request.kind !== 'client') continue;
+      const isNew = !this.requests.has(request.id);
+      this.requests.set(request.id, request);
+      if (isNew && commits.includes(request.api)) this.#noteCommit(request);
+    }
+  }
+
+  #noteCommit({ id, api, wallMs: atMs }: RequestView): void {
+    const fields = this.#source.details(id).request?.fields ?? [];
+    const isTransactional = api === 'TxnOffsetCommit';
+    for (const topic of listIn(fields, 'topics')) {
+      const names = topic.fields.find(({ name }) => name === 'name' || name === 'topicId');
+      for (const { fields: partition } of listIn(topic.fields, 'partitions')) {
+        const commit: Commit = {
+          atMs,
+          topic: names?.name === 'topicId' ? names.meaning : (names?.value ?? ''),
+          partition: Number(valueOf(partition, 'partitionIndex')),
+          offset: Number(valueOf(partition, 'committedOffset')),
+          isTransactional,
+        };
+        this.commits.push(commit);
+        const place = `${commit.topic}-${commit.partition}`;
+        this.#furthest.set(place, Math.max(this.#furthest.get(place) ?? 0, commit.offset));
+      }
+    }
+  }
+}
+
+function listIn(fields: readonly MessageField[], name: string): readonly MessageField[] {
+  return fields.find((field) => field.name === name)?.fields ?? [];
+}
+
+function valueOf(fields: readonly MessageField[], name: string): string {
+  return fields.find((field) => field.name === name)?.value ?? '';
+}

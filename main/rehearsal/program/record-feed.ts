@@ -1,0 +1,112 @@
+// Writes numbered records to the topic that the program reads: a few at a time to each partition in turn, so that it
+// always has some at work and some that wait.
+
+import type { Runtime, Timer } from '../../runtime/runtime.ts';
+import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
+import { ClientProducer } from '../clients/client-producer.ts';
+import { presetNamed } from '../clients/producer-presets.ts';
+import { filledIn } from './program-plan.ts';
+
+export type FedRecord = {
+  readonly id: string;
+  readonly number: number;
+  readonly partition: number;
+  /** Wall clock, as the results have it. */
+  readonly sentMs: number;
+  /** Null: not acknowledged. */
+  offset: number | null;
+};
+
+export type RecordFeedOptions = {
+  readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
+  readonly bootstrap: readonly NodeEndpoint[];
+  readonly topic: string;
+  readonly record: string;
+  /** Records that have a result. */
+  readonly handled: () => number;
+};
+
+/** Not a client that faults are meant for; see core/own-clients.ts. */
+export const probeClientId = 'highwater-ui-probe';
+
+const everyMs = 120;
+const burst = 3;
+/** So many may wait, or what the program handles in a second; then it gets its records slower, but never none. */
+const waitingMin = 6;
+const slowEveryMs = 1000;
+const ticksPerSecond = Math.round(1000 / everyMs);
+/** Without compression: not every client knows every codec. */
+const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
+
+export class RecordFeed {
+  readonly #options: RecordFeedOptions;
+  readonly #producer: ClientProducer;
+  /** By id, in the order of writing. */
+  readonly records = new Map<string, FedRecord>();
+  #timer: Timer | null = null;
+  #turn = 0;
+  /** Results at the last few ticks. */
+  readonly #handled: number[] = [];
+
+  constructor(options: RecordFeedOptions) {
+    this.#options = options;
+    const { runtime, bootstrap } = options;
+    const base = presetNamed('durable')?.settings;
+    if (base === undefined) throw new Error('there is no preset "durable"');
+    const settings = { ...base, ...own };
+    this.#producer = new ClientProducer({ runtime, bootstrap, clientId: probeClientId, settings });
+  }
+
+  async open(): Promise<void> {
+    await this.#producer.start([this.#options.topic]);
+  }
+
+  get partitionCount(): number {
+    return this.#producer.partitionCount(this.#options.topic);
+  }
+
+  flow(): void {
+    if (this.#timer !== null) return;
+    const { clock } = this.#options.runtime;
+    const next = (): void => {
+      this.#write(this.#turn++ % Math.max(1, this.partitionCount));
+      const isBehind = this.#isBehind();
+      this.#timer = clock.at(clock.monotonicMs() + (isBehind ? slowEveryMs : everyMs), next);
+    };
+    next();
+  }
+
+  /** Resolves when every record has its offset. */
+  async pause(): Promise<void> {
+    this.#timer?.cancel();
+    this.#timer = null;
+    await this.#producer.flush();
+  }
+
+  async close(): Promise<void> {
+    this.#timer?.cancel();
+    this.#timer = null;
+    await this.#producer.close(2000);
+  }
+
+  #isBehind(): boolean {
+    const handled = this.#options.handled();
+    this.#handled.push(handled);
+    const before = this.#handled.length > ticksPerSecond ? (this.#handled.shift() ?? 0) : 0;
+    return this.records.size - handled > Math.max(waitingMin, handled - before);
+  }
+
+  #write(partition: number): void {
+    const { topic, record: template, runtime } = this.#options;
+    for (let count = 0; count < burst; count++) {
+      const number = this.records.size + 1;
+      const id = `record-${String(number).padStart(5, '0')}`;
+      const fed: FedRecord = { id, number, partition, sentMs: runtime.clock.wallMs(), offset: null };
+      const value = Buffer.from(filledIn(template, { id, number: String(number) }));
+      this.records.set(id, fed);
+      this.#producer.send({ topic, partition, key: Buffer.from(id), value }, (outcome) => {
+        if (outcome.type === 'acknowledged') fed.offset = outcome.offset;
+      });
+    }
+  }
+}

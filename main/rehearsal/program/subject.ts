@@ -1,0 +1,260 @@
+// A person's program at work: its processes, the records that it is given, what it makes of them, what it says to the
+// brokers. Waits until everything is handled, or can't be any more.
+
+import { ClusterClient } from '../../cluster/client/cluster-client.ts';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import type { DrillWorld } from '../drill-world.ts';
+import { Conversation } from './conversation.ts';
+import { exitText, Instances } from './instances.ts';
+import { endSessions, groupsOfProgram } from './members.ts';
+import { countFates, type Counts } from './judge.ts';
+import type { ProgramPlan } from './program-plan.ts';
+import { probeClientId, RecordFeed, type FedRecord } from './record-feed.ts';
+import { CommandResults, TopicResults, type Results } from './results.ts';
+import { pause } from '../../runtime/pause.ts';
+
+export type ProbeWorld = Pick<DrillWorld, 'runtime' | 'control' | 'bootstrap' | 'view' | 'programs' | 'requests'>;
+
+export type SubjectOptions = {
+  readonly world: ProbeWorld;
+  readonly plan: ProgramPlan;
+  readonly tell?: (instance: string, text: string, kind: 'output' | 'life') => void;
+  /** Called many times a second; throws when the run is to end. */
+  readonly onLook?: (subject: Subject) => void;
+};
+
+const pollMs = 25;
+const startMsMax = 60_000;
+/** Nothing new for so long after the last record: nothing comes any more. */
+const quietMs = 350;
+/** Longer than the default session timeout of any client: a member that nobody misses is gone by then. */
+const patienceMs = 50_000;
+/** A client that works asks for something more often than this, also where there are no records. */
+const silenceMs = 15_000;
+
+/** The program can't be watched: it does not start, or its results are not found. */
+export class SubjectError extends Error {
+  override readonly name = 'ClusterError';
+  readonly code = 'PROGRAM_NOT_READY';
+  readonly advice: string | null;
+  constructor(message: string, advice: string | null) {
+    super(message);
+    this.advice = advice;
+  }
+}
+
+export class Subject {
+  readonly world: ProbeWorld;
+  readonly plan: ProgramPlan;
+  readonly feed: RecordFeed;
+  readonly results: Results;
+  readonly conversation: Conversation;
+  readonly instances: Instances;
+  readonly #client: ClusterClient;
+  readonly #onLook: (subject: Subject) => void;
+  /** They had members before the program began. */
+  #earlierGroups: ReadonlySet<string> = new Set();
+  /** Wall clock: when it had handled its first record. */
+  workingMs = Infinity;
+  /** Times that it had to be started again to go on. */
+  standstills = 0;
+
+  constructor({ world, plan, tell = () => undefined, onLook = () => undefined }: SubjectOptions) {
+    this.world = world;
+    this.plan = plan;
+    this.#onLook = onLook;
+    const runtime = { ...world.runtime, random: seededRandom(plan.name) };
+    const { bootstrap, programs } = world;
+    const { clock } = runtime;
+    this.#client = new ClusterClient({ runtime, bootstrap, clientId: probeClientId });
+    this.feed = new RecordFeed({
+      runtime,
+      bootstrap,
+      topic: plan.from,
+      record: plan.record,
+      handled: () => this.results.copies.size,
+    });
+    const isKnown = (id: string): boolean => this.feed.records.has(id);
+    this.results =
+      plan.check !== null
+        ? new CommandResults(clock, programs, plan, plan.check, isKnown)
+        : new TopicResults(this.#client, clock, plan.to ?? '', plan.match, isKnown);
+    this.conversation = new Conversation(world.requests);
+    const address = bootstrap.map(({ host, port }) => `${host}:${port}`).join(',');
+    this.instances = new Instances({
+      clock,
+      programs,
+      plan,
+      bootstrap: address,
+      tell,
+      beforeRestart: () => this.endSessions(),
+    });
+  }
+
+  /** It has handled a record. */
+  get isWorking(): boolean {
+    return this.workingMs !== Infinity;
+  }
+
+  /** Starts the program; resolves when it is ready and has handled records of every partition. Throws SubjectError. */
+  async start(): Promise<void> {
+    await this.feed.open();
+    const { groups } = this.world.view();
+    this.#earlierGroups = new Set(groups.flatMap(({ groupId, members }) => (members.length > 0 ? [groupId] : [])));
+    this.instances.start();
+    const deadlineMs = this.#nowMs + startMsMax;
+    const isReady = (): boolean => this.plan.ready === null || this.instances.saidReady;
+    while (!isReady() || !this.#handlesAllSince(0)) {
+      if (isReady()) this.feed.flow();
+      if (this.#nowMs >= deadlineMs || this.instances.isHopeless || this.instances.lastExit?.problem) {
+        throw this.#notReady();
+      }
+      await this.look();
+      // Here, since the first look that finds a result may be the last one of this loop.
+      if (this.workingMs === Infinity && this.results.copies.size > 0) this.workingMs = this.#wallMs;
+    }
+    await this.rest();
+  }
+
+  async stop(): Promise<void> {
+    await this.instances.stop();
+    await this.feed.close();
+    this.conversation.close();
+    this.#client.close();
+  }
+
+  /** What became of all records that were written since it works. */
+  counts(): Counts {
+    const fed = [...this.feed.records.values()].filter(({ sentMs }) => sentMs >= this.workingMs);
+    return countFates(fed, this.results.copies, new Map());
+  }
+
+  /** One look at the results, and a moment of patience. */
+  async look(): Promise<void> {
+    this.#onLook(this);
+    // A broker that is just dying answers the next time.
+    await this.results.poll().catch((error: unknown) => {
+      if (this.plan.check !== null) throw error;
+    });
+    const { clock } = this.world.runtime;
+    await pause(clock, pollMs);
+  }
+
+  async endSessions(): Promise<void> {
+    const groups = groupsOfProgram(this.world.view().groups, this.plan.from, this.#earlierGroups);
+    await endSessions(this.#client, this.world.runtime.clock, groups);
+  }
+
+  /** Another process in place of those that are there. */
+  async restart(): Promise<void> {
+    await this.instances.kill();
+    await this.endSessions();
+    this.instances.start();
+  }
+
+  /**
+   * Resolves when records of every partition that were written from now on are handled, and the rest had its time. False:
+   * the program stands still.
+   */
+  async recover(graceMs: number): Promise<boolean> {
+    this.feed.flow();
+    const sinceMs = this.#wallMs;
+    const isBack = await this.#until(() => this.#handlesAllSince(sinceMs));
+    await this.feed.pause();
+    if (!isBack) return false;
+    return this.rest(graceMs);
+  }
+
+  /** No new records; resolves when the written ones are handled and all is quiet. False: the program stands still. */
+  async rest(graceMs = quietMs): Promise<boolean> {
+    await this.feed.pause();
+    const last = [...new Map([...this.feed.records.values()].map((each) => [each.partition, each])).values()];
+    const isDone = await this.#until(() => last.every(({ id }) => this.results.copies.has(id)));
+    if (!isDone) return false;
+    let seen = -1;
+    let quietSinceMs = this.#nowMs;
+    for (;;) {
+      const count = this.#progress;
+      if (count !== seen) quietSinceMs = this.#nowMs;
+      seen = count;
+      const neededMs = this.#missing().length > 0 ? Math.max(graceMs, quietMs) : quietMs;
+      if (this.#nowMs - quietSinceMs >= neededMs && !this.conversation.isWriting) return true;
+      if (this.#nowMs - quietSinceMs >= patienceMs) return true;
+      await this.look();
+    }
+  }
+
+  /** Waits while anything moves; false when nothing did for as long as anybody would wait, or one partition never does. */
+  async #until(isMet: () => boolean): Promise<boolean> {
+    let seen = -1;
+    let movedMs = this.#nowMs;
+    const deadlineMs = movedMs + 2 * patienceMs;
+    while (!isMet()) {
+      const count = this.#progress;
+      if (count !== seen) movedMs = this.#nowMs;
+      seen = count;
+      const isSilent = this.#nowMs - movedMs > silenceMs && this.conversation.silentMs(this.#wallMs) > silenceMs;
+      if (isSilent || this.#nowMs - movedMs > patienceMs || this.#nowMs > deadlineMs || this.instances.isHopeless)
+        return false;
+      await this.look();
+    }
+    return true;
+  }
+
+  get #progress(): number {
+    let count = this.conversation.committed;
+    for (const copies of this.results.copies.values()) count += copies.length;
+    return count;
+  }
+
+  #missing(): readonly FedRecord[] {
+    return [...this.feed.records.values()].filter(
+      ({ id, sentMs }) => sentMs >= this.workingMs && !this.results.copies.has(id),
+    );
+  }
+
+  #handlesAllSince(sinceMs: number): boolean {
+    const handled = new Set<number>();
+    for (const { id, partition, sentMs } of this.feed.records.values()) {
+      if (sentMs >= sinceMs && this.results.copies.has(id)) handled.add(partition);
+    }
+    return handled.size >= Math.max(1, this.feed.partitionCount);
+  }
+
+  #notReady(): SubjectError {
+    const { lastExit, lastLines } = this.instances;
+    const { from, to } = this.plan;
+    const output =
+      lastLines.length === 0 ? '' : `\nits last output:\n${lastLines.map((line) => `  ${line}`).join('\n')}`;
+    if (lastExit?.problem) return new SubjectError(`the program could not be started: ${lastExit.problem}`, null);
+    if (this.instances.isHopeless && lastExit !== null) {
+      return new SubjectError(`the program keeps ending by itself (${exitText(lastExit)})${output}`, null);
+    }
+    const requests = [...this.conversation.requests.values()];
+    if (requests.length === 0) {
+      return new SubjectError(
+        `the program did not connect to the cluster within ${startMsMax / 1000} s${output}`,
+        'give it the address: {bootstrap} in its command, or the environment variable HIGHWATER_BOOTSTRAP',
+      );
+    }
+    if (this.results.foreign > 0) {
+      return new SubjectError(
+        `${to ?? 'the check'} has ${this.results.foreign} results, and none names the record that it belongs to`,
+        'results are matched by their key; say where the id is with --match, like --match value.orderId',
+      );
+    }
+    if (!requests.some(({ api, subject }) => api === 'Fetch' && subject.includes(from))) {
+      return new SubjectError(`the program connected, and read nothing from ${from}${output}`, 'is --in right?');
+    }
+    const where = to === null ? 'the check found no result' : `nothing came to ${to}`;
+    return new SubjectError(`the program reads ${from}, and ${where}${output}`, 'is --out right?');
+  }
+
+  get #nowMs(): number {
+    return this.world.runtime.clock.monotonicMs();
+  }
+
+  get #wallMs(): number {
+    return this.world.runtime.clock.wallMs();
+  }
+}

@@ -1,0 +1,74 @@
+// Certificates and keys as they reach us: PEM that was indented, joined into one line, escaped for JSON or encoded for a
+// Kubernetes secret, and DER files. All of it becomes plain PEM. Does not look into certificates. Pure.
+
+import { textOfFile } from '../file-text.ts';
+
+const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
+const lineLetters = 64;
+
+/** Null: there is neither PEM nor DER in it. */
+export function pemOfFile(bytes: Uint8Array): string | null {
+  const label = derLabel(bytes);
+  return label === null ? pemOfText(textOfFile(bytes)) : pemBlock(label, base64Of(bytes));
+}
+
+/** Null: no certificate and no key is in it. */
+export function pemOfText(text: string): string | null {
+  const blocks = Array.from(text.replaceAll(/\\r|\\n/g, '\n').matchAll(block), ([, label = '', body = '']) =>
+    // Old encrypted keys have head lines (`DEK-Info: …`) that belong to them.
+    body.includes(':') ? framed(label, body.replaceAll(/^[ \t]+/gm, '').trim()) : pemBlock(label, body),
+  );
+  if (blocks.length > 0) return blocks.join('');
+  const decoded = bytesOfBase64(text);
+  return decoded === null ? null : pemOfFile(decoded);
+}
+
+function pemBlock(label: string, base64: string): string {
+  const letters = base64.replaceAll(/[^A-Za-z0-9+/=]/g, '');
+  return framed(label, (letters.match(new RegExp(`.{1,${lineLetters}}`, 'g')) ?? []).join('\n'));
+}
+
+const framed = (label: string, body: string): string => `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
+
+/** What a DER file holds, by its first elements. Null: it is no certificate and no key. */
+function derLabel(bytes: Uint8Array): string | null {
+  const inner = contentOf(bytes, 0);
+  if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;
+  const first = bytes[inner.begin];
+  if (first === 0x30) return 'CERTIFICATE';
+  // Keys begin with a version of one byte; the third kind of element tells which form it is.
+  if (first !== 0x02 || bytes[inner.begin + 1] !== 1) return null;
+  const version = bytes[inner.begin + 2];
+  const next = bytes[inner.begin + 3];
+  if (version === 0 && next === 0x30) return 'PRIVATE KEY';
+  if (version === 0 && next === 0x02) return 'RSA PRIVATE KEY';
+  return version === 1 && next === 0x04 ? 'EC PRIVATE KEY' : null;
+}
+
+/** Where the content of a DER element begins and ends. */
+function contentOf(bytes: Uint8Array, at: number): { readonly begin: number; readonly end: number } | null {
+  const short = bytes[at + 1];
+  if (short === undefined) return null;
+  if (short < 0x80) return { begin: at + 2, end: at + 2 + short };
+  const count = short & 0x7f;
+  if (count === 0 || count > 3) return null;
+  let length = 0;
+  for (let each = 0; each < count; each++) length = length * 256 + (bytes[at + 2 + each] ?? 0);
+  return { begin: at + 2 + count, end: at + 2 + count + length };
+}
+
+function base64Of(bytes: Uint8Array): string {
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
+  return btoa(text);
+}
+
+function bytesOfBase64(text: string): Uint8Array | null {
+  const letters = text.replaceAll(/\s/g, '');
+  if (letters === '' || !/^[A-Za-z0-9+/]+={0,2}$/.test(letters)) return null;
+  try {
+    return Uint8Array.from(atob(letters), (letter) => letter.charCodeAt(0));
+  } catch {
+    return null;
+  }
+}

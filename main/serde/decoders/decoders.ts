@@ -1,0 +1,163 @@
+// Bytes as people read them. Each decoder says why it can't, instead of guessing. Pure.
+
+import { base64Of, bytesOfBase64, hexOf, readableText, utf8Of } from '../../core/bytes.ts';
+import { indentJson, isJson, plainCharacters } from '../json/exact-json.ts';
+
+/** Confluent's framing: a zero and the id of the schema. */
+export const framingBytes = 5;
+
+export const decoderNames = [
+  'auto',
+  'text',
+  'windows-1252',
+  'utf-16le',
+  'json',
+  'int32',
+  'int64',
+  'double',
+  'uuid',
+  'hex',
+  'base64',
+] as const;
+export type DecoderName = (typeof decoderNames)[number];
+
+export const decoderLabels: Readonly<Record<DecoderName, string>> = {
+  auto: 'Auto',
+  text: 'Text (UTF-8)',
+  'windows-1252': 'Text (Windows-1252)',
+  'utf-16le': 'Text (UTF-16)',
+  json: 'JSON',
+  int32: 'Integer, 4 bytes',
+  int64: 'Long, 8 bytes',
+  double: 'Double, 8 bytes',
+  uuid: 'UUID, 16 bytes',
+  hex: 'Hex',
+  base64: 'Base64',
+};
+
+export type Decoded = {
+  readonly text: string;
+  readonly kind: DecoderName;
+  /** Why it could not be read as chosen; the text is then the bytes. */
+  readonly problem: string | null;
+  /** What else the bytes said, as the id of their schema. */
+  readonly note?: string | null;
+  /**
+   * The text for people: with the type of each value in a union that would look like one of another type without it. What is
+   * filtered, copied and exported is `text`. Absent where the schema has no such union.
+   */
+  readonly typed?: () => string;
+};
+
+/** `isCut`: the bytes are the beginning of longer ones. */
+export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): Decoded {
+  switch (decoder) {
+    case 'auto':
+      return automatic(bytes, isCut);
+    case 'text': {
+      const text = utf8Of(bytes, isCut);
+      return text === null ? failed(bytes, 'not UTF-8 text') : { text, kind: 'text', problem: null };
+    }
+    case 'windows-1252':
+    case 'utf-16le':
+      return { text: new TextDecoder(decoder).decode(bytes), kind: decoder, problem: null };
+    case 'json':
+      return json(bytes, isCut);
+    case 'int32':
+      return fixed(bytes, 4, 'int32', (view) => String(view.getInt32(0)));
+    case 'int64':
+      return fixed(bytes, 8, 'int64', (view) => String(view.getBigInt64(0)));
+    case 'double':
+      return fixed(bytes, 8, 'double', (view) => String(view.getFloat64(0)));
+    case 'uuid':
+      return fixed(bytes, 16, 'uuid', () =>
+        hexOf(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5'),
+      );
+    case 'hex':
+      return { text: hexOf(bytes), kind: 'hex', problem: null };
+    case 'base64':
+      return { text: base64Of(bytes), kind: 'base64', problem: null };
+  }
+}
+
+/** Text where it is text (JSON when it is JSON), a number where its length says so, else hex. */
+function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
+  const text = readableText(bytes, isCut);
+  if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
+  const framed = framedJson(bytes, isCut);
+  if (framed !== null) return framed;
+  if (bytes.length === 4) return decode(bytes, 'int32');
+  if (bytes.length === 8) return decode(bytes, 'int64');
+  return decode(bytes, 'hex');
+}
+
+function json(bytes: Uint8Array, isCut: boolean): Decoded {
+  const framed = framedJson(bytes, isCut);
+  if (framed !== null) return framed;
+  const text = utf8Of(bytes, isCut);
+  if (text === null) return failed(bytes, 'not UTF-8 text');
+  try {
+    JSON.parse(text);
+    return { text, kind: 'json', problem: null };
+  } catch (error) {
+    const problem = error instanceof Error ? error.message : 'not JSON';
+    return { text, kind: 'text', problem: isCut ? null : problem };
+  }
+}
+
+/** JSON behind the id of its schema, as Confluent's serializers for JSON Schema write it: a zero and four bytes. */
+function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
+  if (bytes[0] !== 0 || bytes.length <= framingBytes) return null;
+  const text = readableText(bytes.subarray(framingBytes), isCut);
+  if (text === null || !/^\s*[[{"]/.test(text)) return null;
+  const isWholeJson = isJson(text);
+  if (!isWholeJson && !isCut) return null;
+  const id = new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
+  return { text, kind: isWholeJson ? 'json' : 'text', problem: null, note: `schema id ${id}` };
+}
+
+/** Indented for reading; the text itself when it is not JSON. Numbers and order stay as they are. */
+export function pretty(text: string): string {
+  return plainCharacters(indentJson(text));
+}
+
+function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): Decoded {
+  if (bytes.length !== length) return failed(bytes, `needs ${length} bytes, has ${bytes.length}`);
+  return { text: read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length)), kind, problem: null };
+}
+
+function failed(bytes: Uint8Array, problem: string): Decoded {
+  return { text: hexOf(bytes), kind: 'hex', problem };
+}
+
+export type EncoderName = 'text' | 'hex' | 'base64' | 'int32' | 'int64';
+
+/** Throws with the reason when the text does not fit. */
+export function encode(text: string, encoder: EncoderName): Uint8Array {
+  switch (encoder) {
+    case 'text':
+      return new TextEncoder().encode(text);
+    case 'hex': {
+      const digits = text.replace(/\s|^0x/g, '');
+      if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new Error('Hex is pairs of 0–9 and a–f.');
+      return Uint8Array.from(digits.match(/../g) ?? [], (pair) => parseInt(pair, 16));
+    }
+    case 'base64':
+      try {
+        return bytesOfBase64(text.trim());
+      } catch {
+        throw new Error('This is not Base64.');
+      }
+    case 'int32':
+    case 'int64': {
+      if (!/^-?\d+$/.test(text.trim())) throw new Error('A whole number is needed.');
+      const bits = encoder === 'int32' ? 32 : 64;
+      const value = BigInt(text.trim());
+      if (BigInt.asIntN(bits, value) !== value) throw new Error(`It does not fit into ${bits / 8} bytes.`);
+      const view = new DataView(new ArrayBuffer(bits / 8));
+      if (encoder === 'int32') view.setInt32(0, Number(value));
+      else view.setBigInt64(0, value);
+      return new Uint8Array(view.buffer);
+    }
+  }
+}

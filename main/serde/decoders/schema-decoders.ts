@@ -1,0 +1,216 @@
+// A decoder by the id that stands in the address: a built-in one, or a saved schema. Knows Confluent's framing (a zero,
+// the schema's id, for Protobuf the message's place), which most producers of Avro and Protobuf put first. Pure.
+
+import { hexOf } from '../../core/bytes.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import { isObject, parseJson } from '../json/json-tree.ts';
+import { decode, type Decoded, decoderLabels, decoderNames, framingBytes } from './decoders.ts';
+import { avroDocument } from '../schemas/avro/avro-document.ts';
+import { avroReader, avroTypedReader } from '../schemas/avro/avro-reader.ts';
+import { ByteReader, SchemaProblem } from '../schemas/byte-reader.ts';
+import { InvalidSchema } from '../schemas/invalid-schema.ts';
+import { MessageTypes } from '../schemas/protobuf/message-types.ts';
+import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
+import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
+import { jsonOfValue } from '../schemas/value-json.ts';
+
+/** What a person pasted or loaded, to read and write messages with. */
+export type SavedSchema = {
+  readonly name: string;
+  readonly kind: 'avro' | 'protobuf' | 'json';
+  readonly text: string;
+  /** Which message of a .proto file; null is its first, or the one that Confluent's framing names. */
+  readonly message: string | null;
+  /** Of several .proto files the first is what messages are written with, as a registry's are. */
+  readonly isMainFirst?: boolean;
+};
+
+export type Decoder = {
+  readonly id: string;
+  readonly label: string;
+  /** `isCut`: the bytes are the beginning of longer ones. */
+  decode(bytes: Uint8Array, isCut?: boolean): Decoded;
+  /** As if the schema that a header names stood in front of the bytes. */
+  readonly withHeader?: (bytes: Uint8Array, header: Uint8Array) => Uint8Array;
+};
+
+const schemaPrefix = 'schema:';
+export const savedKindWords = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
+
+const builtIn: readonly Decoder[] = [
+  ...decoderNames.map((name) => ({
+    id: name,
+    label: decoderLabels[name],
+    decode: (bytes: Uint8Array, isCut?: boolean) => decode(bytes, name, isCut),
+  })),
+  {
+    id: 'protobuf',
+    label: 'Protobuf, no schema',
+    decode: (bytes, isCut) =>
+      attempt(bytes, isCut, () => ({ value: readWithoutSchema(bytes, protobufStart(bytes).from), note: null })),
+  },
+];
+const automatic = builtIn[0] as Decoder;
+
+export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[] {
+  return [...builtIn, ...schemas.map(decoderOfSchema)];
+}
+
+/** What is not there (any more) reads automatically. */
+export function decoderNamed(id: string, schemas: readonly SavedSchema[]): Decoder {
+  return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
+}
+
+/** A decoder as a page names it to the engine, which keeps no schemas. */
+export type DecoderChoice = { readonly id: string; readonly schema: SavedSchema | null };
+
+export function decoderOf({ id, schema }: DecoderChoice): Decoder {
+  return schema === null ? decoderNamed(id, []) : decoderOfSchema(schema);
+}
+
+export function choiceOf(decoder: Decoder, schemas: readonly SavedSchema[]): DecoderChoice {
+  return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
+}
+
+/** Of a file. A registry's answer says what it holds. */
+export function savedKindOf(fileName: string, text: string): SavedSchema['kind'] {
+  if (/\.proto$/i.test(fileName) || /"schemaType"\s*:\s*"PROTOBUF"/.test(text)) return 'protobuf';
+  return /"schemaType"\s*:\s*"JSON"|"\$schema"\s*:|"properties"\s*:/.test(text) ? 'json' : 'avro';
+}
+
+/** Why a schema can't be used, and which messages it offers. */
+export function checkSchema(
+  kind: SavedSchema['kind'],
+  text: string,
+): { problem: string | null; messages: readonly string[] } {
+  try {
+    if (kind === 'protobuf') return { problem: null, messages: new MessageTypes(text).names };
+    if (kind === 'json') checkJsonSchema(text);
+    else avroDocument(text);
+    return { problem: null, messages: [] };
+  } catch (error) {
+    if (!(error instanceof InvalidSchema)) throw error;
+    return { problem: error.message, messages: [] };
+  }
+}
+
+function checkJsonSchema(text: string): void {
+  try {
+    const schema = parseJson(text);
+    if (isObject(schema) || typeof schema === 'boolean') return;
+  } catch (error) {
+    throw new InvalidSchema(`this is not JSON: ${errorMessage(error)}`, { cause: error });
+  }
+  throw new InvalidSchema('a JSON Schema is an object in braces, true or false');
+}
+
+const compiled = new WeakMap<SavedSchema, Decoder>();
+
+function decoderOfSchema(schema: SavedSchema): Decoder {
+  const known = compiled.get(schema);
+  if (known) return known;
+  const decoder: Decoder = {
+    id: `${schemaPrefix}${schema.name}`,
+    label: `${schema.name} (${savedKindWords[schema.kind]})`,
+    decode: readerOf(schema),
+  };
+  compiled.set(schema, decoder);
+  return decoder;
+}
+
+type Reading = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
+
+function readerOf(schema: SavedSchema): Decoder['decode'] {
+  if (schema.kind === 'json') return (bytes, isCut) => decode(bytes, 'json', isCut);
+  try {
+    const read = schema.kind === 'avro' ? framedAvroReader(schema.text) : protobufReader(schema);
+    return (bytes, isCut) => attempt(bytes, isCut, () => read(bytes));
+  } catch (error) {
+    if (!(error instanceof InvalidSchema)) throw error;
+    const problem = `the schema ${schema.name} can’t be used: ${error.message}`;
+    return (bytes) => ({ text: hexOf(bytes), kind: 'hex', problem });
+  }
+}
+
+function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
+  const type = avroDocument(text);
+  const [read, readTyped] = [avroReader(type), avroTypedReader(type)];
+  const reading = (bytes: Uint8Array, from: number, note: string | null): Reading => ({
+    ...{ value: read(bytes, from), note },
+    ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
+  });
+  return (bytes) => {
+    if (bytes[0] !== 0 || bytes.length < framingBytes) return reading(bytes, 0, null);
+    // A value may begin with a zero itself: framed is tried first, since most are.
+    try {
+      return reading(bytes, framingBytes, `schema id ${schemaId(bytes)}`);
+    } catch (framed) {
+      if (!(framed instanceof SchemaProblem)) throw framed;
+      try {
+        return reading(bytes, 0, null);
+      } catch {
+        // Both ways fail: the likelier one says why.
+        throw framed;
+      }
+    }
+  };
+}
+
+function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
+  const types = new MessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
+  const reader = new ProtoReader(types);
+  const readFramed = (bytes: Uint8Array): Reading => {
+    const { from, places } = protobufStart(bytes);
+    const named = places === null ? null : types.nameAt(places);
+    // A pasted schema may have its messages in another order than the one that the message was written with.
+    if (places !== null && named === null && schema.isMainFirst === true) {
+      throw new SchemaProblem(`${schema.name} has no message at the place ${places.join('.')}`);
+    }
+    const message = types.find(schema.message ?? named);
+    return { value: reader.read(bytes, from, message), note: places === null ? null : `schema id ${schemaId(bytes)}` };
+  };
+  return (bytes) => {
+    try {
+      return readFramed(bytes);
+    } catch (framed) {
+      if (!(framed instanceof SchemaProblem || framed instanceof InvalidSchema) || bytes[0] !== 0) throw framed;
+      try {
+        // kafkajs' registry client leaves out the message's place: it is the first one then.
+        const value = reader.read(bytes, framingBytes, types.find(schema.message));
+        return { value, note: `schema id ${schemaId(bytes)}` };
+      } catch {
+        throw framed;
+      }
+    }
+  };
+}
+
+/**
+ * No Protobuf message begins with a zero byte, so that framing is known by it. An empty message may lack its place, too: kafkajs'
+ * registry client leaves it out.
+ */
+export function protobufStart(bytes: Uint8Array): { from: number; places: readonly number[] | null } {
+  if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };
+  if (bytes.length === framingBytes) return { from: framingBytes, places: [0] };
+  const reader = new ByteReader(bytes, framingBytes);
+  const count = Number(reader.zigzag('the place of the message'));
+  if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
+  const places = Array.from({ length: count }, () => Number(reader.zigzag('the place of the message')));
+  return { from: reader.at, places: count === 0 ? [0] : places };
+}
+
+function schemaId(bytes: Uint8Array): number {
+  return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
+}
+
+function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => Reading): Decoded {
+  try {
+    const { value, note, typed } = read();
+    const decoded: Decoded = { text: jsonOfValue(value), kind: 'json', problem: null, note };
+    return typed === undefined ? decoded : { ...decoded, typed: () => jsonOfValue(typed()) };
+  } catch (error) {
+    if (!(error instanceof SchemaProblem || error instanceof InvalidSchema)) throw error;
+    const problem = isCut ? `only its first ${bytes.length} bytes are loaded` : error.message;
+    return { text: hexOf(bytes), kind: 'hex', problem };
+  }
+}

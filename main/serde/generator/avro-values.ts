@@ -1,0 +1,84 @@
+// A value of an Avro schema, as readers show it. Pure.
+
+import { JsonNumber, type Json } from '../json/json-tree.ts';
+import { typeOf, type AvroType } from '../schemas/avro/avro-types.ts';
+import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
+import { logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
+import { hexText } from '../schemas/byte-reader.ts';
+import { isoOfNanoseconds } from '../schemas/moments.ts';
+import type { FieldValues } from './field-values.ts';
+
+/** Below this nothing is repeated any more, and what may be null is. */
+const depthMax = 4;
+const nullShare = 0.1;
+const integerLimits = { int: 2 ** 31 - 1, long: Number.MAX_SAFE_INTEGER } as const;
+
+export function avroValue(type: AvroType, values: FieldValues, name = '', depth = 0): Json {
+  const own = typeOf(type);
+  const inner = (item: AvroType, itemName: string): Json => avroValue(item, values, itemName, depth + 1);
+  const logical = logicalTypeOf(own);
+  if (logical !== null) return logicalValue(logical, values, name);
+  switch (own.kind) {
+    case 'record':
+      return new Map(own.fields.map((field) => [field.name, inner(field.type, field.name)]));
+    case 'array':
+      return Array.from({ length: depth > depthMax ? 0 : 1 + values.random.below(3) }, () =>
+        inner(own.items, singular(name)),
+      );
+    case 'map': {
+      const keys = depth > depthMax ? [] : [values.text('word'), values.text('word')];
+      return new Map(keys.map((key) => [key, inner(own.items, name)]));
+    }
+    case 'union': {
+      const filled = own.branches.filter((branch) => typeOf(branch).kind !== 'null');
+      const hasNull = filled.length < own.branches.length;
+      if (hasNull && (filled.length === 0 || depth > depthMax || values.random.next() < nullShare)) return null;
+      const branch = values.pick(filled);
+      const value = avroValue(branch, values, name, depth);
+      return filled.length === 1 ? value : valueOfBranch(own.branches, own.branches.indexOf(branch), value);
+    }
+    case 'enum':
+      return values.pick(own.symbols);
+    case 'fixed':
+      return hexText(values.random.bytes(own.size));
+    case 'null':
+      return null;
+    case 'boolean':
+      return values.truth(name);
+    case 'int':
+    case 'long':
+      return new JsonNumber(
+        values.number(name, { isWhole: true, min: -integerLimits[own.kind], max: integerLimits[own.kind] }),
+      );
+    case 'float':
+    case 'double':
+      return new JsonNumber(values.number(name, { isWhole: false, min: -Infinity, max: Infinity }));
+    case 'bytes':
+      return hexText(values.random.bytes(8));
+    case 'string':
+      return values.text(name);
+  }
+}
+
+/** `itemIds` holds one `itemId` after another. */
+export function singular(name: string): string {
+  return name.replace(/ies$/, 'y').replace(/([^s])s$/, '$1');
+}
+
+function logicalValue(logical: LogicalType, values: FieldValues, name: string): Json {
+  if (logical.kind === 'uuid') return values.uuid();
+  if (logical.kind === 'decimal') {
+    const { precision, scale } = logical;
+    const max = precision === 0 ? 1e6 : 10 ** Math.min(12, precision - scale) - 1;
+    const number = values.number(name, { isWhole: max < 1 || scale === 0, min: 0, max: Math.max(0, max) });
+    const [whole = '0', fraction = ''] = number.split('.');
+    return scale === 0 ? whole : `${whole}.${fraction.slice(0, scale).padEnd(scale, '0')}`;
+  }
+  const text = isoOfNanoseconds(
+    BigInt(values.moment(name)) * 1_000_000n,
+    logical.kind !== 'timestamp' || logical.isLocal,
+  );
+  if (text === null || logical.kind === 'timestamp') return text;
+  const [date = '', time = ''] = text.split('T');
+  return logical.kind === 'date' ? date : time;
+}

@@ -1,0 +1,126 @@
+// Messages one after another by a plan: what keys and values are made of, and how often which key comes. A message follows from the seed
+// and its number alone, so that a run can be repeated and gone on with. Pure.
+
+import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
+import { framed } from '../schemas/framing.ts';
+import { InvalidSchema } from '../schemas/invalid-schema.ts';
+import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
+import type { Random } from './field-values.ts';
+import { hotKeys, hotShare, type KeySkew } from './key-skews.ts';
+import { filledTemplate } from './text-template.ts';
+import { valueGenerator } from './value-generator.ts';
+
+/** By a schema of the registry, or a text with places in it. */
+export type PartPlan =
+  | {
+      readonly kind: 'schema';
+      /** Messages by a schema without an id are bare. */
+      readonly schema: WritingSchema & { readonly id: number | null };
+      readonly message: string | null;
+    }
+  | { readonly kind: 'template'; readonly template: string };
+
+export type MessagePlan = {
+  readonly value: PartPlan;
+  /** `field`: the same as that field of the value. `number`: key-1, key-2 and so on. */
+  readonly key: PartPlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
+  readonly keyCount: number;
+  readonly skew: KeySkew;
+  readonly seed: string;
+};
+
+export type MadeMessage = { readonly key: Uint8Array | null; readonly value: Uint8Array };
+
+/** Optional fields are in some messages only. */
+const samples = 20;
+
+type MakePart = (
+  random: Random,
+  key: string | null,
+) => { readonly value: Json; readonly bytes: (value: Json) => Uint8Array };
+
+/**
+ * `randomOf` gives other numbers for other words, and the same for the same. Throws InvalidSchema; so does what it returns, and
+ * ValueProblem.
+ */
+export function messageGenerator(
+  plan: MessagePlan,
+  randomOf: (...words: (string | number)[]) => Random,
+): (index: number) => MadeMessage {
+  const { key, seed } = plan;
+  const makeText = partMaker(plan.value);
+  const makeValue: MakePart = key.kind === 'field' ? (...given) => withFields(makeText(...given)) : makeText;
+  if (key.kind === 'field') {
+    requireField(
+      key.field,
+      Array.from({ length: samples }, (_, index) => makeValue(randomOf(seed, 'sample', index), null).value),
+    );
+  }
+  const makeKey = key.kind === 'schema' || key.kind === 'template' ? partMaker(key, 'key id') : null;
+  return (index) => {
+    const random = randomOf(seed, 'message', index);
+    const number = keyNumber(plan, random);
+    const randomOfKey = (): Random => randomOf(seed, 'key', number);
+    const madeKey = key.kind === 'number' ? plainKey(number) : (makeKey?.(randomOfKey(), null) ?? null);
+    const keyText = madeKey && textOf(madeKey.value);
+    const made = makeValue(random, keyText);
+    if (key.kind !== 'field') {
+      return { key: madeKey && madeKey.bytes(madeKey.value), value: made.bytes(made.value) };
+    }
+    // The field that is the key is the same in all messages of that key.
+    const own = memberOf(makeValue(randomOfKey(), null).value, key.field);
+    const value = own === undefined || !isObject(made.value) ? made.value : new Map([...made.value, [key.field, own]]);
+    return { key: own === undefined || own === null ? null : bytesOfUtf8(textOf(own)), value: made.bytes(value) };
+  };
+}
+
+/** A template may be one of JSON. */
+function withFields(made: ReturnType<MakePart>): ReturnType<MakePart> {
+  if (typeof made.value !== 'string') return made;
+  try {
+    return { ...made, value: parseJson(made.value) };
+  } catch (error) {
+    if (error instanceof JsonProblem) return made;
+    throw error;
+  }
+}
+
+/** Some messages may lack it; where all do, a slip in its name would send every message without a key. */
+function requireField(field: string, values: readonly Json[]): void {
+  if (values.some((value) => memberOf(value, field) !== undefined)) return;
+  const names = new Set(values.flatMap((value) => (isObject(value) ? [...value.keys()] : [])));
+  const there = names.size === 0 ? 'they have no fields' : `there are ${[...names].join(', ')}`;
+  throw new InvalidSchema(`the values have no field "${field}" for the key; ${there}`);
+}
+
+function partMaker(plan: PartPlan, name = ''): MakePart {
+  if (plan.kind === 'template') {
+    return (random, key) => ({
+      value: filledTemplate(plan.template, random, key),
+      bytes: (value) => bytesOfUtf8(textOf(value)),
+    });
+  }
+  const generate = valueGenerator(plan.schema, plan.message, name);
+  const { write, places } = messageWriter(plan.schema).writing(plan.message);
+  const { id } = plan.schema;
+  const bytes = (value: Json): Uint8Array => (id === null ? write(value) : framed(id, places, write(value)));
+  return (random) => ({ value: generate(random), bytes });
+}
+
+function plainKey(number: number): ReturnType<MakePart> {
+  return { value: `key-${number + 1}`, bytes: (value) => bytesOfUtf8(textOf(value)) };
+}
+
+function keyNumber({ keyCount, skew }: MessagePlan, random: Random): number {
+  const hot = skew === 'even' ? 0 : Math.min(keyCount, hotKeys[skew]);
+  return random.next() < (hot === 0 ? 0 : hotShare) ? random.below(hot) : random.below(keyCount);
+}
+
+function memberOf(value: Json, name: string): Json | undefined {
+  return isObject(value) ? value.get(name) : undefined;
+}
+
+function textOf(value: Json): string {
+  return typeof value === 'string' ? value : printJson(value);
+}

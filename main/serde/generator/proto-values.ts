@@ -1,0 +1,89 @@
+// A message of a .proto file, as readers show it. Pure.
+
+import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
+import { hexText } from '../schemas/byte-reader.ts';
+import { isoOfNanoseconds } from '../schemas/moments.ts';
+import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
+import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
+import { singular } from './avro-values.ts';
+import type { FieldValues } from './field-values.ts';
+
+/** Below this only what is required is there. */
+const depthMax = 4;
+
+export function protoValue(type: MessageType, values: FieldValues, name = '', depth = 0): Json {
+  const plain = wellKnownValue(type.fullName, values, name);
+  if (plain !== undefined) return plain;
+  const fields = [...type.fields.values()];
+  // One of each oneof, and nothing that holds itself for ever.
+  const oneofs = new Map<string, MessageField>();
+  for (const name of new Set(fields.flatMap(({ oneof }) => oneof ?? []))) {
+    oneofs.set(name, values.pick(fields.filter(({ oneof }) => oneof === name)));
+  }
+  const isThere = (field: MessageField): boolean =>
+    field.isRequired ||
+    ((field.oneof === null || oneofs.get(field.oneof) === field) &&
+      (depth <= depthMax || field.type.kind !== 'message') &&
+      !(field.type.kind === 'message' && field.type.fullName === 'google.protobuf.Any'));
+  return new Map(fields.filter(isThere).map((field) => [field.name, fieldValue(field, values, depth + 1)]));
+}
+
+function fieldValue({ name, type, mapKey, isRepeated }: MessageField, values: FieldValues, depth: number): Json {
+  if (mapKey !== null) {
+    const keys = [0, 1].map(() =>
+      mapKey === 'string' ? values.text('word') : printJson(scalarValue(mapKey, values, 'id')),
+    );
+    return new Map(keys.map((key) => [key, oneValue(type, values, name, depth)]));
+  }
+  if (!isRepeated) return oneValue(type, values, name, depth);
+  return Array.from({ length: 1 + values.random.below(3) }, () => oneValue(type, values, singular(name), depth));
+}
+
+function oneValue(type: ValueType, values: FieldValues, name: string, depth: number): Json {
+  if (type.kind === 'message') return protoValue(type, values, name, depth);
+  if (type.kind === 'scalar') return scalarValue(type.name, values, name);
+  // The first one says that nobody chose.
+  const names = [...type.names].filter(([number]) => number !== 0).map(([, each]) => each);
+  return names.length === 0 ? (type.names.get(0) ?? new JsonNumber('0')) : values.pick(names);
+}
+
+function scalarValue(type: ScalarName, values: FieldValues, name: string): Json {
+  switch (type) {
+    case 'string':
+      return values.text(name);
+    case 'bytes':
+      return hexText(values.random.bytes(8));
+    case 'bool':
+      return values.truth(name);
+    case 'float':
+    case 'double':
+      return new JsonNumber(values.number(name, { isWhole: false, min: -Infinity, max: Infinity }));
+    default: {
+      const max = type.endsWith('32') ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
+      const min = type.startsWith('u') || type.startsWith('fixed') ? 0 : -max;
+      return new JsonNumber(values.number(name, { isWhole: true, min, max }));
+    }
+  }
+}
+
+/** undefined: it is made of its fields. */
+function wellKnownValue(fullName: string, values: FieldValues, name: string): Json | undefined {
+  const wrapped = wrappedScalar(fullName);
+  if (wrapped !== null) return scalarValue(wrapped, values, name);
+  switch (fullName) {
+    case 'google.protobuf.Timestamp':
+      return isoOfNanoseconds(BigInt(values.moment(name)) * 1_000_000n);
+    case 'google.protobuf.Duration':
+      return `${values.random.below(3600)}s`;
+    case 'google.protobuf.FieldMask':
+      return 'name';
+    case 'google.protobuf.Struct':
+      return new Map([['note', values.text('note')]]);
+    case 'google.protobuf.ListValue':
+      return [values.text('word')];
+    case 'google.protobuf.Value':
+      return values.text(name);
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { printJson } from '../json/json-tree.ts';
+import { randomAvro } from '../schemas/avro/avro.test-data.ts';
+import { messageWriter, type WritingSchema } from '../schemas/message-writer.ts';
+import { randomProto } from '../schemas/protobuf/proto.test-data.ts';
+import { filledTemplate, templateExample } from './text-template.ts';
+import { textMatching } from './pattern-text.ts';
+import { valueGenerator } from './value-generator.ts';
+
+/** Throws for values that are not valid. */
+function generated(schema: WritingSchema, seed: number): string {
+  const value = valueGenerator(schema, null)(seededRandom('values', seed));
+  messageWriter(schema).writing(null).write(value);
+  return printJson(value);
+}
+
+test('values are valid, whatever the schema', () => {
+  for (let seed = 1; seed <= 200; seed++) {
+    const avro = randomAvro(seededRandom('avro', seed));
+    expect(() => generated({ kind: 'AVRO', text: JSON.stringify(avro.schema) }, seed), `avro ${seed}`).not.toThrow();
+    const proto = randomProto(seededRandom('protobuf', seed));
+    expect(() => generated({ kind: 'PROTOBUF', text: proto.text }, seed), `protobuf ${seed}`).not.toThrow();
+  }
+});
+
+const fields = (...names: string[]) => names.map((name) => ({ name, type: 'string' }));
+const customer: WritingSchema = {
+  kind: 'AVRO',
+  text: JSON.stringify({
+    type: 'record',
+    name: 'Customer',
+    fields: [
+      ...fields('first_name', 'lastName', 'email', 'city', 'countryCode', 'customerId'),
+      { name: 'amount', type: { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 } },
+      { name: 'quantity', type: 'int' },
+      { name: 'createdAt', type: { type: 'long', logicalType: 'timestamp-millis' } },
+      { name: 'updated_at', type: 'long' },
+      { name: 'referredBy', type: ['null', 'Customer'] },
+    ],
+  }),
+};
+
+test('values look like what the fields are called, and belong together', () => {
+  const value = JSON.parse(generated(customer, 1)) as Readonly<Record<string, string | number>>;
+  const mail = `${value['first_name']}.${value['lastName']}`.toLowerCase().replaceAll(/[^a-z.]/g, '');
+  expect(value['email']).toMatch(new RegExp(`^${mail}@example\\.(com|org|net)$`));
+  expect(value['customerId']).toMatch(/^customer-\d+$/);
+  expect(value['amount']).toMatch(/^\d{1,3}\.\d\d$/);
+  expect(value['quantity']).toBeLessThanOrEqual(10);
+  expect(value['createdAt']).toMatch(/^2026-.*Z$/);
+  expect(new Date(Number(value['updated_at'])).getUTCFullYear()).toBe(2026);
+});
+
+test('records of a union are all written, also where their fields are the same', () => {
+  const text = JSON.stringify(['Placed', 'Cancelled'].map((name) => ({ type: 'record', name, fields: fields('id') })));
+  const firstBytes = Array.from({ length: 20 }, (_, seed) => {
+    const value = valueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));
+    return messageWriter({ kind: 'AVRO', text }).writing(null).write(value)[0];
+  });
+  expect(new Set(firstBytes)).toEqual(new Set([0, 2]));
+});
+
+test('the same seed makes the same values, another one others', () => {
+  expect(generated(customer, 7)).toBe(generated(customer, 7));
+  expect(generated(customer, 7)).not.toBe(generated(customer, 8));
+});
+
+test('JSON Schema: limits, formats, patterns, references and alternatives are kept', () => {
+  const schema = {
+    type: 'object',
+    required: ['id', 'code', 'lines'],
+    properties: {
+      id: { type: 'integer', minimum: 5, exclusiveMaximum: 8 },
+      code: { type: 'string', pattern: '^[A-Z]{3}-\\d{4}$' },
+      mail: { type: 'string', format: 'email' },
+      short: { type: 'string', maxLength: 3, minLength: 3 },
+      price: { type: 'number', multipleOf: 0.25, maximum: 3 },
+      lines: { type: 'array', minItems: 2, items: { $ref: '#/definitions/line' } },
+      owner: { oneOf: [{ type: 'null' }, { allOf: [{ $ref: '#/definitions/line' }, { required: ['sku'] }] }] },
+      parent: { $ref: '#' },
+    },
+    additionalProperties: false,
+    definitions: { line: { type: 'object', properties: { sku: { type: 'string' }, count: { enum: [1, 2] } } } },
+  };
+  for (let seed = 1; seed <= 50; seed++) generated({ kind: 'JSON', text: JSON.stringify(schema) }, seed);
+});
+
+test('a JSON Schema that allows nothing says so', () => {
+  const text = JSON.stringify({ type: 'object', properties: { a: { type: 'string', not: {} } }, required: ['a'] });
+  expect(() => generated({ kind: 'JSON', text }, 1)).toThrow('no value was found that fits (a: ');
+});
+
+test('a template is filled, and the rest of its text stays', () => {
+  const random = seededRandom('template');
+  expect(JSON.parse(filledTemplate(templateExample, random, null))).toMatchObject({ status: expect.any(String) });
+  expect(filledTemplate('{{key}};{{5..5}};{{ a | a }};é', random, 'k')).toBe('k;5;a;é');
+});
+
+test.each(['^[a-f0-9]{8}$', 'ab?c+(de|f[^x])*', '\\w+@\\w+\\.(com|org)', '^(?:\\+\\d{1,3} )?\\d{5,}$', '[-_.]'])(
+  'a text is found for /%s/',
+  (pattern) => {
+    for (let seed = 1; seed <= 20; seed++) {
+      expect(textMatching(pattern, seededRandom('pattern', seed))).toMatch(new RegExp(pattern, 'u'));
+    }
+  },
+);

@@ -1,0 +1,365 @@
+// Files as people have them, through the whole way that the worker takes: from bytes to what would be written.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
+import { examine, portionsOf, type Found } from './import-job.ts';
+import type { FileChoices, Source } from './read-file.ts';
+import { TableReader } from './table-rows.ts';
+
+type Written = {
+  key: string | null;
+  value: string | null;
+  headers?: Record<string, string>;
+  at?: string;
+};
+
+async function found(source: Source, choices: FileChoices = {}): Promise<Found> {
+  let last: Found | null = null;
+  for await (const each of examine(source, choices)) last = each;
+  if (last === null) throw new Error('nothing was found');
+  return last;
+}
+
+/** All that is sent, in small portions. */
+async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRecord[]> {
+  const { view } = await found(source, choices);
+  const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
+  const records: PackedRecord[] = [];
+  for await (const portion of portionsOf(source, view, plan)) {
+    const some = unpackRecords(Buffer.from(portion.records, 'base64'));
+    expect([portion.indexes.length, portion.lines.length]).toEqual([some.length, some.length]);
+    records.push(...some);
+  }
+  return records;
+}
+
+async function written(source: Source, choices: FileChoices = {}): Promise<Written[]> {
+  const text = (bytes: Uint8Array | null): string | null => (bytes === null ? null : Buffer.from(bytes).toString());
+  return (await sent(source, choices)).map(({ key, value, headers, timestamp }) => ({
+    key: text(key),
+    value: text(value),
+    ...(headers.length === 0 ? {} : { headers: Object.fromEntries(headers.map((h) => [h.key, text(h.value) ?? ''])) }),
+    ...(timestamp === null ? {} : { at: new Date(timestamp).toISOString() }),
+  }));
+}
+
+const file = (fileName: string): Source => ({
+  fileName,
+  blob: new Blob([readFileSync(new URL(`fixtures/${fileName}`, import.meta.url))]),
+});
+const pasted = (text: string): Source => ({ fileName: null, blob: new Blob([text]) });
+const problemsOf = async (source: Source, choices: FileChoices = {}): Promise<string[]> =>
+  (await found(source, choices)).shown.flatMap(({ line, problem }) =>
+    problem === null ? [] : [`${line}: ${problem}`],
+  );
+
+const at = '2026-01-01T00:00:00.000Z';
+const exported: Written[] = [
+  { key: 'a', value: 'plain', at },
+  { key: null, value: 'no key', at },
+  { key: 'b', value: null, at },
+  { key: 'c', value: '+49 170 1234567', at },
+  { key: 'd', value: '{"id":12345678901234567000,"x":1}', at },
+  { key: 'e', value: 'two\nlines', at },
+  { key: 'f', value: '=1+1', at },
+  { key: 'g', value: '@home', headers: { h: 'w' }, at },
+  { key: 'h', value: '', at },
+];
+
+test.each<[string, Written[]]>([
+  ['big-number.jsonl', [{ key: 'a', value: '{"id":1234567890123456789,"price":1.10}' }]],
+  [
+    'compact-list.json',
+    [
+      { key: 'a', value: '1' },
+      { key: 'b', value: '2' },
+    ],
+  ],
+  ['rpk.json', [{ key: 'a', value: '{"x":1}', headers: { h: '1' }, at }]],
+  ['own-export.json', exported],
+  ['own-export.jsonl', exported],
+  [
+    'own-export.csv',
+    // This older form has one sign for null and for an empty text.
+    exported.map((record) =>
+      record.key === 'd'
+        ? { ...record, value: '{"id":12345678901234567890,"x":1.0}' }
+        : record.key === 'h'
+          ? { ...record, value: null }
+          : record,
+    ),
+  ],
+  [
+    'console-consumer.txt',
+    [
+      { key: 'a', value: '{"x":1}', at },
+      { key: 'b', value: '{"x":2}', at: '2026-01-01T00:00:00.001Z' },
+    ],
+  ],
+  [
+    'kcat.txt',
+    [
+      { key: 'a', value: '{"x":1}' },
+      { key: 'b', value: '{"x":2}' },
+    ],
+  ],
+  [
+    'log4j.log',
+    [
+      { key: null, value: '2026-01-02 03:04:05,123 INFO  [main] started' },
+      { key: null, value: '2026-01-02 03:04:06,456 WARN  [main] slow, very slow' },
+      { key: null, value: '2026-01-02 03:04:07,789 INFO  [main] done' },
+    ],
+  ],
+  [
+    'plain-comma.txt',
+    [
+      { key: null, value: 'hello, world' },
+      { key: null, value: 'second line' },
+    ],
+  ],
+  [
+    'no-head-json.csv',
+    [
+      { key: 'a', value: '{"x":1,"y":2}' },
+      { key: 'b', value: '{"x":2,"y":3}' },
+    ],
+  ],
+  [
+    'sep-line.csv',
+    [
+      { key: 'a', value: '1' },
+      { key: 'b', value: '2' },
+    ],
+  ],
+  ['head-spaces.csv', [{ key: 'a', value: '1' }]],
+  [
+    'no-key.csv',
+    [
+      { key: null, value: 'one' },
+      { key: null, value: 'two' },
+    ],
+  ],
+  [
+    'whole-row.csv',
+    [
+      { key: null, value: '{"order_id":1,"customer":"Ann","amount":5}' },
+      { key: null, value: '{"order_id":2,"customer":"Bob","amount":6}' },
+    ],
+  ],
+  [
+    'mixedcols.jsonl',
+    [
+      { key: null, value: '{"Id":7,"Name":"x"}' },
+      { key: null, value: '{"id":8,"payload":"p"}' },
+    ],
+  ],
+  [
+    'open-quote.csv',
+    [
+      { key: 'b', value: '2' },
+      { key: 'c', value: '3' },
+    ],
+  ],
+  ['excel-ansi.csv', [{ key: 'a', value: 'Zürich' }]],
+  [
+    'excel-unicode.txt',
+    [
+      { key: 'eu-1', value: 'Zürich' },
+      { key: 'eu-2', value: 'hello world' },
+      { key: 'us-3', value: 'plain text' },
+    ],
+  ],
+  [
+    'mac-cr.csv',
+    [
+      { key: 'a', value: '1' },
+      { key: 'b', value: '2' },
+    ],
+  ],
+  ['times.csv', [{ key: null, value: 'v', at }]],
+])('%s', async (name, records) => {
+  expect(await written(file(name))).toEqual(records);
+});
+
+test('a quote that never closes spoils its own line, which is named', async () => {
+  expect(await problemsOf(file('open-quote.csv'))).toEqual([
+    expect.stringMatching(/^2: a quote that opens in this line/),
+  ]);
+});
+
+test('a single column asks whether its first line is a name, and loses none', async () => {
+  const source = file('one-column.csv');
+  expect((await found(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
+  expect((await written(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
+  expect((await written(source, { head: false })).map(({ value }) => value)).toEqual(['value', 'hello', 'world']);
+});
+
+test('a date that can be read in two ways is asked about, and what is no time is named', async () => {
+  const source = file('times.csv');
+  expect((await found(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
+  const second = new Date(2026, 0, 2).toISOString();
+  expect((await written(source, { dateOrder: 'day-first' })).map(({ at: when }) => when)).toEqual([at, second]);
+  expect(await problemsOf(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
+  // One date that has only one reading answers for all.
+  const known = pasted('value,time\nv,02.01.2026\nv,13.01.2026\n');
+  expect((await found(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
+});
+
+test('Kafka’s own timestamps are kept, dates or not', async () => {
+  const timestampsOf = async (text: string) => (await sent(pasted(text))).map(({ timestamp }) => timestamp);
+  const odd = [-1, 5, '1767225600123456789', null];
+  const exports = ['-1', '5', '1767225600123456789', 'null'].map(
+    (moment, offset) => `{"partition":0,"offset":${offset},"timestamp":${moment},"key":null,"value":1,"headers":{}}\n`,
+  );
+  expect(await timestampsOf(exports.join(''))).toEqual(odd);
+  const head = 'partition,offset,timestamp,timestampType,key,value,headers\n';
+  expect(await timestampsOf(`${head}0,1,'1767225600123456789,CreateTime,a,b,{}\n`)).toEqual([odd[2]]);
+  expect(await timestampsOf('CreateTime:-1\ta\tb\nCreateTime:1767225600123456789\ta\tb\n')).toEqual([odd[0], odd[2]]);
+});
+
+test('a broken line of JSON says why and spoils no other', async () => {
+  const source = pasted('{"key":"a","value":{"n":1}}\n\n{"key":\n{"key":"b","value":null}\n');
+  expect(await problemsOf(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
+  expect(await written(source)).toEqual([
+    { key: 'a', value: '{"n":1}' },
+    { key: 'b', value: null },
+  ]);
+});
+
+test('a note above lines of JSON is told and left out', async () => {
+  const source = pasted('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
+  expect((await written(source)).map(({ key }) => key)).toEqual(['a', 'b']);
+  expect(await problemsOf(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
+});
+
+test('a broken record of indented JSON is named, and the next ones are read', async () => {
+  const list = JSON.stringify(
+    [
+      { key: 'a', value: 1 },
+      { key: 'b', value: { c: [2] } },
+      { key: 'd', value: 3 },
+    ],
+    null,
+    2,
+  );
+  const source = pasted(list.replace(/2\n\s*\]/, '2'));
+  expect(await problemsOf(source)).toEqual(['6: a bracket or a quote that opens here never closes']);
+  expect((await written(source)).map(({ key }) => key)).toEqual(['a', 'd']);
+  expect((await written(pasted(list)))[1]).toEqual({ key: 'b', value: '{"c":[2]}' });
+});
+
+test('cells hold separators, quotes and line ends; in quotes nothing is an empty text', async () => {
+  const source = pasted('key;value\r\n1;"two\nlines; ""quoted"""\r\n2;""\r\n3;\r\n4;a;b\r\n');
+  expect(await written(source)).toEqual([
+    { key: '1', value: 'two\nlines; "quoted"' },
+    { key: '2', value: '' },
+    { key: '3', value: null },
+  ]);
+  expect(await problemsOf(source)).toEqual(['6: it has 3 cells where there are 2 columns']);
+});
+
+test.each([
+  ['a title above the table', 'Report,,\n\nkey,value,note\na,1,x\nb,2,\n', ['1: it stands above the table']],
+  ['a separator at the end of each line', 'key,value,\na,1,\nb,2,\n', []],
+  ['a space behind each separator', 'key, value, note\na, 1, "x, y"\nb, 2, z\n', []],
+  [
+    'a pasted block',
+    '```csv\nkey,value\na,1\nb,2\n```\n',
+    ['1: it stands above the table', expect.stringMatching(/^5: it has 1 cell /)],
+  ],
+  ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
+])('%s', async (_, text, problems) => {
+  expect(await written(pasted(text))).toEqual([
+    { key: 'a', value: '1' },
+    { key: 'b', value: '2' },
+  ]);
+  expect(await problemsOf(pasted(text))).toEqual(problems);
+});
+
+test('a table with a head alone holds no records', async () => {
+  expect(await found(pasted('key,value\n'))).toMatchObject({ records: 0, leftOut: 0 });
+  expect((await found({ ...pasted('name,city\n'), fileName: 'a.csv' })).view.questions).toEqual(['head']);
+});
+
+test('kcat -J and a console consumer that prints everything', async () => {
+  const kcat =
+    '{"topic":"t","partition":0,"offset":5,"tstype":"create","ts":1767225600000,"broker":1,"headers":["h","1","h","2"],"key":"a","payload":"{\\"x\\":1.0}"}\n';
+  expect(await written(pasted(kcat + kcat))).toEqual(
+    Array(2).fill({ key: 'a', value: '{"x":1.0}', headers: { h: '2' }, at }),
+  );
+  const console = 'CreateTime:1767225600000\tPartition:0\tOffset:3\tNO_HEADERS\tnull\thello\tworld\n';
+  expect(await written(pasted(console))).toEqual([{ key: null, value: 'hello\tworld', at }]);
+});
+
+test('rpk leaves out what a record has not, also where the first ones have none of it', async () => {
+  const line = (parts: object, offset: number): string =>
+    `${JSON.stringify({ topic: 't', ...parts, timestamp: 1767225600000, partition: 0, offset })}\n`;
+  const plain = Array.from({ length: 2000 }, (_, offset) => line({ value: 'v' }, offset)).join('');
+  const rest = [{ key: 'a', value: '1', headers: [{ key: 'h', value: 'x' }] }, { key: 'a' }, { key: '', value: '' }];
+  const records = await written(pasted(plain + rest.map(line).join('')));
+  expect(records.slice(1999)).toEqual([
+    { key: null, value: 'v', at },
+    { key: 'a', value: '1', headers: { h: 'x' }, at },
+    { key: 'a', value: null, at },
+    { key: '', value: '', at },
+  ]);
+});
+
+test('a table of one column with quotes inside takes time by its length alone', () => {
+  const text = 'he said "hi" to me all day long\n'.repeat(200_000);
+  expect(new TableReader(',', '\n').take(text, true)).toHaveLength(200_000);
+});
+
+test('records beside other fields are whole values: a reading has more than its "value"', async () => {
+  const reading = '{"sensor":7,"value":3,"unit":"C"}';
+  expect(await written(pasted(`${reading}\n${reading}\n`))).toEqual(Array(2).fill({ key: null, value: reading }));
+  const position = '{"topic":"t","partition":3,"offset":7}';
+  expect(await written(pasted(`${position}\n`))).toEqual([{ key: null, value: position }]);
+});
+
+test('a letter far into the file decides its encoding; a few damaged bytes do not', async () => {
+  const lines = Buffer.from('key,value\n' + `a,${'plain '.repeat(20)}\n`.repeat(10_000));
+  const ansi = { fileName: 'a.csv', blob: new Blob([lines, Buffer.from('b,Z\u00fcrich\n', 'latin1')]) };
+  const { view, records } = await found(ansi);
+  expect([view.encoding, records]).toEqual(['windows-1252', 10_001]);
+  const damaged = [Buffer.from('key,value\na,Zürich\nb,'), Buffer.from([0xff]), Buffer.from('\nc,北京\n')];
+  const source = { fileName: 'a.csv', blob: new Blob(damaged) };
+  expect((await written(source)).map(({ value }) => value)).toEqual(['Zürich', '北京']);
+  expect(await problemsOf(source)).toEqual(['3: it holds bytes that are not UTF-8 text']);
+});
+
+test('a first record of many megabytes is read like others', async () => {
+  const value = `{"text":"${'x'.repeat(3_000_000)}"}`;
+  for (const text of [`{"key":"a","value":${value}}\n{"key":"b","value":1}\n`, `[\n{"key":"a","value":${value}}]`]) {
+    expect((await written(pasted(text)))[0]).toEqual({ key: 'a', value });
+  }
+});
+
+test('records without a key go to one partition after another, across portions; a stop goes on behind what was written', async () => {
+  const text = 'a\n\nb\nc\nd\ne\n';
+  const { view } = await found(pasted(text), { kind: 'lines' });
+  const portions: unknown[] = [];
+  const limits = { records: 2, bytes: 1000 };
+  for await (const { records, indexes, lines } of portionsOf(pasted(text), view, {
+    begin: 1,
+    limits,
+    partitionCount: 3,
+  })) {
+    const partitions = unpackRecords(Buffer.from(records, 'base64')).map(({ partition }) => partition);
+    portions.push([partitions, [...indexes], [...lines]]);
+  }
+  expect(portions).toEqual([
+    [
+      [0, 1],
+      [1, 2],
+      [3, 4],
+    ],
+    [
+      [2, 0],
+      [3, 4],
+      [5, 6],
+    ],
+  ]);
+});

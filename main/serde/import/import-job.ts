@@ -1,0 +1,147 @@
+// What the worker does with a file: reads all of it once for what it holds and what can't be read, and once more in
+// portions to be written. Nothing is kept but counts, the first rows and the first problems.
+
+import { base64Of, hexOf, readableText } from '../../core/bytes.ts';
+import { RecordPacker } from '../records/packed-records.ts';
+import type { Timestamp } from '../../core/timestamp.ts';
+import { EncodingError } from './decode-file.ts';
+import { toRecord, type ImportRecord } from './import-records.ts';
+import { look, readRows, type FileChoices, type FileView, type Source } from './read-file.ts';
+
+/** A record for the table of the dialog. */
+export type ShownRecord = {
+  /** Among all that the file holds, from 0. */
+  readonly index: number;
+  readonly line: number;
+  /** Cut to what a cell shows. Null is null. */
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly timestamp: Timestamp | null;
+  readonly problem: string | null;
+};
+
+/** What moves while a file is read. */
+export type Counts = {
+  readonly records: number;
+  readonly leftOut: number;
+  readonly tombstones: number;
+  readonly oldestTimestamp: number | null;
+  readonly readBytes: number;
+  readonly isComplete: boolean;
+};
+
+/** View and rows stay the same objects until they change. */
+export type Found = Counts & {
+  readonly view: FileView;
+  /** The first records, then further ones that can't be read. */
+  readonly shown: readonly ShownRecord[];
+};
+
+const shownFirst = 200;
+const shownProblems = 500;
+const shownCharacters = 300;
+
+/** Tells what was found so far, first soon, then after each piece, at last all of it. */
+export async function* examine(source: Source, choices: FileChoices): AsyncGenerator<Found> {
+  let view = await look(source, choices);
+  for (;;) {
+    try {
+      yield* count(source, view);
+      return;
+    } catch (error) {
+      // A byte far into the file can still tell that it is in another encoding.
+      if (!(error instanceof EncodingError)) throw error;
+      view = await look(source, { ...choices, encoding: error.likely });
+    }
+  }
+}
+
+async function* count(source: Source, view: FileView): AsyncGenerator<Found> {
+  let shown: readonly ShownRecord[] = [];
+  let [records, leftOut, tombstones] = [0, 0, 0];
+  let oldestTimestamp: number | null = null;
+  for await (const { rows, readBytes } of readRows(source, view)) {
+    const more: ShownRecord[] = [];
+    for (const row of rows) {
+      const isFirst = records + leftOut < shownFirst;
+      const record = toRecord(row, view, !isFirst);
+      if (record.problem !== null) {
+        leftOut += 1;
+        if (isFirst || leftOut <= shownProblems) {
+          const text = row.text.slice(0, shownCharacters);
+          more.push({ ...shownRecord(record, records + leftOut - 1), value: text });
+        }
+        continue;
+      }
+      if (isFirst) more.push(shownRecord(record, records + leftOut));
+      records += 1;
+      if (record.value === null) tombstones += 1;
+      const { timestamp } = record;
+      if (typeof timestamp === 'number') oldestTimestamp = Math.min(oldestTimestamp ?? timestamp, timestamp);
+    }
+    const isComplete = readBytes >= source.blob.size;
+    if (more.length > 0) shown = [...shown, ...more];
+    yield { view, shown, records, leftOut, tombstones, oldestTimestamp, readBytes, isComplete };
+  }
+}
+
+function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): ShownRecord {
+  return { index, line, key: shownText(key), value: shownText(value), timestamp, problem };
+}
+
+/** Of a key or a value, as far as a cell shows it. */
+export function shownText(bytes: Uint8Array | null): string | null {
+  if (bytes === null) return null;
+  const text = readableText(bytes);
+  return text === null ? hexOf(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
+}
+
+/** Where each record is: among all that the file holds, and in which line. */
+export type Portion = {
+  /** Base64 of main/serde/records/packed-records.ts: a text costs the page nothing, thousands of objects do. */
+  readonly records: string;
+  readonly indexes: Float64Array;
+  readonly lines: Float64Array;
+};
+
+export type PortionLimits = { readonly records: number; readonly bytes: number };
+
+export type PortionPlan = {
+  /** Records before this one were written already. */
+  readonly begin: number;
+  readonly limits: PortionLimits;
+  /** Records without a key go to one after another: together they would all go to one. */
+  readonly partitionCount: number;
+};
+
+/** What can be read, in the order of the file. */
+export async function* portionsOf(
+  source: Source,
+  view: FileView,
+  { begin, limits, partitionCount }: PortionPlan,
+): AsyncGenerator<Portion> {
+  const packer = new RecordPacker();
+  const indexes = new Float64Array(limits.records);
+  const lines = new Float64Array(limits.records);
+  const portion = (): Portion => {
+    const { count } = packer;
+    return { records: base64Of(packer.take()), indexes: indexes.slice(0, count), lines: lines.slice(0, count) };
+  };
+  let [index, keyless] = [-1, 0];
+  for await (const { rows } of readRows(source, view)) {
+    for (const row of rows) {
+      index += 1;
+      if (index < begin) continue;
+      const record = toRecord(row, view);
+      if (record.problem !== null) continue;
+      const bytes = (record.key?.length ?? 0) + (record.value?.length ?? 0);
+      const isFull = packer.count >= limits.records || packer.sizeInBytes + bytes > limits.bytes;
+      if (packer.count > 0 && isFull) yield portion();
+      const isFree = record.key === null && record.partition === null && partitionCount > 0;
+      indexes[packer.count] = index;
+      lines[packer.count] = record.line;
+      packer.add(isFree ? { ...record, partition: keyless++ % partitionCount } : record);
+    }
+  }
+  if (packer.count > 0) yield portion();
+}

@@ -1,0 +1,209 @@
+// Rows of a file as records of Kafka: which column is the key, the value and so on, guessed first and chosen by a person.
+// Texts become bytes as they stand. Pure.
+
+import { bytesOfUtf8 } from '../../core/bytes.ts';
+import { isJson, jsonItems } from '../json/exact-json.ts';
+import {
+  bytesOfCell,
+  bytesOfJson,
+  bytesOfReleasedCell,
+  headersOfJson,
+  RecordTextError,
+  type RecordHeader,
+} from '../records/record-text.ts';
+import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
+import { isRecordWord, wholeLine, wholeRow, type ImportForm, type Layout } from './import-form.ts';
+import { momentOf, orderOf, type DateOrder } from './import-times.ts';
+import type { Row } from './rows.ts';
+
+/** Which column a part of the record comes from; null is none. */
+export type Mapping = {
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: string | null;
+  readonly partition: string | null;
+  readonly timestamp: string | null;
+};
+
+export type ImportRecord = {
+  readonly line: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+  /** Null: by the key. */
+  readonly partition: number | null;
+  /** Null: now. */
+  readonly timestamp: Timestamp | null;
+  /** Why it will not be written. */
+  readonly problem: string | null;
+};
+
+const columnsMax = 200;
+
+/** To choose from. */
+export function columnsOf(rows: readonly Row[], form: ImportForm, layout: Layout): readonly string[] {
+  const named = new Set(layout.table.columns);
+  for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
+  return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRow] : []), wholeLine];
+}
+
+/**
+ * A column is taken for a part of the record when every row has it and its name says so. `value` counts only in a file of
+ * records: beside other fields, as in a sensor's reading, all of them together are the value.
+ */
+export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Layout): Mapping {
+  const good = rows.filter(({ problem }) => problem === null);
+  const common = [...(good[0]?.cells.keys() ?? [])].filter((name) => good.every(({ cells }) => cells.has(name)));
+  const hasContent = good.some(({ cells }) => ['key', 'value', 'payload'].some((name) => cells.has(name)));
+  const isOfRecords = form.kind === 'json' && hasContent && good.every(isPlacedRecord);
+  const columns = isOfRecords ? [...new Set(good.flatMap(({ cells }) => [...cells.keys()]))] : common;
+  const named = (...names: readonly string[]): string | null =>
+    names.flatMap((name) => columns.find((column) => column.trim().toLowerCase() === name) ?? [])[0] ?? null;
+  if (isOfRecords) {
+    // Later records may have what none of the first has.
+    const [value, timestamp] = [named('value', 'payload') ?? 'value', named('timestamp', 'ts', 'time')];
+    return { key: 'key', value, headers: 'headers', partition: null, timestamp };
+  }
+  const key = named('key');
+  const value = named('value', 'payload');
+  const isRecord = value !== null && (key !== null || common.every(isRecordWord));
+  if (isRecord) {
+    const timestamp = named('timestamp', 'ts', 'time');
+    // Where records come from need not be where they go: a partition is asked for, not guessed.
+    return { key, value, headers: named('headers'), partition: null, timestamp };
+  }
+  const none = { headers: null, partition: null, timestamp: null };
+  if (form.kind === 'table' && form.head !== true && layout.table.columns.length < 3) {
+    const [first = null, second = null] = layout.table.columns;
+    return second === null ? { key: null, value: first, ...none } : { key: first, value: second, ...none };
+  }
+  return {
+    key: key ?? named('id'),
+    value: form.kind === 'table' && form.head === true ? wholeRow : wholeLine,
+    ...none,
+  };
+}
+
+/** Of a tool that prints records with their places. It leaves out what a record has not: rpk its key, value or headers, kcat the headers. */
+function isPlacedRecord({ cells }: Row): boolean {
+  return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordWord);
+}
+
+export type RecordPlan = {
+  readonly form: ImportForm;
+  readonly layout: Layout;
+  readonly mapping: Mapping;
+  readonly dateOrder: DateOrder | null;
+};
+
+/** Stands for whatever is not null where only that counts. */
+const something = new Uint8Array();
+
+/** `isCounted`: nobody looks at key and value, so that their bytes need not be made. */
+export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordPlan, isCounted = false): ImportRecord {
+  const { line } = row;
+  const failed = (problem: string): ImportRecord => ({ ...nothing, line, problem });
+  if (row.problem !== null) return failed(row.problem);
+  const isJsonText = form.kind === 'json';
+  const bytes = (column: string | null): Uint8Array | null => {
+    if (column === null) return null;
+    if (isCounted && (column === wholeLine || column === wholeRow)) return something;
+    if (column === wholeLine) return bytesOfUtf8(isJsonText ? onOneLine(row.text) : row.text);
+    if (column === wholeRow) return bytesOfUtf8(rowAsJson(row));
+    const cell = row.cells.get(column);
+    if (cell === undefined) {
+      if (isJsonText && isRecordWord(column) && isPlacedRecord(row)) return null;
+      throw new RecordTextError(`it has no "${column}"`);
+    }
+    if (cell === null || (isJsonText && cell === 'null')) return null;
+    if (isCounted) return something;
+    if (isJsonText) return bytesOfJson(onOneLine(cell));
+    if (!layout.isExport) return bytesOfUtf8(cell);
+    return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfReleasedCell(cell);
+  };
+  const plain = (column: string | null): string | null => {
+    const cell = column === null ? null : (row.cells.get(column) ?? null);
+    if (cell === null || !isJsonText) return cell;
+    return cell === 'null' ? null : cell.startsWith('"') ? (JSON.parse(cell) as string) : cell;
+  };
+  try {
+    return {
+      line,
+      key: mapping.key !== null && !row.cells.has(mapping.key) && isJsonText ? null : bytes(mapping.key),
+      value: bytes(mapping.value),
+      headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
+      partition: partitionOf(plain(mapping.partition)),
+      timestamp: momentIn(plain(mapping.timestamp), dateOrder, isKafkas(row, form)),
+      problem: null,
+    };
+  } catch (error) {
+    if (!(error instanceof RecordTextError)) throw error;
+    return failed(error.message);
+  }
+}
+
+const nothing = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
+
+/** Which part of dates comes first, by those that can be read in one way only. */
+export function guessDateOrder(rows: readonly Row[], column: string | null): DateOrder | null {
+  if (column === null) return null;
+  for (const { cells } of rows) {
+    const order = orderOf((cells.get(column) ?? '').replace(/^"(.*)"$/, '$1'));
+    if (order !== null) return order;
+  }
+  return null;
+}
+
+/** Values that were written over several lines for reading lose the gaps, and nothing else. */
+function onOneLine(json: string): string {
+  return /[\r\n]/.test(json) ? json.replaceAll(/("(?:[^"\\]|\\.)*")|\s+/g, '$1') : json;
+}
+
+/** Numbers stay numbers, digit for digit; all else is text. */
+function rowAsJson({ cells }: Row): string {
+  const isNumber = (cell: string): boolean => /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
+  const members = Array.from(cells, ([name, cell]) => {
+    const value = cell === null ? 'null' : isNumber(cell) ? cell : JSON.stringify(cell);
+    return `${JSON.stringify(name)}:${value}`;
+  });
+  return `{${members.join(',')}}`;
+}
+
+function partitionOf(text: string | null): number | null {
+  if (text === null || text.trim() === '') return null;
+  if (!/^\s*\d{1,9}\s*$/.test(text)) throw new RecordTextError(`"${text}" is not a partition`);
+  return Number(text);
+}
+
+/** Whether numbers are timestamps as Kafka had them, whatever their size: where a tool printed records with their places. */
+function isKafkas({ cells }: Row, form: ImportForm): boolean {
+  return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
+}
+
+function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
+  // In front of long numbers exports have an apostrophe, against spreadsheets.
+  const text = cell?.replace(/^'/, '') ?? '';
+  if (text.trim() === '') return null;
+  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : momentOf(text, order);
+  if (moment === 'unclear') throw new RecordTextError(`"${text}" can be read in two ways: choose what comes first`);
+  if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
+  return moment;
+}
+
+/** The JSON of exports, the flat list of `kcat -J`, or `name:value,…` of the console consumer. */
+function headersOf(text: string | null): readonly RecordHeader[] {
+  if (text === null || text === '' || text === 'NO_HEADERS') return [];
+  const json = text.startsWith('"') ? (JSON.parse(text) as string) : text;
+  const items = jsonItems(json);
+  if (items !== null && items.length % 2 === 0 && items.every((item) => item.startsWith('"'))) {
+    return items.flatMap((item, index) =>
+      index % 2 === 0 ? [{ key: JSON.parse(item) as string, value: bytesOfJson(items[index + 1] ?? 'null') }] : [],
+    );
+  }
+  if (isJson(json) || !/^[^:,]+:/.test(json)) return headersOfJson(json);
+  return json.split(',').map((pair) => {
+    const colon = pair.indexOf(':');
+    if (colon < 0) throw new RecordTextError(`"${pair}" is not a header: name:value is expected`);
+    return { key: pair.slice(0, colon), value: bytesOfUtf8(pair.slice(colon + 1)) };
+  });
+}

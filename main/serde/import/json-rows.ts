@@ -1,0 +1,83 @@
+// JSON values one after another, over any number of lines, bare or in one list: what jq, rpk and REST interfaces write.
+// Texts of values stay as they stand, so that no digit is lost. Pure.
+
+import { errorMessage } from '../../core/error-message.ts';
+import { jsonMembers } from '../json/exact-json.ts';
+import { jsonExtent } from '../json/json-extent.ts';
+import { countLines, noCells, rowCharactersMax, type Row, type RowReader } from './rows.ts';
+
+/** A row of one JSON text; an object's members are its cells. */
+export function jsonRow(line: number, text: string): Row {
+  const members = jsonMembers(text);
+  if (members !== null) {
+    return { line, text, cells: new Map(members.map((member) => [member.name, member.text])), problem: null };
+  }
+  return { line, text, cells: noCells, problem: jsonProblem(text) };
+}
+
+function jsonProblem(text: string): string | null {
+  try {
+    JSON.parse(text);
+    return null;
+  } catch (error) {
+    return `not valid JSON: ${errorMessage(error)}`;
+  }
+}
+
+export class JsonReader implements RowReader {
+  #text = '';
+  #line = 1;
+  /** Between the brackets of the list that holds the values. */
+  #isInList = false;
+
+  take(piece: string, isLast: boolean): readonly Row[] {
+    this.#text += piece;
+    const rows: Row[] = [];
+    let at = 0;
+    let counted = 0;
+    const lineAt = (place: number): number => {
+      this.#line += countLines(this.#text, counted, place);
+      counted = place;
+      return this.#line;
+    };
+    for (;;) {
+      at = this.#skip(at);
+      if (at >= this.#text.length) break;
+      const extent = jsonExtent(this.#text, at, isLast);
+      if (extent === 'open' && !isLast && this.#text.length - at < rowCharactersMax) break;
+      const line = lineAt(at);
+      if (typeof extent === 'object') {
+        rows.push(jsonRow(line, this.#text.slice(at, extent.end)));
+        at = extent.end;
+        continue;
+      }
+      // The records behind a broken one are found by their beginning, which is where this one has its own.
+      const next = this.#nextAlike(at);
+      const text = this.#text.slice(at, next);
+      rows.push({ line, text, cells: noCells, problem: 'a bracket or a quote that opens here never closes' });
+      at = next;
+    }
+    lineAt(Math.min(at, this.#text.length));
+    this.#text = this.#text.slice(at);
+    return rows;
+  }
+
+  /** Over what stands between values. */
+  #skip(from: number): number {
+    let at = from;
+    for (; at < this.#text.length; at++) {
+      const sign = this.#text[at] ?? '';
+      if (sign === '[' && !this.#isInList) this.#isInList = true;
+      else if (sign === ']' && this.#isInList) this.#isInList = false;
+      else if (!/[\s,\u001e]/.test(sign)) break;
+    }
+    return at;
+  }
+
+  #nextAlike(at: number): number {
+    const begin = this.#text.lastIndexOf('\n', at - 1) + 1;
+    const indent = this.#text.slice(begin, at);
+    const next = this.#text.indexOf(`\n${/^\s*$/.test(indent) ? indent : ''}{`, at);
+    return next < 0 ? this.#text.length : next + 1;
+  }
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { type PackedRecord, RecordPacker, unpackRecords } from './packed-records.ts';
+import { randomRecord } from './records.test-data.ts';
+
+function recordsOf(seed: number): readonly PackedRecord[] {
+  const random = seededRandom(seed, 'packed records');
+  return Array.from({ length: 1 + random.below(60) }, () => {
+    const { partition, timestamp, key, value, headers } = randomRecord(random);
+    const isPlaced = random.below(2) === 0;
+    return { partition: isPlaced ? partition : null, timestamp: isPlaced ? timestamp : null, key, value, headers };
+  });
+}
+
+it.each([1, 2, 3, 4, 5])('any records come back as they were, portion after portion (seed %i)', (seed) => {
+  const packer = new RecordPacker();
+  for (const records of [recordsOf(seed), recordsOf(seed + 100)]) {
+    for (const record of records) packer.add(record);
+    expect(packer.count).toBe(records.length);
+    expect(unpackRecords(packer.take())).toEqual(records);
+  }
+  expect(unpackRecords(packer.take())).toEqual([]);
+});
+
+it('bytes that end early or tell of more than there is are refused, whatever was hit', () => {
+  const packer = new RecordPacker();
+  const long = { partition: 1, timestamp: 5, key: new Uint8Array(70_000).fill(7), value: null };
+  packer.add({ ...long, headers: [{ key: 'h', value: Uint8Array.of(1) }] });
+  const whole = packer.take().slice();
+  expect(unpackRecords(whole)).toHaveLength(1);
+  for (const length of [1, 4, 12, 13, 16, 17, 69_999, whole.length - 1]) {
+    expect(() => unpackRecords(whole.subarray(0, length)), `${length}`).toThrow(RangeError);
+  }
+  const spoilt = whole.slice();
+  new DataView(spoilt.buffer).setInt32(13, -2);
+  expect(() => unpackRecords(spoilt)).toThrow(RangeError);
+});

@@ -1,0 +1,119 @@
+// Thousands of records as one run of bytes: a page that handed on an object for each of them would stand still meanwhile.
+// Each is its partition, its timestamp behind a sign that there is one, key, value, the count of its headers, and those.
+// Numbers are big-endian; a length of −1 is null. Pure.
+
+import { bytesOfName, nameOfBytes } from '../../core/header-name.ts';
+import type { RecordHeader } from './record-text.ts';
+import type { Timestamp } from '../../core/timestamp.ts';
+
+export type PackedRecord = {
+  /** null: by the key. */
+  readonly partition: number | null;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly headers: readonly RecordHeader[];
+  /** null: now. */
+  readonly timestamp: Timestamp | null;
+};
+
+const firstBytes = 64 * 1024;
+const placeBytes = 4 + 1 + 8;
+
+export class RecordPacker {
+  #bytes = new Uint8Array(firstBytes);
+  #view = new DataView(this.#bytes.buffer);
+  #end = 0;
+  #count = 0;
+
+  get sizeInBytes(): number {
+    return this.#end;
+  }
+
+  get count(): number {
+    return this.#count;
+  }
+
+  add({ partition, timestamp, key, value, headers }: PackedRecord): void {
+    this.#reserve(placeBytes);
+    this.#int(partition ?? -1);
+    this.#view.setUint8(this.#end, timestamp === null ? 0 : 1);
+    this.#view.setBigInt64(this.#end + 1, BigInt(timestamp ?? 0));
+    this.#end += 9;
+    this.#run(key);
+    this.#run(value);
+    this.#reserve(4);
+    this.#int(headers.length);
+    for (const header of headers) {
+      this.#run(bytesOfName(header.key));
+      this.#run(header.value);
+    }
+    this.#count += 1;
+  }
+
+  /** What was added so far, valid until the next record is; begins anew. */
+  take(): Uint8Array {
+    const taken = this.#bytes.subarray(0, this.#end);
+    [this.#end, this.#count] = [0, 0];
+    return taken;
+  }
+
+  #run(bytes: Uint8Array | null): void {
+    this.#reserve(4 + (bytes?.length ?? 0));
+    this.#int(bytes?.length ?? -1);
+    if (bytes === null) return;
+    this.#bytes.set(bytes, this.#end);
+    this.#end += bytes.length;
+  }
+
+  #int(value: number): void {
+    this.#view.setInt32(this.#end, value);
+    this.#end += 4;
+  }
+
+  #reserve(bytes: number): void {
+    if (this.#bytes.length - this.#end >= bytes) return;
+    const grown = new Uint8Array(Math.max(this.#bytes.length * 2, this.#end + bytes));
+    grown.set(this.#bytes.subarray(0, this.#end));
+    this.#bytes = grown;
+    this.#view = new DataView(grown.buffer);
+  }
+}
+
+/** Keys and values are parts of the bytes given. Throws a RangeError where those are not what a packer made. */
+export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  let at = 0;
+  const int = (): number => {
+    at += 4;
+    return view.getInt32(at - 4);
+  };
+  const run = (): Uint8Array | null => {
+    const length = int();
+    if (length === -1) return null;
+    if (length < 0 || length > bytes.length - at) throw new RangeError(`a part of ${length} bytes does not fit`);
+    at += length;
+    return bytes.subarray(at - length, at);
+  };
+  const moment = (): Timestamp | null => {
+    at += 9;
+    if (view.getUint8(at - 9) === 0) return null;
+    const exact = view.getBigInt64(at - 8);
+    const number = Number(exact);
+    return Number.isSafeInteger(number) ? number : String(exact);
+  };
+  const header = (): RecordHeader => {
+    const name = run();
+    if (name === null) throw new RangeError('a header has no name');
+    return { key: nameOfBytes(name), value: run() };
+  };
+  const records: PackedRecord[] = [];
+  while (at < bytes.length) {
+    const partition = int();
+    const timestamp = moment();
+    const [key, value] = [run(), run()];
+    const headers: RecordHeader[] = [];
+    for (let left = int(); left > 0; left--) headers.push(header());
+    records.push({ partition: partition < 0 ? null : partition, timestamp, key, value, headers });
+  }
+  return records;
+}

@@ -1,0 +1,96 @@
+import { expect, test } from 'vitest';
+import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
+import { bytesOfUtf8, hexOf, utf8Of } from '../../core/bytes.ts';
+import { jsonItems } from '../json/exact-json.ts';
+import {
+  csvHead,
+  decodeCells,
+  decodeJson,
+  encodeCsv,
+  encodeJson,
+  type FileRecord,
+  type MessageRecord,
+} from './record-text.ts';
+import { randomRecord } from './records.test-data.ts';
+
+const decodedParts = { key: '7', value: '{\n"id": 1669859068457630241}' };
+
+/** As RFC 4180 has it. */
+function cellsOf(line: string): string[] {
+  return Array.from(line.trimEnd().matchAll(/(?:^|,)(?:"((?:[^"]|"")*)"|([^",]*))/g), ([, quoted, plain]) =>
+    quoted === undefined ? (plain ?? '') : quoted.replaceAll('""', '"'),
+  );
+}
+
+/** Comparing long byte arrays item by item would take most of the test's time. */
+const plainly = (record: FileRecord): string =>
+  JSON.stringify(Object.entries(record).sort(), (_, part: unknown) =>
+    part instanceof Uint8Array ? hexOf(part) : part,
+  );
+
+test('any record comes back from every form, byte for byte', () => {
+  const random = seededRandom(16, 'records');
+  for (let round = 0; round < 1000; round++) {
+    const record = randomRecord(random);
+    const same = plainly(record);
+    const decoded = random.below(2) === 0 ? decodedParts : {};
+    const json = encodeJson(record, decoded);
+    expect(json).not.toMatch(/[\r\n]/);
+    expect(plainly(decodeJson(json))).toBe(same);
+    const [inList] = jsonItems(`[\n${json}\n]\n`) ?? [];
+    expect(plainly(decodeJson(inList ?? ''))).toBe(same);
+    expect(plainly(decodeCells(cellsOf(csvHead()), cellsOf(encodeCsv(record))))).toBe(same);
+    expect(plainly(decodeCells(cellsOf(csvHead(true)), cellsOf(encodeCsv(record, decoded))))).toBe(same);
+  }
+});
+
+const plain = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
+const text = (part: string): Uint8Array => bytesOfUtf8(part);
+
+test('JSON values stand in the line as they are, bytes carry a sign and what a schema made of them', () => {
+  const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
+  expect(encodeJson(record)).toBe(
+    '{"partition":0,"offset":1,"timestamp":"2026-01-01T00:00:00.000Z","key":"1669859068457630241",' +
+      '"value":{"b":1.10,"a":1669859068457630241},"headers":{}}',
+  );
+  expect(encodeJson({ ...record, value: Uint8Array.of(0, 255) }, { value: '{"id":1.10}' })).toContain(
+    '"value":{"base64":"AP8=","decoded":{"id":1.10}}',
+  );
+});
+
+test('no cell of a CSV file runs as a formula or is rounded by a spreadsheet', () => {
+  for (const danger of ['=1+1', '+49 170', '-1+1', '@SUM(1)', '\t=1', '\r=1', '\uff1d1', '1669859068457630241']) {
+    const [, , , , key, value] = cellsOf(encodeCsv({ ...plain, key: text(danger), value: text(danger) }));
+    expect([key, value]).toEqual([`'${danger}`, `'${danger}`]);
+  }
+  expect(encodeCsv({ ...plain, key: null, value: text('') })).toBe("0,1,2026-01-01T00:00:00.000Z,CreateTime,,',{}\r\n");
+});
+
+const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' | 'headers'>) => ({
+  key: key && utf8Of(key),
+  value: value && utf8Of(value),
+  headers: headers.map((header) => [header.key, header.value && utf8Of(header.value)]),
+});
+
+test('files that released versions exported are read as they were meant', () => {
+  const line = (rest: string): string => `{"partition":0,"offset":7,"timestamp":"2026-01-01T00:00:00.000Z",${rest}}`;
+  const record = decodeJson(line('"key":"g","value":"@home","headers":{"h":"w"}'));
+  expect(record).toMatchObject({ partition: 0, offset: 7, timestamp: 1_767_225_600_000 });
+  expect(readable(record)).toEqual({ key: 'g', value: '@home', headers: [['h', 'w']] });
+  expect(readable(decodeJson(line('"key":null,"value":{"id":12345678901234567000,"x":1},"headers":{}')))).toEqual({
+    key: null,
+    value: '{"id":12345678901234567000,"x":1}',
+    headers: [],
+  });
+  const head = ['partition', 'offset', 'timestamp', 'key', 'value', 'headers'];
+  const cells = (key: string, value: string) =>
+    readable(decodeCells(head, ['0', '3', '2026-01-01T00:00:00.000Z', key, value, '{"h":"w"}']));
+  expect(cells('', "'+49 170 1234567")).toEqual({ key: null, value: '+49 170 1234567', headers: [['h', 'w']] });
+  expect(cells("'tis", 'base64:AP8=')).toMatchObject({ key: "'tis", value: 'base64:AP8=' });
+});
+
+test('what is not a record says which part is wrong', () => {
+  expect(() => decodeJson('[1]')).toThrow('not a JSON object');
+  expect(() => decodeJson('{"timestamp":"order-5"}')).toThrow('"order-5" is not a time');
+  expect(() => decodeJson('{"headers":"x"}')).toThrow('headers are a JSON object');
+});

@@ -1,0 +1,42 @@
+// Whether a default in a schema is a value of its type. Pure.
+
+import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
+import { typeOf, type AvroType } from './avro-types.ts';
+
+export function fitsType(type: AvroType, value: Json | undefined): boolean {
+  const own = typeOf(type);
+  switch (own.kind) {
+    case 'null':
+      return value === null;
+    case 'boolean':
+      return typeof value === 'boolean';
+    case 'int':
+      return isInteger(value, 32);
+    case 'long':
+      return isInteger(value, 64);
+    case 'float':
+    case 'double':
+      return value instanceof JsonNumber || value === 'NaN' || value === 'Infinity' || value === '-Infinity';
+    case 'bytes':
+    case 'string':
+    case 'enum':
+    case 'fixed':
+      return typeof value === 'string';
+    case 'array':
+      return isArray(value) && value.every((item) => fitsType(own.items, item));
+    case 'map':
+      return isObject(value) && [...value.values()].every((item) => fitsType(own.items, item));
+    case 'union':
+      return own.branches.some((branch) => fitsType(branch, value));
+    case 'record':
+      return (
+        isObject(value) && own.fields.every((field) => fitsType(field.type, value.get(field.name) ?? field.default))
+      );
+  }
+}
+
+function isInteger(value: Json | undefined, bits: number): boolean {
+  if (!(value instanceof JsonNumber) || !/^-?\d+$/.test(value.text)) return false;
+  const integer = BigInt(value.text);
+  return BigInt.asIntN(bits, integer) === integer;
+}

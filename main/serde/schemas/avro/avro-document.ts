@@ -1,0 +1,44 @@
+// The schema of messages out of a text that people pasted, or a registry answered: perhaps with others that it uses. Pure.
+
+import { JsonProblem } from '../../json/json-tree.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+import { schemaTexts, withReferences } from '../schema-text.ts';
+import { AvroParser } from './avro-parser.ts';
+import { typeOf, type AvroType, type Named } from './avro-types.ts';
+
+/** Throws InvalidSchema. */
+export function avroDocument(text: string): AvroType {
+  const texts = schemaTexts(text, 'Avro');
+  const types = withReferences(texts, () => parsed(texts.map((each) => each.text)));
+  const used = types.map((type) => typesIn(type));
+  // The one that no other uses is what messages are written with.
+  const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));
+  const main = types.findLast((type) => !isUsed(type)) ?? types.at(-1);
+  if (main === undefined) throw new InvalidSchema('there is no schema in this text');
+  return main;
+}
+
+function parsed(texts: readonly string[]): readonly AvroType[] {
+  try {
+    return new AvroParser({ isNew: false, isLenient: true }).parseAll(texts);
+  } catch (error) {
+    if (error instanceof JsonProblem) throw new InvalidSchema(`this is not JSON: ${error.message}`, { cause: error });
+    throw error;
+  }
+}
+
+/** The named types that a schema consists of, its own included. */
+function typesIn(root: AvroType): ReadonlySet<AvroType> {
+  const found = new Set<Named>();
+  const add = (type: AvroType): void => {
+    const own = typeOf(type);
+    if (own.kind === 'array' || own.kind === 'map') add(own.items);
+    else if (own.kind === 'union') own.branches.forEach(add);
+    else if ('name' in own && !found.has(own)) {
+      found.add(own);
+      if (own.kind === 'record') for (const field of own.fields) add(field.type);
+    }
+  };
+  add(root);
+  return found;
+}

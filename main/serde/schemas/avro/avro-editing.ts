@@ -1,0 +1,32 @@
+// A value as JSON to be edited. Readers show values of a union alone, and two of its branches may look the same: an
+// OrderPlaced and an OrderCancelled with the same fields, a text and an enum. Then the branches are named. Pure.
+
+import { parseJson } from '../../json/json-tree.ts';
+import { SchemaProblem } from '../byte-reader.ts';
+import { jsonOfValue } from '../value-json.ts';
+import { ValueProblem } from '../value-problem.ts';
+import { avroReader } from './avro-reader.ts';
+import type { AvroType } from './avro-types.ts';
+import { avroWriter } from './avro-writer.ts';
+
+/** What it returns is null for bytes of another schema. */
+export function avroEditing(type: AvroType): (bytes: Uint8Array) => string | null {
+  const [plain, named, write] = [avroReader(type), avroReader(type, { namesBranches: true }), avroWriter(type)];
+  const isWrittenAs = (json: string, value: string): boolean => {
+    try {
+      return jsonOfValue(named(write(parseJson(json)), 0)) === value;
+    } catch (error) {
+      if (error instanceof ValueProblem) return false;
+      throw error;
+    }
+  };
+  return (bytes) => {
+    try {
+      const [alone, withNames] = [jsonOfValue(plain(bytes, 0)), jsonOfValue(named(bytes, 0))];
+      return alone === withNames || isWrittenAs(alone, withNames) ? alone : withNames;
+    } catch (error) {
+      if (error instanceof SchemaProblem) return null;
+      throw error;
+    }
+  };
+}

@@ -1,0 +1,303 @@
+// Reads Avro schemas as Java's library does (1.12), with its rules for names, unions and defaults. Pure.
+
+import {
+  isArray,
+  isObject,
+  JsonNumber,
+  parseJson,
+  printJson,
+  type Json,
+  type JsonObject,
+} from '../../json/json-tree.ts';
+import { javaDouble } from '../java-numbers.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+import { fitsType } from './avro-defaults.ts';
+import {
+  avroName,
+  fullName,
+  isPrimitiveName,
+  typeOf,
+  type AvroName,
+  type AvroType,
+  type Field,
+  type Named,
+  type Properties,
+  type Reference,
+} from './avro-types.ts';
+
+const typeAttributes = new Set([
+  'doc',
+  'fields',
+  'items',
+  'name',
+  'namespace',
+  'size',
+  'symbols',
+  'values',
+  'type',
+  'aliases',
+]);
+const enumAttributes = new Set([...typeAttributes, 'default']);
+const fieldAttributes = new Set(['default', 'doc', 'name', 'order', 'type', 'aliases']);
+const orders = ['ascending', 'descending', 'ignore'];
+/** Of new schemas; older registries took letters of all alphabets. */
+const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_]*$/u];
+const sizeMax = 2 ** 31 - 1;
+
+export type AvroRules = {
+  /**
+   * Older schemas were registered under looser rules: their defaults need not fit, and their namespaces may be of any characters,
+   * like com.my-shop.
+   */
+  readonly isNew: boolean;
+  /** For reading messages: names of any characters, and types that several texts define. */
+  readonly isLenient?: boolean;
+};
+
+/** Parses one text after another: each may use the types of those before it. */
+export class AvroParser {
+  readonly #types = new Map<string, Named>();
+  readonly #rules: AvroRules;
+  #pending: { reference: Reference; given: string; space: string; place: string }[] = [];
+  /** The field that is read. */
+  #place = '';
+
+  constructor(rules: AvroRules) {
+    this.#rules = rules;
+  }
+
+  /** Throws InvalidSchema, and JsonProblem for a text that is not JSON. */
+  parse(text: string): AvroType {
+    const type = this.#read(text);
+    this.#resolve();
+    if (this.#rules.isNew) checkDefaults(type, new Set());
+    return type;
+  }
+
+  /** Texts that use each other's types in any order. */
+  parseAll(texts: readonly string[]): readonly AvroType[] {
+    const types = texts.map((text) => this.#read(text));
+    this.#resolve();
+    return types;
+  }
+
+  #read(text: string): AvroType {
+    return this.#type(parseJson(text, { comments: true }), '');
+  }
+
+  #resolve(): void {
+    for (const { reference, given, space, place } of this.#pending) {
+      const found = this.#types.get(fullName(avroName(given, space))) ?? this.#types.get(given);
+      const where = place === '' ? '' : `${place}: `;
+      if (found === undefined) {
+        throw new InvalidSchema(`${where}there is no type "${given}" in this schema or its references`);
+      }
+      reference.target = found;
+    }
+    this.#pending = [];
+  }
+
+  #type(schema: Json, space: string): AvroType {
+    if (typeof schema === 'string') return this.#byName(schema, space);
+    if (isArray(schema)) return this.#union(schema, space);
+    if (!isObject(schema)) throw new InvalidSchema(`${shortened(schema)} is not an Avro type`);
+    const type = schema.get('type');
+    if (type === undefined) throw new InvalidSchema(`"type" is missing in ${shortened(schema)}`);
+    // {"type": {"type": "long"}} and {"type": ["null", "long"]} mean what is inside.
+    if (typeof type !== 'string') return this.#type(type, space);
+    if (isPrimitiveName(type)) return { kind: type, properties: propertiesOf(schema, typeAttributes) };
+    switch (type) {
+      case 'record':
+      case 'error':
+        return this.#record(schema, space, type === 'error');
+      case 'enum':
+        return this.#enum(schema, space);
+      case 'fixed':
+        return this.#fixed(schema, space);
+      case 'array':
+      case 'map': {
+        const items = schema.get(type === 'array' ? 'items' : 'values');
+        if (items === undefined) throw new InvalidSchema(`a type is missing in ${shortened(schema)}`);
+        return { kind: type, items: this.#type(items, space), properties: propertiesOf(schema, typeAttributes) };
+      }
+      default:
+        return this.#byName(type, space);
+    }
+  }
+
+  #byName(given: string, space: string): AvroType {
+    if (isPrimitiveName(given)) return { kind: given, properties: new Map() };
+    const reference: Reference = { kind: 'reference', target: null };
+    this.#pending.push({ reference, given, space, place: this.#place });
+    return reference;
+  }
+
+  #union(schema: readonly Json[], space: string): AvroType {
+    const branches = schema.map((branch) => this.#type(branch, space));
+    const names = new Set<string>();
+    for (const [index, branch] of branches.entries()) {
+      if (branch.kind === 'union') throw new InvalidSchema('a union must not hold another union directly');
+      const name = nameInUnion(branch, schema[index]);
+      if (names.has(name) && this.#rules.isLenient !== true) throw new InvalidSchema(`${name} is in a union twice`);
+      names.add(name);
+    }
+    return { kind: 'union', branches };
+  }
+
+  #record(schema: JsonObject, space: string, isError: boolean): AvroType {
+    const name = this.#nameOf(schema, space);
+    const fields = schema.get('fields');
+    if (!isArray(fields)) throw new InvalidSchema(`record ${fullName(name)} has no list of fields`);
+    const names = new Set<string>();
+    const parsed = fields.map((field) => {
+      if (!isObject(field)) throw new InvalidSchema(`a field of ${fullName(name)} is ${shortened(field)}`);
+      const one = this.#field(field, name);
+      if (names.has(one.name)) throw new InvalidSchema(`record ${fullName(name)} has two fields "${one.name}"`);
+      names.add(one.name);
+      return one;
+    });
+    return this.#define({ kind: 'record', isError, fields: parsed, ...namedParts(schema, name, typeAttributes) });
+  }
+
+  #field(field: JsonObject, record: AvroName): Field {
+    const name = this.#checked(field.get('name'), `a field of ${fullName(record)}`);
+    const type = field.get('type');
+    if (type === undefined) throw new InvalidSchema(`field "${name}" of ${fullName(record)} has no type`);
+    const order = field.get('order') ?? 'ascending';
+    if (typeof order !== 'string' || !orders.includes(order.toLowerCase())) {
+      throw new InvalidSchema(`field "${name}" of ${fullName(record)} has the order ${shortened(order)}`);
+    }
+    const around = this.#place;
+    this.#place = `${fullName(record)}.${name}`;
+    const parsed = this.#type(type, record.space);
+    this.#place = around;
+    return {
+      name,
+      type: parsed,
+      doc: textOf(field, 'doc'),
+      default: defaultOf(field, parsed),
+      order: order.toLowerCase(),
+      aliases: aliasesOf(field),
+      properties: propertiesOf(field, fieldAttributes),
+    };
+  }
+
+  #enum(schema: JsonObject, space: string): AvroType {
+    const name = this.#nameOf(schema, space);
+    const symbols = schema.get('symbols');
+    if (!isArray(symbols)) throw new InvalidSchema(`enum ${fullName(name)} has no symbols`);
+    const checked = symbols.map((symbol) => this.#checked(symbol, `a symbol of enum ${fullName(name)}`));
+    const twice = checked.find((symbol, index) => checked.indexOf(symbol) !== index);
+    if (twice !== undefined) throw new InvalidSchema(`enum ${fullName(name)} has the symbol ${twice} twice`);
+    const chosen = textOf(schema, 'default');
+    if (chosen !== null && !checked.includes(chosen)) {
+      throw new InvalidSchema(`the default "${chosen}" is not a symbol of enum ${fullName(name)}`);
+    }
+    return this.#define({
+      kind: 'enum',
+      symbols: checked,
+      default: chosen,
+      ...namedParts(schema, name, enumAttributes),
+    });
+  }
+
+  #fixed(schema: JsonObject, space: string): AvroType {
+    const name = this.#nameOf(schema, space);
+    const size = schema.get('size');
+    const bytes = size instanceof JsonNumber && /^\d+$/.test(size.text) ? Number(size.text) : Infinity;
+    if (bytes > sizeMax) throw new InvalidSchema(`fixed ${fullName(name)} needs a size in bytes`);
+    return this.#define({ kind: 'fixed', size: bytes, ...namedParts(schema, name, typeAttributes) });
+  }
+
+  #define(type: Named): Named {
+    const name = fullName(type.name);
+    if (isPrimitiveName(name)) throw new InvalidSchema(`a type can't be named "${name}" like a primitive type`);
+    if (this.#types.has(name) && this.#rules.isLenient !== true)
+      throw new InvalidSchema(`type ${name} is defined twice`);
+    this.#types.set(name, type);
+    return type;
+  }
+
+  #nameOf(schema: JsonObject, around: string): AvroName {
+    const given = schema.get('name');
+    if (typeof given !== 'string') throw new InvalidSchema(`"name" is missing in ${shortened(schema)}`);
+    const name = avroName(given, textOf(schema, 'namespace') ?? around);
+    this.#checked(name.name, 'a type');
+    if (this.#rules.isNew && name.space !== '') {
+      for (const part of name.space.split('.')) this.#checked(part, 'a namespace');
+    }
+    return name;
+  }
+
+  #checked(name: Json | undefined, what: string): string {
+    const { isNew, isLenient } = this.#rules;
+    if (typeof name === 'string' && (isLenient === true || (isNew ? newName : olderName).test(name))) return name;
+    const given = name === undefined ? 'no name' : `the name ${shortened(name)}`;
+    throw new InvalidSchema(
+      `${what} has ${given}; names are letters from A to Z, digits and _, and begin with no digit`,
+    );
+  }
+}
+
+function namedParts(schema: JsonObject, name: AvroName, known: ReadonlySet<string>) {
+  return {
+    name,
+    doc: textOf(schema, 'doc'),
+    aliases: aliasesOf(schema).map((alias) => avroName(alias, name.space)),
+    properties: propertiesOf(schema, known),
+  };
+}
+
+function textOf(schema: JsonObject, key: string): string | null {
+  const value = schema.get(key);
+  return typeof value === 'string' ? value : null;
+}
+
+function aliasesOf(schema: JsonObject): readonly string[] {
+  const aliases = schema.get('aliases');
+  if (aliases === undefined) return [];
+  if (isArray(aliases) && aliases.every((alias) => typeof alias === 'string')) return [...new Set(aliases)];
+  throw new InvalidSchema(`"aliases" is not a list of names: ${shortened(aliases)}`);
+}
+
+function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): Properties {
+  return new Map([...schema].filter(([key]) => !known.has(key)));
+}
+
+/** Java takes "1.5", "NaN" and "Infinity" in quotes for defaults of floating-point numbers. */
+function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
+  const value = field.get('default');
+  if (typeof value !== 'string' || (type.kind !== 'float' && type.kind !== 'double')) return value;
+  const number = Number(value);
+  if (value.trim() === '' || (Number.isNaN(number) && value !== 'NaN')) return value;
+  return Number.isFinite(number) ? new JsonNumber(javaDouble(number)) : value;
+}
+
+/** Java compares branches by their names; those of other types are their kinds. */
+function nameInUnion(branch: AvroType, schema: Json | undefined): string {
+  if (branch.kind === 'reference') return String(schema);
+  return 'name' in branch ? fullName(branch.name) : branch.kind;
+}
+
+function checkDefaults(type: AvroType, seen: Set<AvroType>): void {
+  const own = typeOf(type);
+  if (seen.has(own)) return;
+  seen.add(own);
+  if (own.kind === 'union') for (const branch of own.branches) checkDefaults(branch, seen);
+  if (own.kind === 'array' || own.kind === 'map') checkDefaults(own.items, seen);
+  if (own.kind !== 'record') return;
+  for (const field of own.fields) {
+    checkDefaults(field.type, seen);
+    if (field.default !== undefined && !fitsType(field.type, field.default)) {
+      const name = `${fullName(own.name)}.${field.name}`;
+      throw new InvalidSchema(`the default ${shortened(field.default)} of ${name} does not fit its type`);
+    }
+  }
+}
+
+const shownLengthMax = 80;
+
+function shortened(value: Json): string {
+  const text = printJson(value);
+  return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;
+}

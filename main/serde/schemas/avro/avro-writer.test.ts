@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
+import { parseJson } from '../../json/json-tree.ts';
+import { jsonOfValue } from '../value-json.ts';
+import { avroDocument } from './avro-document.ts';
+import { avroReader } from './avro-reader.ts';
+import { randomAvro } from './avro.test-data.ts';
+import { avroWriter } from './avro-writer.ts';
+
+const write = (schema: unknown, json: string): Uint8Array =>
+  avroWriter(avroDocument(JSON.stringify(schema)))(parseJson(json));
+const hexOf = (schema: unknown, json: string): string => Buffer.from(write(schema, json)).toString('hex');
+const record = (...fields: object[]) => ({ type: 'record', name: 'R', namespace: 'shop', fields });
+
+test('a value that was written is read back the same, whatever the schema', () => {
+  for (let seed = 1; seed <= 400; seed++) {
+    const { schema, json } = randomAvro(seededRandom('avro', seed));
+    const type = avroDocument(JSON.stringify(schema));
+    const bytes = avroWriter(type)(parseJson(json));
+    const context = `seed ${seed}: ${JSON.stringify(schema)}`;
+    expect(jsonOfValue(avroReader(type)(bytes, 0)), context).toBe(json);
+  }
+});
+
+test.each([
+  ['a text where there is one', ['null', 'string'], '"a"', '020261'],
+  ['null', ['null', 'string'], 'null', '00'],
+  ['the branch named, as Avro itself writes it', ['null', 'string'], '{"string":"a"}', '020261'],
+  ['a number without a fraction', ['null', 'double', 'long'], '3', '0406'],
+  ['a number that only the second holds', ['int', 'long'], '2147483648', '028080808010'],
+  ['a record by its name', ['null', record({ name: 'a', type: 'int' })], '{"shop.R":{"a":1}}', '0202'],
+  ['a record by its fields', ['null', record({ name: 'a', type: 'int' })], '{"a":1}', '0202'],
+  ['a time beside a text', ['null', { type: 'int', logicalType: 'date' }], '"1970-01-03"', '0204'],
+])('of a union, %s', (_name, schema, json, hex) => {
+  expect(hexOf(schema, json)).toBe(hex);
+});
+
+test('fields that are left out have their default, or null where that is possible', () => {
+  const schema = record(
+    { name: 'a', type: 'int', default: 7 },
+    { name: 'b', type: 'bytes', default: '\u00ff0x' },
+    { name: 'c', type: ['string', 'null'] },
+  );
+  expect(hexOf(schema, '{}')).toBe('0e06ff307802');
+});
+
+const decimal = { type: 'bytes', logicalType: 'decimal', precision: 4, scale: 2 };
+const items = record({ name: 'items', type: { type: 'array', items: record({ name: 'price', type: decimal }) } });
+items.name = 'Order';
+const at = (logicalType: string) => record({ name: 'at', type: { type: 'long', logicalType } });
+
+test.each([
+  [items, '{"items":[{"price":1},{"price":1.234}]}', 'items[1].price: 1.234 has more than 2 digits behind the point'],
+  [items, '{"items":[{"price":"100.00"}]}', 'items[0].price: 100.00 has more than 4 digits'],
+  [items, '{"items":[{"cost":1}]}', 'items[0]: R has no field "cost". It has price'],
+  [items, '{"items":{}}', 'items: a list is needed, not {}'],
+  [items, '{}', 'items: this field is missing, and has no default'],
+  [
+    at('timestamp-millis'),
+    '{"at":"2026-01-31"}',
+    'at: 2026-01-31 needs a time and its zone, like 2026-01-31T12:00:00Z',
+  ],
+  [
+    at('timestamp-millis'),
+    '{"at":"2026-02-30T00:00:00Z"}',
+    'at: a time like "2026-01-31T12:30:00Z" is needed, not "2026-02-30T00:00:00Z"',
+  ],
+  [
+    at('timestamp-millis'),
+    '{"at":"2026-01-31T00:00:00.0001Z"}',
+    'at: 2026-01-31T00:00:00.0001Z is more exact than the schema: it counts milliseconds',
+  ],
+  [at('local-timestamp-micros'), '{"at":"2026-01-31T00:00:00Z"}', 'at: this time has no zone: leave Z out'],
+  [record({ name: 'n', type: 'int' }), '{"n":2147483648}', 'n: 2147483648 does not fit into 32 bits'],
+  [record({ name: 'n', type: 'long' }), '{"n":1.5}', 'n: a whole number is needed, not 1.5'],
+  [record({ name: 'n', type: ['null', 'long'] }), '{"n":"x"}', 'n: a whole number is needed, not "x"'],
+  [
+    record({ name: 'n', type: ['null', 'long', 'boolean'] }),
+    '{"n":[]}',
+    'n: a value of null or long or boolean is needed, not []',
+  ],
+  [
+    record({ name: 'e', type: { type: 'enum', name: 'E', symbols: ['A', 'B'] } }),
+    '{"e":"C"}',
+    'e: one of A, B is needed, not "C"',
+  ],
+])('%j refuses %s: %s', (schema, json, message) => {
+  expect(() => write(schema, json)).toThrow(message);
+});
+
+test('what other tools write is taken, too: long numbers in quotes, bytes as characters, times of other zones', () => {
+  expect(hexOf('long', '"9007199254740993"')).toBe('8280808080808020');
+  expect(hexOf('bytes', '"\\u00ffA"')).toBe('04ff41');
+  const millis = { type: 'long', logicalType: 'timestamp-millis' };
+  expect(hexOf(millis, '"1970-01-01T01:00:00.001+01:00"')).toBe('02');
+  expect(hexOf(millis, '5')).toBe('0a');
+});

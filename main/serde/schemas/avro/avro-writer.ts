@@ -1,0 +1,251 @@
+// JSON as Avro's binary form, as people write it: decimals, dates and times as they read them, unions without naming the
+// branch. What the reader shows, the writer takes. Pure.
+
+import { bytesOfUtf8 } from '../../../core/bytes.ts';
+import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
+import { ByteWriter } from '../byte-writer.ts';
+import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
+import { bytesOfInteger, bytesOfLength, decimalOf, wholeOf, withScale } from '../decimals.ts';
+import { dayNanoseconds, momentOf, timeOfDay } from '../moments.ts';
+import { shown, ValuePlace, type ValueProblem } from '../value-problem.ts';
+import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
+import { logicalTypeOf, type LogicalType } from './logical-types.ts';
+import { branchesFor, branchName, branchNamed } from './union-branches.ts';
+
+/** What it returns throws ValueProblem for a value that does not fit. */
+export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
+  return (value) => {
+    const writer = new AvroWriter();
+    writer.write(type, value);
+    return writer.out.written();
+  };
+}
+
+class AvroWriter {
+  readonly out = new ByteWriter();
+  readonly #place = new ValuePlace();
+  /** A default in a schema has bytes as characters from 0 to 255, whatever they mean. */
+  #isDefault = false;
+
+  write(type: AvroType, value: Json): void {
+    const own = typeOf(type);
+    switch (own.kind) {
+      case 'record':
+        return this.#record(own, value);
+      case 'union':
+        return this.#union(own.branches, value);
+      case 'array':
+        if (!isArray(value)) return this.#fail('a list', value);
+        return this.#block(value.length, () => {
+          for (const [index, item] of value.entries()) this.#place.within(index, () => this.write(own.items, item));
+        });
+      case 'map':
+        if (!isObject(value)) return this.#fail('an object', value);
+        return this.#block(value.size, () => {
+          for (const [key, each] of value) {
+            this.#text(key);
+            this.#place.within(key, () => this.write(own.items, each));
+          }
+        });
+      case 'enum': {
+        const index = typeof value === 'string' ? own.symbols.indexOf(value) : -1;
+        return index < 0 ? this.#fail(`one of ${own.symbols.join(', ')}`, value) : this.out.zigzag(index);
+      }
+      case 'fixed':
+        return this.#fixed(own, value);
+      default:
+        return this.#primitive(own, value);
+    }
+  }
+
+  #fail(wanted: string, value: Json): never {
+    return this.#place.fail(`${wanted} is needed, not ${shown(value)}`);
+  }
+
+  #record({ name, fields }: RecordType, value: Json): void {
+    if (!isObject(value)) return this.#fail(`an object with the fields of ${name.name}`, value);
+    const odd = [...value.keys()].find((key) => !fields.some((field) => field.name === key));
+    if (odd !== undefined) {
+      const names = fields.map((field) => field.name).join(', ');
+      this.#place.fail(`${name.name} has no field "${odd}". It has ${names || 'none'}`);
+    }
+    for (const field of fields) {
+      const given = value.get(field.name);
+      this.#place.within(field.name, () => {
+        if (given !== undefined) return this.write(field.type, given);
+        if (field.default !== undefined) return this.#default(field.type, field.default);
+        if (isNullable(field.type)) return this.write(field.type, null);
+        return this.#place.fail('this field is missing, and has no default');
+      });
+    }
+  }
+
+  #default(type: AvroType, value: Json): void {
+    const around = this.#isDefault;
+    this.#isDefault = true;
+    this.write(type, value);
+    this.#isDefault = around;
+  }
+
+  #union(branches: readonly AvroType[], value: Json): void {
+    const start = this.out.length;
+    const fitting = branchesFor(branches, value);
+    const problems: ValueProblem[] = [];
+    for (const index of fitting) {
+      const problem = this.#place.attempt(() => this.#branch(branches, index, value));
+      if (problem === null) return;
+      this.out.cutTo(start);
+      problems.push(problem);
+    }
+    const named = branchNamed(branches, value);
+    if (named !== null) {
+      return this.#place.within(named.name, () => this.#branch(branches, named.index, named.value));
+    }
+    const [only] = problems;
+    if (only !== undefined && problems.length === 1) throw only;
+    this.#fail(`a value of ${branches.map(branchName).join(' or ')}`, value);
+  }
+
+  #branch(branches: readonly AvroType[], index: number, value: Json): void {
+    const branch = branches[index];
+    if (branch === undefined) throw new Error(`a union has no branch ${index}`);
+    this.out.zigzag(index);
+    this.write(branch, value);
+  }
+
+  /** One block with its count, and the empty one that ends the list. */
+  #block(count: number, write: () => void): void {
+    if (count > 0) {
+      this.out.zigzag(count);
+      write();
+    }
+    this.out.zigzag(0);
+  }
+
+  #text(text: string): void {
+    this.#bytes(bytesOfUtf8(text));
+  }
+
+  #bytes(bytes: Uint8Array): void {
+    this.out.zigzag(bytes.length);
+    this.out.bytes(bytes);
+  }
+
+  #fixed(type: FixedType, value: Json): void {
+    const { size } = type;
+    const logical = this.#isDefault ? null : logicalTypeOf(type);
+    if (logical?.kind === 'decimal') {
+      const bytes = bytesOfLength(this.#decimal(logical, value), size);
+      return this.out.bytes(bytes ?? this.#place.fail(`${shown(value)} needs more than ${size} bytes`));
+    }
+    const uuid = logical?.kind === 'uuid' && typeof value === 'string' ? uuidDigits(value) : null;
+    const bytes = this.#bytesOf(uuid ?? value);
+    if (bytes.length !== size) this.#place.fail(`${fullName(type.name)} has ${size} bytes, not ${bytes.length}`);
+    this.out.bytes(bytes);
+  }
+
+  #bytesOf(value: Json): Uint8Array {
+    const bytes = typeof value !== 'string' ? null : this.#isDefault ? bytesOfCharacters(value) : avroBytes(value);
+    return bytes ?? this.#fail('0x and pairs of hex digits', value);
+  }
+
+  #primitive(type: Primitive, value: Json): void {
+    const logical = this.#isDefault ? null : logicalTypeOf(type);
+    switch (type.kind) {
+      case 'null':
+        return value === null ? undefined : this.#fail('null', value);
+      case 'boolean':
+        return typeof value === 'boolean' ? this.out.byte(value ? 1 : 0) : this.#fail('true or false', value);
+      case 'int':
+      case 'long':
+        return this.out.zigzag(this.#integer(type.kind, logical, value));
+      case 'float':
+        return this.out.float(this.#number(value, Math.fround));
+      case 'double':
+        return this.out.double(this.#number(value));
+      case 'string':
+        return typeof value === 'string' ? this.#text(value) : this.#fail('a text in quotes', value);
+      case 'bytes':
+        if (logical?.kind === 'decimal') return this.#bytes(bytesOfInteger(this.#decimal(logical, value)));
+        return this.#bytes(this.#bytesOf(value));
+    }
+  }
+
+  #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
+    const moment = logical !== null && typeof value === 'string' ? this.#moment(logical, value) : null;
+    // Other tools put long numbers into quotes, so that JavaScript does not round them.
+    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const whole = moment ?? wholeOf(text) ?? this.#fail(wordsFor(logical), value);
+    const bits = kind === 'int' ? 32 : 64;
+    if (BigInt.asIntN(bits, whole) !== whole) this.#place.fail(`${whole} does not fit into ${bits} bits`);
+    return whole;
+  }
+
+  /** Null: the text is no date or time, but may be the number itself. */
+  #moment(logical: LogicalType, text: string): bigint | null {
+    if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;
+    const nanoseconds = logical.kind === 'time' ? timeOfDay(text) : this.#momentOf(logical, text);
+    if (nanoseconds === null) return null;
+    if (nanoseconds % logical.unitNanoseconds === 0n) return nanoseconds / logical.unitNanoseconds;
+    return this.#place.fail(
+      `${text} is more exact than the schema: it counts ${unitNames.get(logical.unitNanoseconds)}`,
+    );
+  }
+
+  #momentOf(logical: LogicalType, text: string): bigint | null {
+    const moment = momentOf(text);
+    if (moment === null) return null;
+    const { nanoseconds, hasTime, zone } = moment;
+    if (logical.kind === 'date') return hasTime ? this.#place.fail(`a date alone is needed, not ${text}`) : nanoseconds;
+    const isLocal = logical.kind === 'timestamp' && logical.isLocal;
+    if (isLocal && zone !== null) this.#place.fail(`this time has no zone: leave ${zone} out`);
+    if (!isLocal && zone === null) this.#place.fail(`${text} needs a time and its zone, like 2026-01-31T12:00:00Z`);
+    return nanoseconds;
+  }
+
+  #decimal(logical: LogicalType & { readonly kind: 'decimal' }, value: Json): bigint {
+    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const { precision, scale } = logical;
+    const decimal = decimalOf(text) ?? this.#fail('a number', value);
+    const unscaled = withScale(decimal, scale);
+    if (unscaled === null) return this.#place.fail(`${text} has more than ${scale} digits behind the point`);
+    const digits = (unscaled < 0n ? -unscaled : unscaled).toString().length;
+    if (precision > 0 && digits > precision) this.#place.fail(`${text} has more than ${precision} digits`);
+    return unscaled;
+  }
+
+  #number(value: Json, rounded = (number: number) => number): number {
+    if (value === 'NaN' || value === 'Infinity' || value === '-Infinity') return Number(value);
+    if (!(value instanceof JsonNumber)) return this.#fail('a number', value);
+    const number = Number(value.text);
+    return Number.isFinite(rounded(number)) ? number : this.#place.fail(`${value.text} is too large`);
+  }
+}
+
+const unitNames: ReadonlyMap<bigint, string> = new Map([
+  [dayNanoseconds, 'days'],
+  [1_000_000n, 'milliseconds'],
+  [1000n, 'microseconds'],
+]);
+
+function wordsFor(logical: LogicalType | null): string {
+  switch (logical?.kind) {
+    case 'date':
+      return 'a date like "2026-01-31"';
+    case 'time':
+      return 'a time like "12:30:00"';
+    case 'timestamp':
+      return `a time like "2026-01-31T12:30:00${logical.isLocal ? '' : 'Z'}"`;
+    default:
+      return 'a whole number';
+  }
+}
+
+function isNullable(type: AvroType): boolean {
+  const own = typeOf(type);
+  return own.kind === 'null' || (own.kind === 'union' && own.branches.some((branch) => branch.kind === 'null'));
+}
+
+function uuidDigits(text: string): string | null {
+  return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text) ? `0x${text.replaceAll('-', '')}` : null;
+}

@@ -1,0 +1,37 @@
+// Values of a union as JSON that is written as the branch that was meant. Pure.
+
+import type { Json } from '../../json/json-tree.ts';
+import { ValueProblem } from '../value-problem.ts';
+import type { AvroType } from './avro-types.ts';
+import { avroWriter } from './avro-writer.ts';
+import { branchesFor, branchName, branchNamed } from './union-branches.ts';
+
+/** The value alone, as people write it, unless it would be taken for another branch. */
+export function valueOfBranch(branches: readonly AvroType[], index: number, value: Json): Json {
+  const branch = branches[index];
+  if (branch === undefined || chosenBranch(branches, value)?.index === index) return value;
+  return new Map([[branchName(branch), value]]);
+}
+
+/** As the writer chooses it, with the value inside of its name; null: it is of none. */
+export function chosenBranch(
+  branches: readonly AvroType[],
+  value: Json,
+): { readonly index: number; readonly value: Json } | null {
+  const fitting = branchesFor(branches, value);
+  const index = fitting.find((one) => canWrite(branches[one], value));
+  if (index !== undefined) return { index, value };
+  const [first] = fitting;
+  return branchNamed(branches, value) ?? (first === undefined ? null : { index: first, value });
+}
+
+function canWrite(branch: AvroType | undefined, value: Json): boolean {
+  if (branch === undefined) return false;
+  try {
+    avroWriter(branch)(value);
+    return true;
+  } catch (error) {
+    if (error instanceof ValueProblem) return false;
+    throw error;
+  }
+}

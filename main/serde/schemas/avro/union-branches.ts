@@ -1,0 +1,105 @@
+// Which branch of a union a value means. People write the value alone; Avro's own JSON names the branch around it:
+// {"string": "text"}. Pure.
+
+import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
+import { fullName, typeOf, type AvroType } from './avro-types.ts';
+import { logicalTypeOf } from './logical-types.ts';
+
+/** Places of the branches that the value may be of, the likeliest first. */
+export function branchesFor(branches: readonly AvroType[], value: Json): readonly number[] {
+  return branches
+    .map((branch, index) => ({ index, rank: rankOf(branch, value) }))
+    .filter((each) => each.rank !== null)
+    .toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .map(({ index }) => index);
+}
+
+/** {"shop.Order": …}, {"string": …}: the branch and the value inside; null when no branch is called so. */
+export function branchNamed(
+  branches: readonly AvroType[],
+  value: Json,
+): { readonly index: number; readonly name: string; readonly value: Json } | null {
+  if (!isObject(value) || value.size !== 1) return null;
+  for (const [name, inner] of value) {
+    const index = branches.findIndex((branch) => namesOf(branch).includes(name));
+    if (index >= 0) return { index, name, value: inner };
+  }
+  return null;
+}
+
+/** Whether readers show values of another branch in the same way: then only its name tells what a value is. */
+export function looksLikeAnother(branch: AvroType, branches: readonly AvroType[]): boolean {
+  return branches.some((other) => other !== branch && lookOf(other) === lookOf(branch));
+}
+
+function lookOf(branch: AvroType): string {
+  const own = typeOf(branch);
+  return logicalTypeOf(own) === null ? (looks.get(own.kind) ?? 'text') : 'text';
+}
+
+const looks: ReadonlyMap<AvroType['kind'], string> = new Map([
+  ['null', 'null'],
+  ['boolean', 'boolean'],
+  ['int', 'number'],
+  ['long', 'number'],
+  ['float', 'number'],
+  ['double', 'number'],
+  ['record', 'object'],
+  ['map', 'object'],
+  ['array', 'list'],
+]);
+
+export function branchName(branch: AvroType): string {
+  const own = typeOf(branch);
+  return 'name' in own ? fullName(own.name) : own.kind;
+}
+
+function namesOf(branch: AvroType): readonly string[] {
+  const own = typeOf(branch);
+  if ('name' in own) return [fullName(own.name), own.name.name];
+  const logical = 'properties' in own ? own.properties.get('logicalType') : undefined;
+  return typeof logical === 'string' ? [own.kind, `${own.kind}.${logical}`, logical] : [own.kind];
+}
+
+/** Lower is likelier; null: it can't be. */
+function rankOf(branch: AvroType, value: Json): number | null {
+  const own = typeOf(branch);
+  const logical = logicalTypeOf(own);
+  if (value === null) return own.kind === 'null' ? 0 : null;
+  if (typeof value === 'boolean') return own.kind === 'boolean' ? 0 : null;
+  if (typeof value === 'string') {
+    if (own.kind === 'enum') return own.symbols.includes(value) ? 0 : null;
+    if (own.kind === 'string') return 1;
+    if (logical !== null) return 2;
+    return ranksOfText.get(own.kind) ?? null;
+  }
+  if (value instanceof JsonNumber) {
+    const isWhole = /^-?\d+$/.test(value.text);
+    if (logical !== null) return 6;
+    return (isWhole ? ranksOfWhole : ranksOfFraction).get(own.kind) ?? null;
+  }
+  if (isObject(value)) return own.kind === 'record' ? 0 : own.kind === 'map' ? 1 : null;
+  return own.kind === 'array' ? 0 : null;
+}
+
+type Ranks = ReadonlyMap<AvroType['kind'], number>;
+const ranksOfText: Ranks = new Map([
+  ['bytes', 3],
+  ['fixed', 3],
+  ['double', 4],
+  ['float', 5],
+  ['long', 6],
+  ['int', 7],
+]);
+const ranksOfWhole: Ranks = new Map([
+  ['int', 0],
+  ['long', 1],
+  ['double', 2],
+  ['float', 3],
+]);
+const ranksOfFraction: Ranks = new Map([
+  ['double', 0],
+  ['float', 1],
+  ['long', 2],
+  ['int', 3],
+]);

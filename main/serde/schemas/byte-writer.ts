@@ -1,0 +1,78 @@
+// Bytes written one after another, for the writers of Avro and Protobuf: the other side of byte-reader.ts. Pure.
+
+import { base128 } from '../../core/base-128.ts';
+
+const firstBytes = 256;
+
+export class ByteWriter {
+  #bytes = new Uint8Array(firstBytes);
+  #view = new DataView(this.#bytes.buffer);
+  #length = 0;
+
+  get length(): number {
+    return this.#length;
+  }
+
+  /** A copy of what was written. */
+  written(): Uint8Array<ArrayBuffer> {
+    return this.#bytes.slice(0, this.#length);
+  }
+
+  /** Forgets what was written since then. */
+  cutTo(length: number): void {
+    this.#length = length;
+  }
+
+  byte(value: number): void {
+    const at = this.#next(1);
+    this.#bytes[at] = value;
+  }
+
+  bytes(value: Uint8Array): void {
+    const at = this.#next(value.length);
+    this.#bytes.set(value, at);
+  }
+
+  float(value: number): void {
+    const at = this.#next(4);
+    this.#view.setFloat32(at, value, true);
+  }
+
+  double(value: number): void {
+    const at = this.#next(8);
+    this.#view.setFloat64(at, value, true);
+  }
+
+  fixed32(value: bigint): void {
+    const at = this.#next(4);
+    this.#view.setUint32(at, Number(BigInt.asUintN(32, value)), true);
+  }
+
+  fixed64(value: bigint): void {
+    const at = this.#next(8);
+    this.#view.setBigUint64(at, BigInt.asUintN(64, value), true);
+  }
+
+  /** Base 128, lowest first; negative ones as 64 bits. */
+  varint(value: bigint | number): void {
+    if (typeof value === 'number' && value >= 0 && value < 0x80) return this.byte(value);
+    for (const byte of base128(BigInt(value))) this.byte(byte);
+  }
+
+  zigzag(value: bigint | number): void {
+    const whole = BigInt(value);
+    this.varint((whole << 1n) ^ (whole >> 63n));
+  }
+
+  #next(count: number): number {
+    const at = this.#length;
+    this.#length += count;
+    if (this.#length > this.#bytes.length) {
+      const larger = new Uint8Array(Math.max(this.#length, this.#bytes.length * 2));
+      larger.set(this.#bytes.subarray(0, at));
+      this.#bytes = larger;
+      this.#view = new DataView(larger.buffer);
+    }
+    return at;
+  }
+}

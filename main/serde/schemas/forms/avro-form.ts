@@ -1,0 +1,83 @@
+// A form for values of an Avro schema. Pure.
+
+import { printJson } from '../../json/json-tree.ts';
+import { typeOf, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';
+import { logicalTypeOf, type LogicalType } from '../avro/logical-types.ts';
+import { chosenBranch, valueOfBranch } from '../avro/chosen-branch.ts';
+import { branchName } from '../avro/union-branches.ts';
+import type { FormField, FormType } from './form-type.ts';
+
+export function avroForm(type: AvroType): FormType {
+  const own = typeOf(type);
+  const logical = logicalTypeOf(own);
+  const logicalWords = logical && wordsOf(logical);
+  switch (own.kind) {
+    case 'record':
+      return { kind: 'record', words: own.name.name, fields: () => own.fields.map(fieldOf) };
+    case 'array':
+      return { kind: 'list', words: 'list', items: () => avroForm(own.items) };
+    case 'map':
+      return { kind: 'map', words: 'map', items: () => avroForm(own.items) };
+    case 'union':
+      return unionForm(own.branches);
+    case 'enum':
+      return { kind: 'enum', words: own.name.name, symbols: own.symbols };
+    case 'fixed':
+      return { kind: 'text', words: logicalWords ?? `${own.size} bytes as 0x and hex digits` };
+    default:
+      if (logicalWords !== null) return { kind: 'text', words: logicalWords };
+      if (own.kind === 'string') return { kind: 'text', words: 'string', isFree: true };
+      return { kind: kinds[own.kind], words: own.kind === 'bytes' ? 'bytes as 0x and hex digits' : own.kind };
+  }
+}
+
+const kinds = {
+  null: 'null',
+  boolean: 'truth',
+  int: 'number',
+  long: 'number',
+  float: 'number',
+  double: 'number',
+  bytes: 'text',
+} as const satisfies Readonly<Record<Exclude<Primitive['kind'], 'string'>, FormType['kind']>>;
+
+function fieldOf({ name, type, doc, default: given }: Field): FormField {
+  const own = typeOf(type);
+  const isNullable = own.kind === 'union' && own.branches.some(({ kind }) => kind === 'null');
+  const absent =
+    given !== undefined ? `default ${printJson(given)}` : isNullable || own.kind === 'null' ? 'null' : null;
+  return { name, type: avroForm(type), doc, absent };
+}
+
+function unionForm(branches: readonly AvroType[]): FormType {
+  return {
+    kind: 'choice',
+    words: branches.map(branchName).join(' or '),
+    options: () => branches.map(avroForm),
+    chosen: (value) => chosenBranch(branches, value),
+    written: (index, value) => valueOfBranch(branches, index, value),
+  };
+}
+
+const units: ReadonlyMap<bigint, string> = new Map([
+  [1_000_000n, 'milliseconds'],
+  [1000n, 'microseconds'],
+  [1n, 'nanoseconds'],
+]);
+
+function wordsOf(logical: LogicalType): string {
+  switch (logical.kind) {
+    case 'decimal':
+      return `decimal, ${logical.precision} digits, ${logical.scale} behind the point`;
+    case 'date':
+      return 'date, like 2026-01-31';
+    case 'time':
+      return `time of day to ${units.get(logical.unitNanoseconds)}, like 12:30:00`;
+    case 'timestamp': {
+      const example = `2026-01-31T12:30:00${logical.isLocal ? '' : 'Z'}`;
+      return `${logical.isLocal ? 'local time' : 'time'} to ${units.get(logical.unitNanoseconds)}, like ${example}`;
+    }
+    case 'uuid':
+      return 'UUID';
+  }
+}

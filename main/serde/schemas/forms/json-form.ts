@@ -1,0 +1,130 @@
+// A form for values of a JSON Schema. Keywords that a form can't show (if, not, patterns of names) still judge the value. Pure.
+
+import { isArray, isObject, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
+import { merged, referredTo } from '../json/json-parts.ts';
+import { couldBe, type FormField, type FormType } from './form-type.ts';
+
+/** A schema may refer to itself without a level between. */
+const stepsMax = 20;
+
+export function jsonForm(root: Json): FormType {
+  return formOf(root, root);
+}
+
+function formOf(schema: Json, root: Json, steps = 0): FormType {
+  if (steps > stepsMax) return { kind: 'any', words: 'any JSON' };
+  const whole = resolved(schema, root);
+  const symbols = whole.has('const') ? [whole.get('const') ?? null] : whole.get('enum');
+  if (isArray(symbols)) return { kind: 'enum', words: 'one of these', symbols };
+  const alternatives = whole.get('oneOf') ?? whole.get('anyOf');
+  if (isArray(alternatives) && alternatives.length > 0) {
+    const common = new Map([...whole].filter(([keyword]) => keyword !== 'oneOf' && keyword !== 'anyOf'));
+    return choiceOf(
+      alternatives.map((each) => merged(common, resolved(each, root))),
+      root,
+      steps,
+    );
+  }
+  const type = whole.get('type') ?? typeByKeywords(whole);
+  if (isArray(type)) {
+    return choiceOf(
+      type.map((each) => new Map([...whole, ['type', each]])),
+      root,
+      steps,
+    );
+  }
+  switch (type) {
+    case 'object':
+      return objectForm(whole, root);
+    case 'array':
+      return { kind: 'list', words: 'list', items: () => formOf(itemsOf(whole), root) };
+    case 'integer':
+    case 'number':
+      return { kind: 'number', words: `${type}${limits(whole, 'minimum', 'maximum')}` };
+    case 'boolean':
+      return { kind: 'truth', words: 'boolean' };
+    case 'null':
+      return { kind: 'null', words: 'null' };
+    case 'string': {
+      const format = whole.get('format');
+      const hasFormat = typeof format === 'string';
+      const words = `${hasFormat ? format : 'string'}${limits(whole, 'minLength', 'maxLength')}`;
+      return { kind: 'text', words, isFree: !hasFormat && !whole.has('pattern') };
+    }
+    default:
+      return { kind: 'any', words: 'any JSON' };
+  }
+}
+
+/** With what it refers to, and all that must hold beside it. */
+function resolved(schema: Json, root: Json, steps = 0): JsonObject {
+  if (!isObject(schema) || steps > stepsMax) return new Map();
+  const [reference, all] = [schema.get('$ref'), schema.get('allOf')];
+  const parts = [...(typeof reference === 'string' ? [referredTo(root, reference)] : []), ...(isArray(all) ? all : [])];
+  // What the schema itself says is more than what it refers to.
+  const around = parts.map((part) => resolved(part, root, steps + 1));
+  const own = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
+  return [...around, new Map(own)].reduce<JsonObject>(merged, new Map());
+}
+
+function typeByKeywords(schema: JsonObject): Json | undefined {
+  if (schema.has('properties') || schema.has('required') || isObject(schema.get('additionalProperties')))
+    return 'object';
+  return schema.has('items') || schema.has('prefixItems') ? 'array' : undefined;
+}
+
+function choiceOf(options: readonly JsonObject[], root: Json, steps: number): FormType {
+  const forms = options.map((option): FormType => {
+    const form = formOf(option, root, steps + 1);
+    const title = option.get('title');
+    return typeof title === 'string' ? { ...form, words: title } : form;
+  });
+  const [only] = forms;
+  if (only !== undefined && forms.length === 1) return only;
+  return {
+    kind: 'choice',
+    words: forms.map(({ words }) => words).join(' or '),
+    options: () => forms,
+    chosen: (value) => {
+      const index = forms.findIndex((form) => couldBe(form, value));
+      return index < 0 ? null : { index, value };
+    },
+    written: (_, value) => value,
+  };
+}
+
+function objectForm(schema: JsonObject, root: Json): FormType {
+  const properties = schema.get('properties');
+  const rest = schema.get('additionalProperties') ?? true;
+  if (!isObject(properties) || properties.size === 0) {
+    return { kind: 'map', words: 'members of any name', items: () => formOf(rest, root) };
+  }
+  const required = schema.get('required');
+  const fieldOf = ([name, each]: readonly [string, Json]): FormField => {
+    const whole = resolved(each, root);
+    const [doc, given] = [whole.get('description'), whole.get('default')];
+    const isNeeded = isArray(required) && required.includes(name);
+    // Nobody fills in a default that a JSON Schema has: it is only told.
+    const absent = given === undefined ? 'left out' : `left out, default ${printJson(given)}`;
+    return {
+      name,
+      type: formOf(each, root),
+      doc: typeof doc === 'string' ? doc : null,
+      absent: isNeeded ? null : absent,
+    };
+  };
+  return { kind: 'record', words: 'object', fields: () => Array.from(properties, fieldOf) };
+}
+
+function itemsOf(schema: JsonObject): Json {
+  const items = schema.get('items') ?? true;
+  // Each place of a tuple has a type of its own.
+  return isArray(items) || schema.has('prefixItems') ? true : items;
+}
+
+function limits(schema: JsonObject, lowest: string, highest: string): string {
+  const [min, max] = [schema.get(lowest), schema.get(highest)];
+  if (min === undefined && max === undefined) return '';
+  const words = [min === undefined ? '' : `from ${printJson(min)}`, max === undefined ? '' : `to ${printJson(max)}`];
+  return `, ${words.filter((word) => word !== '').join(' ')}`;
+}

@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import { isObject, parseJson, printJson, type Json } from '../../json/json-tree.ts';
+import { messageWriter, type WritingSchema } from '../message-writer.ts';
+import { blankOf, type FormField, type FormType, memberOf, typedNumber, withMember } from './form-type.ts';
+import { valueForm } from './value-form.ts';
+
+const avro: WritingSchema = {
+  kind: 'AVRO',
+  text: JSON.stringify({
+    ...{ type: 'record', name: 'Order', namespace: 'shop' },
+    fields: [
+      { name: 'id', type: 'long', doc: 'Never reused' },
+      { name: 'note', type: ['null', 'string'], default: null },
+      { name: 'price', type: { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 } },
+      { name: 'level', type: { type: 'enum', name: 'Level', symbols: ['LOW', 'HIGH'] }, default: 'LOW' },
+      {
+        name: 'ref',
+        type: ['string', 'int', { type: 'record', name: 'Ref', fields: [{ name: 'to', type: 'Order' }] }],
+      },
+      { name: 'address', type: { type: 'record', name: 'Address', fields: [{ name: 'city', type: 'string' }] } },
+      { name: 'tags', type: { type: 'array', items: 'string' } },
+    ],
+  }),
+};
+
+const fieldsOf = (type: FormType): readonly FormField[] => (type.kind === 'record' ? type.fields() : []);
+function field(type: FormType, name: string): FormField {
+  const found = fieldsOf(type).find((each) => each.name === name);
+  if (found === undefined) throw new Error(`no field ${name}`);
+  return found;
+}
+const choice = (type: FormType, name: string) => {
+  const { type: inner } = field(type, name);
+  if (inner.kind !== 'choice') throw new Error(`${name} is no choice`);
+  return inner;
+};
+
+test('an Avro record has its fields with their types in words, docs and defaults', () => {
+  const form = valueForm(avro, null);
+  expect(fieldsOf(form).map(({ name, type, absent, doc }) => [name, type.kind, type.words, absent, doc])).toEqual([
+    ['id', 'number', 'long', null, 'Never reused'],
+    ['note', 'choice', 'null or string', 'default null', null],
+    ['price', 'text', 'decimal, 20 digits, 2 behind the point', null, null],
+    ['level', 'enum', 'Level', 'default "LOW"', null],
+    ['ref', 'choice', 'string or int or shop.Ref', null, null],
+    ['address', 'record', 'Address', null, null],
+    ['tags', 'list', 'list', null, null],
+  ]);
+  expect(printJson(blankOf(form))).toBe('{"address":{},"tags":[]}');
+});
+
+test('members are added in the schema’s order, and every digit stays', () => {
+  const form = valueForm(avro, null);
+  const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
+  const value = withMember(parseJson(text), fieldsOf(form), field(form, 'note'), '');
+  expect(printJson(value)).toBe('{"level":"HIGH","odd":1.10,"id":9223372036854775807,"note":""}');
+  expect(memberOf(value, field(form, 'note'))).toBe('');
+  expect(printJson(withMember(value, fieldsOf(form), field(form, 'level'), undefined))).toBe(
+    '{"odd":1.10,"id":9223372036854775807,"note":""}',
+  );
+  expect(printJson(typedNumber('9223372036854775807'))).toBe('9223372036854775807');
+  expect(typedNumber('12.')).toBe('12.');
+});
+
+test('the branch of a union that somebody chose is the one that is written', () => {
+  const ref = choice(valueForm(avro, null), 'ref');
+  const note = choice(valueForm(avro, null), 'note');
+  expect([note.chosen(null)?.index, note.chosen('')?.index]).toEqual([0, 1]);
+  expect(ref.written(0, '12')).toBe('12');
+  // A text in the field for the number: it is refused there, not written as the text.
+  const mistyped = ref.written(1, '12a');
+  expect(printJson(mistyped)).toBe('{"int":"12a"}');
+  expect(ref.chosen(mistyped)).toMatchObject({ index: 1, value: '12a' });
+  expect(ref.chosen(new Map())).toMatchObject({ index: 2 });
+});
+
+test('of a oneof only one field stays, and both names of a field are its own', () => {
+  const schema: WritingSchema = {
+    kind: 'PROTOBUF',
+    text: `syntax = "proto3"; import "google/protobuf/timestamp.proto";
+      message Pay { int64 id = 1; oneof by { string card_no = 2; Cash cash = 3; } google.protobuf.Timestamp at = 4;
+        map<string, int32> counts = 5; optional string note = 6; Pay parent = 7; }
+      message Cash { bool exact = 1; }`,
+  };
+  const form = valueForm(schema, null);
+  expect(fieldsOf(form).map(({ name, type, absent }) => [name, type.kind, absent])).toEqual([
+    ['id', 'number', '0'],
+    ['card_no', 'text', 'not set'],
+    ['cash', 'record', 'not set'],
+    ['at', 'text', 'not set'],
+    ['counts', 'map', 'none'],
+    ['note', 'text', 'not set'],
+    ['parent', 'record', 'not set'],
+  ]);
+  const given = parseJson('{"id":1,"cardNo":"5"}');
+  expect(memberOf(given, field(form, 'card_no'))).toBe('5');
+  expect(printJson(withMember(given, fieldsOf(form), field(form, 'card_no'), '6'))).toBe('{"id":1,"cardNo":"6"}');
+  expect(printJson(withMember(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
+});
+
+test('a JSON Schema has references, alternatives and members of any name', () => {
+  const schema: WritingSchema = {
+    kind: 'JSON',
+    text: JSON.stringify({
+      ...{ type: 'object', required: ['by', 'n'] },
+      properties: {
+        n: { type: 'integer', minimum: 1, description: 'how many' },
+        by: { oneOf: [{ $ref: '#/$defs/card' }, { $ref: '#/$defs/cash' }] },
+        note: { type: ['string', 'null'], default: '' },
+        more: { type: 'object', additionalProperties: { type: 'number' } },
+        self: { $ref: '#' },
+      },
+      $defs: {
+        card: { title: 'Card', properties: { kind: { const: 'card' }, no: { type: 'string' } }, required: ['kind'] },
+        cash: { title: 'Cash', properties: { kind: { const: 'cash' } }, required: ['kind'] },
+      },
+    }),
+  };
+  const form = valueForm(schema, null);
+  expect(fieldsOf(form).map(({ name, type, absent }) => [name, type.kind, type.words, absent])).toEqual([
+    ['n', 'number', 'integer, from 1', null],
+    ['by', 'choice', 'Card or Cash', null],
+    ['note', 'choice', 'string or null', 'left out, default ""'],
+    ['more', 'map', 'members of any name', 'left out'],
+    ['self', 'record', 'object', 'left out'],
+  ]);
+  const by = choice(form, 'by');
+  const cash = by.options()[1];
+  const blank = cash && blankOf(cash);
+  expect(printJson(blank)).toBe('{"kind":"cash"}');
+  expect(by.chosen(blank ?? null)).toMatchObject({ index: 1 });
+});
+
+test('a schema that is only references has an end', () => {
+  const endless = '{"anyOf":[{"$ref":"#"},{"type":"null"}]}';
+  expect(valueForm({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
+  const needsItself = '{"type":"record","name":"A","fields":[{"name":"a","type":"A"}]}';
+  expect(isObject(blankOf(valueForm({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
+});
+
+test('what the form begins with and fills in can be written', () => {
+  const form = valueForm(avro, null);
+  let value: Json = blankOf(form);
+  const typed: readonly (readonly [string, Json])[] = [
+    ['id', typedNumber('9007199254740993')],
+    ['price', '0.10'],
+    ['ref', choice(form, 'ref').written(1, typedNumber('7'))],
+    ['address', parseJson('{"city":""}')],
+  ];
+  for (const [name, next] of typed) value = withMember(value, fieldsOf(form), field(form, name), next);
+  const bytes = messageWriter(avro).writing(null).write(value);
+  expect(Buffer.from(bytes).toString('hex')).toBe('828080808080802000' + '020a' + '00' + '020e' + '00' + '00');
+});

@@ -1,0 +1,22 @@
+// The door to forms: what a form offers for a value, by a schema of any format. Pure.
+
+import { parseJson } from '../../json/json-tree.ts';
+import { avroDocument } from '../avro/avro-document.ts';
+import { protoTypes, type WritingSchema } from '../message-writer.ts';
+import { avroForm } from './avro-form.ts';
+import type { FormType } from './form-type.ts';
+import { jsonForm } from './json-form.ts';
+import { protoForm } from './proto-form.ts';
+
+/** `message`: of Protobuf, null for the first one. Throws InvalidSchema. */
+export function valueForm(schema: WritingSchema, message: string | null): FormType {
+  const { kind, text } = schema;
+  switch (kind) {
+    case 'AVRO':
+      return avroForm(avroDocument(text));
+    case 'PROTOBUF':
+      return protoForm(protoTypes(schema).find(message));
+    case 'JSON':
+      return jsonForm(parseJson(text));
+  }
+}

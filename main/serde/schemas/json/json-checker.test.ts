@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { parseJson } from '../../json/json-tree.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+import { messageWriter, writeJson } from '../message-writer.ts';
+import { jsonChecker } from './json-checker.ts';
+
+const schema = {
+  $schema: 'http://json-schema.org/draft-07/schema#',
+  type: 'object',
+  properties: {
+    id: { type: 'integer', minimum: 1 },
+    items: { type: 'array', items: { $ref: '#/definitions/item' } },
+    kind: { enum: ['a', 'b'] },
+    owner: { oneOf: [{ type: 'null' }, { type: 'object', properties: { name: { type: 'string' } } }] },
+    mail: { type: 'string', format: 'email' },
+  },
+  required: ['id'],
+  additionalProperties: false,
+  definitions: { item: { type: 'object', required: ['sku'], properties: { sku: { type: 'string' } } } },
+};
+
+test.each([
+  ['{}', '"id" is missing'],
+  ['{"id":"x"}', 'id: "integer" is needed, not "string"'],
+  ['{"id":0}', 'id: 0 is less than 1'],
+  ['{"id":1,"items":[{"sku":"a"},{}]}', 'items[1]: "sku" is missing'],
+  ['{"id":1,"kind":"c"}', 'kind: one of "a","b" is needed'],
+  ['{"id":1,"more":1}', 'more: the schema does not allow this'],
+  ['{"id":1,"owner":{"name":5}}', 'owner.name: "string" is needed, not "number"'],
+  ['{"id":1,"owner":5}', 'owner: it fits none of the alternatives'],
+  ['{"id":1,"mail":"x"}', 'mail: String does not match format "email"'],
+])('%s is refused: %s', (json, message) => {
+  expect(() => jsonChecker(JSON.stringify(schema))(parseJson(json))).toThrow(message);
+});
+
+test('a value that fits is written as it is, without spaces', () => {
+  const writer = messageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
+  const bytes = writeJson(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
+  expect(Buffer.from(bytes).toString()).toBe('{"kind":"a","id":9007199254740993}');
+});
+
+test('a schema that refers to what is not there says so', () => {
+  expect(() => jsonChecker('{"$ref":"other.json"}')(1 as never)).toThrow(InvalidSchema);
+  expect(() => jsonChecker('[]')).toThrow(InvalidSchema);
+});

@@ -1,0 +1,87 @@
+// Whether a value is one of a JSON Schema, and if not, what is wrong and where. Drafts 4 to 2020-12. Pure.
+
+import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
+import { errorMessage } from '../../../core/error-message.ts';
+import { printJson, type Json } from '../../json/json-tree.ts';
+import { InvalidSchema } from '../invalid-schema.ts';
+import { ValueProblem, type ValuePath } from '../value-problem.ts';
+
+/** Throws InvalidSchema; what it returns throws ValueProblem. */
+export function jsonChecker(text: string): (value: Json) => void {
+  const schema = schemaOf(text);
+  const validator = new Validator(schema, draftOf(schema), false);
+  return (value) => {
+    const { valid, errors } = validate(validator, value);
+    if (valid) return;
+    const worst = tellingError(errors);
+    throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), wordsOf(worst));
+  };
+}
+
+function schemaOf(text: string): Schema | boolean {
+  try {
+    const schema = JSON.parse(text) as unknown;
+    if (typeof schema === 'boolean' || (typeof schema === 'object' && schema !== null && !Array.isArray(schema))) {
+      return schema;
+    }
+  } catch (error) {
+    throw new InvalidSchema(`this is not JSON: ${errorMessage(error)}`, { cause: error });
+  }
+  throw new InvalidSchema('a JSON Schema is an object in braces, true or false');
+}
+
+function draftOf(schema: Schema | boolean): SchemaDraft {
+  const name = typeof schema === 'object' ? String(schema.$schema ?? '') : '';
+  if (name.includes('draft-04')) return '4';
+  if (name.includes('2019-09')) return '2019-09';
+  return name.includes('2020-12') ? '2020-12' : '7';
+}
+
+function validate(validator: Validator, value: Json): ReturnType<Validator['validate']> {
+  try {
+    return validator.validate(JSON.parse(printJson(value)));
+  } catch (error) {
+    // A reference that leads nowhere comes out here.
+    throw new InvalidSchema(errorMessage(error).split('\n')[0] ?? '', { cause: error });
+  }
+}
+
+/** Say only that something inside is wrong. */
+const wrappers = new Set([
+  ...['properties', 'patternProperties', 'items', 'prefixItems', 'allOf', '$ref', '$recursiveRef', 'dependentSchemas'],
+  ...['additionalProperties', 'unevaluatedProperties', 'additionalItems', 'unevaluatedItems', 'if', 'then', 'else'],
+]);
+
+/** The first that names a cause; of alternatives the cause inside, where one goes deeper than the others. */
+function tellingError(errors: readonly OutputUnit[]): OutputUnit | undefined {
+  const first = errors.find(({ keyword }) => !wrappers.has(keyword));
+  if (first?.keyword !== 'anyOf' && first?.keyword !== 'oneOf') return first ?? errors[0];
+  const inside = errors.filter(({ instanceLocation }) => instanceLocation.startsWith(`${first.instanceLocation}/`));
+  return inside.length === 0 ? first : tellingError(inside);
+}
+
+function pathOf(location: string): ValuePath {
+  return location
+    .split('/')
+    .slice(1)
+    .map((part) => decodeURIComponent(part).replaceAll('~1', '/').replaceAll('~0', '~'))
+    .map((part) => (/^\d+$/.test(part) ? Number(part) : part));
+}
+
+/** From the library's words, where they can be plainer. */
+const plainer: readonly (readonly [theirs: RegExp, ours: string])[] = [
+  [/^Instance type "(.*?)" is invalid. Expected "(.*)"\.$/, '"$2" is needed, not "$1"'],
+  [/^Instance does not have required property (".*")\.$/, '$1 is missing'],
+  [/^Instance does not match any of \[(.*)\]\.$/, 'one of $1 is needed'],
+  [/^Instance does not match any subschemas\.$/, 'it fits none of the alternatives'],
+  [/^Instance does not match exactly one subschema \(0 matches\)\.$/, 'it fits none of the alternatives'],
+  [/^Instance does not match exactly one subschema \((\d+) .*$/, 'it fits $1 alternatives, and only one is allowed'],
+  [/^Instance does not match (.*)\.$/, 'only $1 is allowed'],
+  [/^False boolean schema\.$/, 'the schema does not allow this'],
+];
+
+function wordsOf(error: OutputUnit | undefined): string {
+  const theirs = error?.error ?? 'the value does not fit the schema';
+  const [pattern, ours] = plainer.find(([each]) => each.test(theirs)) ?? [/\.$/, ''];
+  return theirs.replace(pattern, ours);
+}

@@ -1,0 +1,66 @@
+// Dates and times as people write them, and as the nanoseconds that schemas count. Pure.
+
+import { isoTime, timeOfIso } from '../../core/iso-time.ts';
+
+const perSecond = 1_000_000_000n;
+export const dayNanoseconds = 86_400n * perSecond;
+
+/**
+ * ISO 8601 with three, six or nine digits behind the second, as many as are needed. Null where no calendar reaches.
+ * `isLocal`: of no zone.
+ */
+export function isoOfNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
+  const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
+  const seconds = (nanoseconds - part) / perSecond;
+  const date = isoTime(Number(seconds) * 1000);
+  if (date === null) return null;
+  const digits = part
+    .toString()
+    .padStart(9, '0')
+    .replace(/(?:000){1,2}$/, '');
+  return `${date.slice(0, -5)}.${digits}${isLocal ? '' : 'Z'}`;
+}
+
+const datePattern = /^((?:[+-]\d{6}|\d{4})-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?)?$/i;
+const timePattern = /^(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/;
+
+/** `zone` is null where the text has none. */
+export type Moment = { readonly nanoseconds: bigint; readonly hasTime: boolean; readonly zone: string | null };
+
+/** Null: the text is not a date, with or without a time. */
+export function momentOf(text: string): Moment | null {
+  const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
+  const dayMs = timeOfIso(`${date}T00:00:00.000Z`);
+  // The thirtieth of February is read as a day of March.
+  if (dayMs === null || isoTime(dayMs)?.startsWith(date) !== true) return null;
+  const ofDay = time === undefined ? 0n : timeOfDay(time);
+  if (ofDay === null) return null;
+  const [, sign, hours, minutes] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? '') ?? [];
+  const offset = BigInt(Number(hours ?? 0) * 3600 + Number(minutes ?? 0) * 60) * (sign === '-' ? -1n : 1n);
+  const nanoseconds = BigInt(dayMs) * 1_000_000n + ofDay - offset * perSecond;
+  return { nanoseconds, hasTime: time !== undefined, zone };
+}
+
+/** Nanoseconds since midnight; null: the text is not a time of day. */
+export function timeOfDay(text: string): bigint | null {
+  const match = timePattern.exec(text.trim());
+  if (match === null) return null;
+  const [hours, minutes, seconds] = [match[1], match[2], match[3] ?? '0'].map(Number);
+  if (hours === undefined || minutes === undefined || seconds === undefined) return null;
+  if (hours > 23 || minutes > 59 || seconds > 59) return null;
+  return BigInt(hours * 3600 + minutes * 60 + seconds) * perSecond + BigInt((match[4] ?? '').padEnd(9, '0'));
+}
+
+/** "1.5s", as Protobuf writes lengths of time. */
+export function durationText(nanoseconds: bigint): string {
+  const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
+  const fraction = (size % perSecond).toString().padStart(9, '0').replace(/0+$/, '');
+  return `${nanoseconds < 0n ? '-' : ''}${size / perSecond}${fraction === '' ? '' : `.${fraction}`}s`;
+}
+
+export function durationOf(text: string): bigint | null {
+  const match = /^(-?)(\d{1,12})(?:\.(\d{1,9}))?s$/.exec(text.trim());
+  if (match === null) return null;
+  const size = BigInt(match[2] ?? 0) * perSecond + BigInt((match[3] ?? '').padEnd(9, '0'));
+  return match[1] === '-' ? -size : size;
+}

@@ -1,0 +1,74 @@
+// Protobuf's wire form without a schema, as far as the bytes tell: fields by number, and what could be text, else a message, else
+// bytes. Pure.
+
+import { utf8Of } from '../../../core/bytes.ts';
+import { ByteReader, exact, hexText, SchemaProblem } from '../byte-reader.ts';
+import type { Members } from '../value-json.ts';
+
+const depthMax = 100;
+/** A group of proto2 is written between two tags with its number. */
+export const groupWires = { start: 3, end: 4 } as const;
+
+type Tag = readonly [number: number, wire: number];
+
+export function readWithoutSchema(bytes: Uint8Array, from: number): unknown {
+  return readFields(new ByteReader(bytes, from), 0);
+}
+
+/** `group`: the number of the group whose end they reach to; null: all that is left. */
+function readFields(reader: ByteReader, depth: number, group: number | null = null): Members {
+  const result: Members = new Map();
+  while (group !== null || reader.left > 0) {
+    const [number, wire] = readTag(reader);
+    if (wire === groupWires.end && number === group) break;
+    const value = readUnknown(reader, [number, wire], depth);
+    const known = result.get(`${number}`);
+    result.set(`${number}`, known === undefined ? value : [...asList(known), value]);
+  }
+  return result;
+}
+
+export function readUnknown(reader: ByteReader, [number, wire]: Tag, depth = 0): unknown {
+  switch (wire) {
+    case groupWires.start:
+      if (depth >= depthMax) reader.fail('groups are nested too deeply');
+      return readFields(reader, depth + 1, number);
+    case 0:
+      return exact(BigInt.asIntN(64, reader.varint('a varint')));
+    case 1:
+      return exact(reader.fixed64());
+    case 5:
+      return reader.fixed32();
+    case 2:
+      return guess(lengthAndBytes(reader), depth);
+    default:
+      return reader.fail(`wire type ${wire} is not used: these bytes are no Protobuf`);
+  }
+}
+
+function guess(bytes: Uint8Array, depth: number): unknown {
+  const text = utf8Of(bytes);
+  if (text !== null && !/[\u0000-\u0008\u000e-\u001f]/.test(text)) return text;
+  if (depth >= depthMax) return hexText(bytes);
+  try {
+    return readFields(new ByteReader(bytes), depth + 1);
+  } catch (error) {
+    if (!(error instanceof SchemaProblem)) throw error;
+    return hexText(bytes);
+  }
+}
+
+export function lengthAndBytes(reader: ByteReader): Uint8Array {
+  return reader.take(Number(reader.varint('a length')), 'a field');
+}
+
+function asList(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : value === undefined ? [] : [value];
+}
+
+export function readTag(reader: ByteReader): Tag {
+  const tag = reader.varint('a tag');
+  const number = Number(tag >> 3n);
+  if (number < 1 || number > 536_870_911) reader.fail(`there is no field ${number}: these bytes are no such message`);
+  return [number, Number(tag & 7n)];
+}

@@ -1,0 +1,135 @@
+import { expect, test } from 'vitest';
+import { seededRandom } from '../../../runtime/simulated/seeded-random.ts';
+import { parseJson } from '../../json/json-tree.ts';
+import { jsonOfValue } from '../value-json.ts';
+import { MessageTypes } from './message-types.ts';
+import { randomProto } from './proto.test-data.ts';
+import { ProtoReader } from './proto-reader.ts';
+import { protoWriter } from './proto-writer.ts';
+
+const head = 'syntax = "proto3"; package a; ';
+const write = (text: string, json: string): Uint8Array => {
+  const types = new MessageTypes(text, { isMainFirst: true });
+  return protoWriter(types, types.find(null))(parseJson(json));
+};
+const hexOf = (fields: string, json: string): string =>
+  Buffer.from(write(`${head} message M { ${fields} }`, json)).toString('hex');
+const readBack = (text: string, json: string): string => {
+  const types = new MessageTypes(text, { isMainFirst: true });
+  return jsonOfValue(new ProtoReader(types).read(write(text, json), 0, types.find(null)));
+};
+
+test('a value that was written is read back the same, whatever the schema', () => {
+  for (let seed = 1; seed <= 400; seed++) {
+    const { text, json } = randomProto(seededRandom('protobuf', seed));
+    expect(readBack(text, json), `seed ${seed}: ${text}`).toBe(json);
+  }
+});
+
+test.each([
+  [
+    'what is its type’s default is not written',
+    'int32 n = 1; string s = 2; bool b = 3;',
+    '{"n":0,"s":"","b":false}',
+    '',
+  ],
+  [
+    'but where the schema tells it from nothing',
+    'optional int32 n = 1; oneof o { bool b = 3; }',
+    '{"n":0,"b":false}',
+    '08001800',
+  ],
+  [
+    'lists of numbers are packed',
+    'repeated int32 n = 1; repeated int32 u = 2 [packed = false];',
+    '{"n":[1,300],"u":[1,2]}',
+    '0a0301ac0210011002',
+  ],
+  [
+    'fields go by number, and names may be those of JSON',
+    'string second_name = 2; int64 a = 1;',
+    '{"secondName":"x","a":"5"}',
+    '0805120178',
+  ],
+  ['null is nothing', 'int32 n = 1; google.protobuf.Timestamp t = 2;', '{"n":null,"t":null}', ''],
+  ['bytes are Base64, or hex', 'bytes a = 1; bytes b = 2;', '{"a":"_w==","b":"0xff"}', '0a01ff1201ff'],
+  ['enums by name or number', 'enum E { Z = 0; A = 1; } E a = 1; E b = 2;', '{"a":"A","b":7}', '08011007'],
+  ['a map', 'map<int32, string> m = 1;', '{"m":{"7":"x"}}', '0a050807120178'],
+])('%s', (_name, fields, json, hex) => {
+  expect(hexOf(fields, json)).toBe(hex);
+});
+
+test('well-known types are written as people write them', () => {
+  const fields = `google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2; google.protobuf.Struct more = 3;
+    google.protobuf.Int64Value big = 4; google.protobuf.Value any_json = 5; google.protobuf.Any any = 6;
+    google.type.Money price = 7; google.protobuf.Value nothing = 8; google.protobuf.Any span = 9;`;
+  const json =
+    '{"at":"1969-12-31T23:59:59.500Z","took":"-1.5s","more":{"a":null,"b":[1,{"c":true}]},"big":0,"any_json":["x"],' +
+    '"any":{"@type":"type.googleapis.com/a.N","n":3},"price":{"currency_code":"EUR","units":-5},"nothing":null,' +
+    '"span":{"@type":"type.googleapis.com/google.protobuf.Duration","value":"2s"}}';
+  expect(readBack(`${head} message M { ${fields} } message N { int32 n = 1; }`, json)).toBe(json);
+});
+
+test.each([
+  ['repeated N items = 1;', '{"items":[{},{"n":1.5}]}', 'items[1].n: a whole number is needed, not 1.5'],
+  ['repeated N items = 1;', '{"items":[{"m":1}]}', 'items[0]: a.M.N has no field "m". It has n'],
+  ['uint32 n = 1;', '{"n":-1}', 'n: -1 does not fit into uint32'],
+  [
+    'oneof way { string post = 1; string mail = 2; }',
+    '{"post":"x","mail":"y"}',
+    'only one of post and mail can be set: they are a oneof',
+  ],
+  [
+    'google.protobuf.Timestamp t = 1;',
+    '{"t":"2026-01-31"}',
+    't: a time like "2026-01-31T12:30:00Z" is needed, not "2026-01-31"',
+  ],
+  ['map<string, N> m = 1;', '{"m":{"x y":{"n":"a"}}}', 'm["x y"].n: a whole number is needed, not "a"'],
+  ['E e = 1;', '{"e":"B"}', 'e: one of Z, A is needed, not "B"'],
+])('%s refuses %s: %s', (fields, json, message) => {
+  const text = `${head} message M { ${fields} message N { int32 n = 1; } enum E { Z = 0; A = 1; } }`;
+  expect(() => write(text, json)).toThrow(message);
+});
+
+test('the paths of a mask have the names of JSON', () => {
+  const text = `${head} message M { google.protobuf.FieldMask changed = 1; }`;
+  expect(readBack(text, '{"changed":"user.displayName,photo"}')).toBe(
+    '{"changed":{"paths":["user.display_name","photo"]}}',
+  );
+});
+
+test('proto2 wants what is required, and writes defaults', () => {
+  const text = 'message M { required int32 n = 1; optional bool b = 2; repeated int32 r = 3; }';
+  expect(() => write(text, '{}')).toThrow('n: this field is required');
+  expect(Buffer.from(write(text, '{"n":0,"b":false,"r":[1]}')).toString('hex')).toBe('080010001801');
+});
+
+test('groups of proto2 are written between two tags, and read back', () => {
+  const text = `message M {
+    repeated group Result = 1 { required string url = 2; optional group Site = 5 { optional int32 rank = 1; } }
+    oneof way { group Post = 7 { optional int32 zip = 1; } string mail = 8; }
+    optional Result best = 9;
+  }`;
+  const json = '{"result":[{"url":"a","site":{"rank":1}},{"url":"b"}],"post":{"zip":5},"best":{"url":"c"}}';
+  expect(Buffer.from(write(text, json)).toString('hex')).toBe('0b1201612b08012c0c0b1201620c3b08053c4a03120163');
+  expect(readBack(text, json)).toBe(json);
+});
+
+test('a group that the schema does not know is shown by its number, and one that is cut off is no message', () => {
+  const types = new MessageTypes('message M { optional int32 n = 1; }');
+  const read = (hex: string) => jsonOfValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
+  expect(read('1b08051c0807')).toBe('{"unknown 3":[{"1":5}],"n":7}');
+  expect(() => read('1b0805')).toThrow('a tag');
+  expect(() => read('1b080524')).toThrow('wire type 4');
+});
+
+test('a file that is imported and not used does not take the place of the main one', () => {
+  const other = 'syntax = "proto3"; package b; message Unused { string s = 1; }';
+  const types = new MessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
+    isMainFirst: true,
+  });
+  expect(types.find(null).fullName).toBe('a.M');
+  expect(types.ownNames).toEqual(['a.M', 'a.M.In', 'a.M.In.Deep']);
+  expect(types.placesOf('a.M.In.Deep')).toEqual([0, 0, 0]);
+  expect(types.placesOf('b.Unused')).toBeNull();
+});

@@ -1,0 +1,298 @@
+// JSON as Protobuf's wire form, by the canonical mapping, and by what the reader shows: names as in the file, bytes as hex. Fields are
+// written by number, lowest first. Pure.
+
+import { bytesOfUtf8 } from '../../../core/bytes.ts';
+import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
+import { protobufBytes } from '../byte-text.ts';
+import { ByteWriter } from '../byte-writer.ts';
+import { wholeOf } from '../decimals.ts';
+import { durationOf, momentOf } from '../moments.ts';
+import { shown, ValuePlace } from '../value-problem.ts';
+import {
+  scalarWires,
+  type EnumType,
+  type MessageField,
+  type MessageType,
+  type MessageTypes,
+  type ScalarName,
+  type ValueType,
+} from './message-types.ts';
+import { groupWires } from './proto-guess.ts';
+import { hasOwnJson, wrappedScalar } from './proto-reader.ts';
+
+/** What it returns throws ValueProblem for a value that does not fit. */
+export function protoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
+  return (value) => new ProtoWriter(types).message(type, value);
+}
+
+const integerBits: ReadonlyMap<ScalarName, readonly [bits: number, isSigned: boolean]> = new Map([
+  ['int32', [32, true]],
+  ['sint32', [32, true]],
+  ['sfixed32', [32, true]],
+  ['uint32', [32, false]],
+  ['fixed32', [32, false]],
+  ['int64', [64, true]],
+  ['sint64', [64, true]],
+  ['sfixed64', [64, true]],
+  ['uint64', [64, false]],
+  ['fixed64', [64, false]],
+]);
+const perSecond = 1_000_000_000n;
+/** Years 1 to 9999, which is what a Timestamp can say. */
+const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
+
+class ProtoWriter {
+  readonly #types: MessageTypes;
+  readonly #place = new ValuePlace();
+
+  constructor(types: MessageTypes) {
+    this.#types = types;
+  }
+
+  message(type: MessageType, value: Json): Uint8Array<ArrayBuffer> {
+    const wellKnown = this.#wellKnown(type, value);
+    const fields = wellKnown ?? value;
+    if (!isObject(fields)) return this.#fail(`an object with the fields of ${type.fullName}`, value);
+    const out = new ByteWriter();
+    const given = this.#given(type, fields);
+    for (const field of type.fields.values()) {
+      const one = given.get(field);
+      const write = (): void => {
+        if (one !== undefined) this.#field(out, field, one.value);
+        else if (field.isRequired) this.#place.fail('this field is required');
+      };
+      // Who writes "1.5s" does not see the fields behind it.
+      if (wellKnown === null) this.#place.within(one?.name ?? field.name, write);
+      else write();
+    }
+    return out.written();
+  }
+
+  #fail(wanted: string, value: Json): never {
+    return this.#place.fail(`${wanted} is needed, not ${shown(value)}`);
+  }
+
+  /** By the name in the file or the one in JSON. null is the same as nothing, but where null is a value. */
+  #given(
+    type: MessageType,
+    value: JsonObject,
+  ): ReadonlyMap<MessageField, { readonly name: string; readonly value: Json }> {
+    const fields = [...type.fields.values()];
+    const given = new Map<MessageField, { readonly name: string; readonly value: Json }>();
+    const oneofs = new Map<string, string>();
+    for (const [name, each] of value) {
+      const field = fields.find((one) => one.name === name || one.jsonName === name);
+      if (field === undefined) {
+        const names = fields.map((one) => one.name).join(', ');
+        return this.#place.fail(`${type.fullName} has no field "${name}". It has ${names || 'none'}`);
+      }
+      if (given.has(field)) this.#place.fail(`${field.name} is there twice`);
+      if (each === null && !takesNull(field)) continue;
+      const other = field.oneof === null ? undefined : oneofs.get(field.oneof);
+      if (other !== undefined) this.#place.fail(`only one of ${other} and ${name} can be set: they are a oneof`);
+      if (field.oneof !== null) oneofs.set(field.oneof, name);
+      given.set(field, { name, value: each });
+    }
+    return given;
+  }
+
+  #field(out: ByteWriter, field: MessageField, value: Json): void {
+    const { number, type, mapKey } = field;
+    if (mapKey !== null) {
+      if (!isObject(value)) return this.#fail('an object', value);
+      for (const [key, each] of value) {
+        this.#place.within(key, () => {
+          const entry = new ByteWriter();
+          this.#tagged(entry, 1, { kind: 'scalar', name: mapKey }, keyOf(mapKey, key));
+          this.#tagged(entry, 2, type, each);
+          writeBytes(out, number, entry.written());
+        });
+      }
+      return;
+    }
+    if (!field.isRepeated) {
+      const start = out.length;
+      this.#single(out, field, value);
+      if (!field.hasPresence && this.#isDefault(type, value)) out.cutTo(start);
+      return;
+    }
+    if (!isArray(value)) return this.#fail('a list', value);
+    const packed = new ByteWriter();
+    for (const [index, item] of value.entries()) {
+      this.#place.within(index, () => {
+        if (field.isPacked) this.#value(packed, type, item);
+        else this.#single(out, field, item);
+      });
+    }
+    if (packed.length > 0) writeBytes(out, number, packed.written());
+  }
+
+  #single(out: ByteWriter, { number, type, isGroup }: MessageField, value: Json): void {
+    if (!isGroup || type.kind !== 'message') return this.#tagged(out, number, type, value);
+    out.varint(number * 8 + groupWires.start);
+    out.bytes(this.message(type, value));
+    out.varint(number * 8 + groupWires.end);
+  }
+
+  #isDefault(type: ValueType, value: Json): boolean {
+    if (type.kind === 'message') return false;
+    if (type.kind === 'enum') return this.#enumNumber(type, value) === 0n;
+    if (type.name === 'string' || type.name === 'bytes') return value === '' || value === '0x';
+    if (type.name === 'bool') return value === false;
+    const number = Number(value instanceof JsonNumber ? value.text : value);
+    return Object.is(number, 0) || (number === 0 && integerBits.has(type.name));
+  }
+
+  #tagged(out: ByteWriter, number: number, type: ValueType, value: Json): void {
+    const wire = type.kind === 'scalar' ? scalarWires[type.name] : type.kind === 'enum' ? 0 : 2;
+    out.varint(number * 8 + wire);
+    this.#value(out, type, value);
+  }
+
+  #value(out: ByteWriter, type: ValueType, value: Json): void {
+    if (type.kind === 'message') return writeLengthAndBytes(out, this.message(type, value));
+    if (type.kind === 'enum') return out.varint(this.#enumNumber(type, value));
+    switch (type.name) {
+      case 'string':
+        if (typeof value !== 'string') return this.#fail('a text in quotes', value);
+        return writeLengthAndBytes(out, bytesOfUtf8(value));
+      case 'bytes': {
+        const bytes = typeof value === 'string' ? protobufBytes(value) : null;
+        return writeLengthAndBytes(out, bytes ?? this.#fail('Base64, or 0x and pairs of hex digits,', value));
+      }
+      case 'bool':
+        return typeof value === 'boolean' ? out.byte(value ? 1 : 0) : this.#fail('true or false', value);
+      case 'float':
+        return out.float(this.#number(value, Math.fround));
+      case 'double':
+        return out.double(this.#number(value));
+      case 'sint32':
+      case 'sint64':
+        return out.zigzag(this.#integer(type.name, value));
+      case 'fixed32':
+      case 'sfixed32':
+        return out.fixed32(this.#integer(type.name, value));
+      case 'fixed64':
+      case 'sfixed64':
+        return out.fixed64(this.#integer(type.name, value));
+      default:
+        return out.varint(this.#integer(type.name, value));
+    }
+  }
+
+  /** The mapping has long numbers in quotes; both ways are taken for all. */
+  #integer(name: ScalarName, value: Json): bigint {
+    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
+    const whole = wholeOf(text) ?? this.#fail('a whole number', value);
+    const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
+    const fits = (isSigned ? BigInt.asIntN(bits, whole) : BigInt.asUintN(bits, whole)) === whole;
+    return fits ? whole : this.#place.fail(`${whole} does not fit into ${name}`);
+  }
+
+  #number(value: Json, rounded = (number: number) => number): number {
+    if (value === 'NaN' || value === 'Infinity' || value === '-Infinity') return Number(value);
+    const text = value instanceof JsonNumber ? value.text : typeof value === 'string' && value !== '' ? value : 'x';
+    const number = Number(text);
+    if (Number.isNaN(number)) return this.#fail('a number', value);
+    return Number.isFinite(rounded(number)) ? number : this.#place.fail(`${text} is too large`);
+  }
+
+  #enumNumber({ fullName, numbers }: EnumType, value: Json): bigint {
+    if (value === null && fullName === 'google.protobuf.NullValue') return 0n;
+    const named = typeof value === 'string' ? numbers.get(value) : undefined;
+    if (named !== undefined) return BigInt(named);
+    if (value instanceof JsonNumber) return this.#integer('int32', value);
+    return this.#fail(`one of ${[...numbers.keys()].join(', ')}`, value);
+  }
+
+  /** The fields behind what people write; null: it has no other form, or is given by its fields. */
+  #wellKnown(type: MessageType, value: Json): JsonObject | null {
+    if (!type.fullName.startsWith('google.protobuf.')) return null;
+    if (wrappedScalar(type.fullName) !== null) return new Map([['value', value]]);
+    switch (type.fullName) {
+      case 'google.protobuf.Timestamp':
+        return typeof value === 'string' ? this.#timestamp(value) : null;
+      case 'google.protobuf.Duration':
+        if (typeof value !== 'string') return null;
+        return secondsAndNanos(durationOf(value) ?? this.#fail('a length of time like "1.5s"', value));
+      case 'google.protobuf.FieldMask':
+        return typeof value === 'string' ? new Map([['paths', pathsOf(value)]]) : null;
+      case 'google.protobuf.Struct':
+        return isObject(value) ? new Map([['fields', value]]) : null;
+      case 'google.protobuf.ListValue':
+        return isArray(value) ? new Map([['values', value]]) : null;
+      case 'google.protobuf.Value':
+        return new Map([[valueField(value), value]]);
+      case 'google.protobuf.Any':
+        return isObject(value) && value.has('@type') ? this.#any(value) : null;
+      default:
+        return null;
+    }
+  }
+
+  #timestamp(text: string): JsonObject {
+    const moment = momentOf(text);
+    if (moment === null || moment.zone === null) return this.#fail('a time like "2026-01-31T12:30:00Z"', text);
+    const seconds = moment.nanoseconds / perSecond;
+    if (seconds < timestampMin || seconds > timestampMax) this.#place.fail('only years 1 to 9999 can be written');
+    return secondsAndNanos(moment.nanoseconds, true);
+  }
+
+  #any(value: JsonObject): JsonObject {
+    const url = value.get('@type');
+    const name = typeof url === 'string' ? url.slice(url.lastIndexOf('/') + 1) : '';
+    const type = this.#types.known(name) ?? this.#place.fail(`the schema has no message "${name}"`);
+    const inner = hasOwnJson(type)
+      ? (value.get('value') ?? null)
+      : new Map([...value].filter(([key]) => key !== '@type'));
+    const hex = Array.from(this.message(type, inner), (byte) => byte.toString(16).padStart(2, '0'));
+    return new Map<string, Json>([
+      ['type_url', url ?? ''],
+      ['value', `0x${hex.join('')}`],
+    ]);
+  }
+}
+
+/** In JSON they have the names of JSON: "user.displayName" is the field user.display_name. */
+function pathsOf(mask: string): readonly string[] {
+  const paths = mask.split(',').filter((path) => path !== '');
+  return paths.map((path) => path.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
+}
+
+function takesNull({ type }: MessageField): boolean {
+  const name = type.kind === 'scalar' ? '' : type.fullName;
+  return name === 'google.protobuf.Value' || name === 'google.protobuf.NullValue';
+}
+
+/** A map's keys are texts in JSON, whatever they are. */
+function keyOf(type: ScalarName, key: string): Json {
+  return type === 'bool' && (key === 'true' || key === 'false') ? key === 'true' : key;
+}
+
+function valueField(value: Json): string {
+  if (value === null) return 'null_value';
+  if (value instanceof JsonNumber) return 'number_value';
+  if (typeof value === 'string') return 'string_value';
+  if (typeof value === 'boolean') return 'bool_value';
+  return isArray(value) ? 'list_value' : 'struct_value';
+}
+
+/** `isMoment`: the nanoseconds count on from the second before. A length of time has the same sign in both. */
+function secondsAndNanos(nanoseconds: bigint, isMoment = false): JsonObject {
+  const rest = nanoseconds % perSecond;
+  const nanos = isMoment && rest < 0n ? rest + perSecond : rest;
+  return new Map([
+    ['seconds', new JsonNumber(((nanoseconds - nanos) / perSecond).toString())],
+    ['nanos', new JsonNumber(nanos.toString())],
+  ]);
+}
+
+function writeBytes(out: ByteWriter, number: number, bytes: Uint8Array): void {
+  out.varint(number * 8 + 2);
+  writeLengthAndBytes(out, bytes);
+}
+
+function writeLengthAndBytes(out: ByteWriter, bytes: Uint8Array): void {
+  out.varint(bytes.length);
+  out.bytes(bytes);
+}

@@ -1,0 +1,66 @@
+// Schemas as people copy them: the text itself, a registry's answer around it, or several one after another, where one
+// refers to the others. Pure.
+
+import { jsonExtent } from '../json/json-extent.ts';
+import { InvalidSchema } from './invalid-schema.ts';
+
+export type SchemaText = {
+  readonly text: string;
+  /** Names of the schemas that it refers to, as far as a registry told them. */
+  readonly references: readonly string[];
+};
+
+const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' };
+
+/** The schemas in a text, each without what a registry put around it. Throws InvalidSchema for those of another language. */
+export function schemaTexts(text: string, language: 'Avro' | 'Protobuf'): readonly SchemaText[] {
+  const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
+  return documents.map((document) => {
+    const { schema, references, language: own } = unwrapped(document);
+    if (own !== null && own !== language) throw new InvalidSchema(`this is a schema of ${own}: choose that language`);
+    return { text: schema, references };
+  });
+}
+
+function documentsOf(text: string): readonly string[] {
+  const documents: string[] = [];
+  for (let at = 0; ;) {
+    while (/[\s,;]/.test(text[at] ?? '')) at += 1;
+    if (at >= text.length) return documents;
+    const extent = jsonExtent(text, at, true);
+    // What is wrong with the rest is said by whoever reads it.
+    const end = typeof extent === 'object' ? extent.end : text.length;
+    documents.push(text.slice(at, end));
+    at = end;
+  }
+}
+
+type Unwrapped = { readonly schema: string; readonly references: readonly string[]; readonly language: string | null };
+
+function unwrapped(document: string): Unwrapped {
+  const plain: Unwrapped = { schema: document, references: [], language: null };
+  let value: unknown;
+  try {
+    value = JSON.parse(document);
+  } catch {
+    return plain;
+  }
+  // `jq .schema` leaves the schema as a text within quotes; the name of a type is one, too.
+  if (typeof value === 'string') return /[{[\s]/.test(value) ? { ...plain, schema: value } : plain;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return plain;
+  const { schema, schemaType, references } = value as Readonly<Record<string, unknown>>;
+  if (typeof schema !== 'string') return plain;
+  const names = Array.isArray(references) ? references.map((each) => String((each as { name?: unknown }).name)) : [];
+  return { schema, references: names, language: registryTypes[String(schemaType ?? 'AVRO')] ?? null };
+}
+
+/** Adds to the problem of a schema what else has to be pasted. */
+export function withReferences<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
+  try {
+    return compile();
+  } catch (error) {
+    const missing = texts.flatMap(({ references }) => references);
+    if (!(error instanceof InvalidSchema) || missing.length === 0) throw error;
+    throw new InvalidSchema(`${error.message}; the schema refers to ${missing.join(', ')}: paste it, too`);
+  }
+}

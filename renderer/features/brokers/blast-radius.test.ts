@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import type { BrokerView, GroupView, QuorumView } from '../../../main/contract/views.ts';
+import { blastRadius } from './blast-radius.ts';
+import { type ClusterModel, modelOf } from '../../state/cluster-model.ts';
+import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+
+const broker = (id: number, process: BrokerView['process'] = 'running') =>
+  ({ id, process, registration: 'active' }) as BrokerView;
+const node = (id: number): QuorumView['nodes'][number] => ({
+  id,
+  role: 'follower',
+  epoch: 1,
+  votedFor: null,
+  logEndOffset: 1,
+  deadlineInMs: null,
+});
+
+function cluster(brokers: readonly BrokerView[]): ClusterModel {
+  return modelOf(
+    aView({
+      brokers,
+      quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
+      partitions: [
+        aPartition('orders', 0, { leader: 1, inSyncReplicas: [1, 2, 3], highWatermark: 100, logEndOffset: 107 }),
+        aPartition('orders', 1, { leader: 2, inSyncReplicas: [1, 2, 3] }),
+        aPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+        aPartition('orders', 3, { leader: 3, inSyncReplicas: [2, 3] }),
+      ],
+      groups: [{ groupId: 'billing', coordinator: 1, partitions: [], members: [] } as unknown as GroupView],
+    }),
+  );
+}
+
+test('what a broker leads moves or has no leader, what it follows shrinks, with what only it has', () => {
+  expect(blastRadius(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
+    moved: 1,
+    leaderless: 1,
+    shrunk: 2,
+    uncommitted: 7,
+    groups: 1,
+    isController: true,
+    losesMajority: false,
+  });
+});
+
+test('with one voter down already, the next one takes the majority', () => {
+  const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
+  expect(blastRadius(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
+});
+
+test('a majority is one of all voters, also of those that are dead and report nothing', () => {
+  const brokers = [broker(1), broker(2), broker(3), broker(4, 'killed'), broker(5, 'killed')];
+  const added = { ...broker(6), isAdded: true };
+  const voting = [1, 2, 3].map(node);
+  const of = (...all: BrokerView[]): ClusterModel =>
+    modelOf(aView({ brokers: all, quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: voting } }));
+  expect(blastRadius(of(...brokers), 3)).toMatchObject({ losesMajority: true });
+  expect(blastRadius(of(...brokers, added), 6)).toMatchObject({ losesMajority: false });
+  expect(blastRadius(of(broker(1), broker(2), broker(3), added), 3)).toMatchObject({ losesMajority: false });
+});
+
+test('of one that is down nothing more would follow', () => {
+  expect(blastRadius(cluster([broker(1), broker(2, 'killed'), broker(3)]), 2)).toBeNull();
+});

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import type { BlastRadius } from './blast-radius.ts';
+import { blastSentences } from './blast-sentences.ts';
+
+const nothing: BlastRadius = {
+  moved: 0,
+  leaderless: 0,
+  shrunk: 0,
+  uncommitted: 0,
+  groups: 0,
+  isController: false,
+  losesMajority: false,
+};
+
+test('only what would happen is said, the worst first', () => {
+  expect(blastSentences(nothing)).toEqual(['No effect on other brokers or clients.']);
+  expect(blastSentences({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
+    'The active controller: another one is elected.',
+    '1 partition without a leader: no other replica is in sync.',
+    '1,200 partitions get another leader.',
+  ]);
+});
+
+test('one of anything is one', () => {
+  expect(blastSentences({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
+    '1 partition gets another leader.',
+    '1 record not replicated yet: those of acks=1 would be lost.',
+    '1 group needs a new coordinator.',
+  ]);
+});
+
+test('without a majority nothing is promised to move', () => {
+  const said = blastSentences({ ...nothing, moved: 3, isController: true, losesMajority: true });
+  expect(said[0]).toContain('lose its majority');
+  expect(said.join(' ')).not.toContain('another');
+});

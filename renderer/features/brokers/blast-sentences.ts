@@ -1,0 +1,21 @@
+// What would follow if a broker went, in words; the worst first.
+
+import type { BlastRadius } from './blast-radius.ts';
+import { plural } from '../../text/format.ts';
+
+export function blastSentences(radius: BlastRadius): readonly string[] {
+  const { moved, leaderless, shrunk, uncommitted, groups, isController, losesMajority } = radius;
+  const lines = [
+    losesMajority
+      ? 'The quorum would lose its majority: no controller, no elections.'
+      : isController && 'The active controller: another one is elected.',
+    leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no other replica is in sync.`,
+    moved > 0 && !losesMajority && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
+    moved > 0 && losesMajority && `${plural(moved, 'partition keeps', 'partitions keep')} a dead leader.`,
+    shrunk > 0 && `${plural(shrunk, 'partition')} with a replica less in sync.`,
+    uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those of acks=1 would be lost.`,
+    groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,
+  ];
+  const said = lines.filter((line) => line !== false);
+  return said.length === 0 ? ['No effect on other brokers or clients.'] : said;
+}

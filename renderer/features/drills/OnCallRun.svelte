@@ -1,0 +1,214 @@
+<!-- The incident for who is on call: what the clients say of themselves, and what one says and has done about it. Nothing
+     here knows more than the applications' own monitoring would. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { DrillProgress } from '../../../main/contract/drill-views.ts';
+  import { causes, choiceText, type OnCallView, repairs } from '../../../main/contract/incident-views.ts';
+  import { getPage } from '../../state/context.ts';
+  import { formatDuration } from '../../text/format.ts';
+  import { formatWatch, repeatedText } from '../incidents/incident-words.ts';
+  import Button from '../../ui/Button.svelte';
+  import EmptyState from '../../ui/EmptyState.svelte';
+  import PageHead from '../../ui/PageHead.svelte';
+  import PanelHead from '../../ui/PanelHead.svelte';
+  import Narrator from './Narrator.svelte';
+  import RunCharts from './RunCharts.svelte';
+  import ChoiceForm from '../incidents/ChoiceForm.svelte';
+
+  const { run, onCall }: { run: DrillProgress; onCall: OnCallView } = $props();
+  const { actions, router } = getPage();
+
+  const shownMs = 180_000;
+  const linesMax = 60;
+  const isBusy = $derived(onCall.isClosed || run.state !== 'running');
+  /** Charts are drawn anew twice a second, not with every push. */
+  const beat = $derived(Math.floor(run.elapsedMs / 500));
+  /** They show the last minutes; older ones slide out at the left. */
+  const charts = $derived.by(() => {
+    void beat;
+    const { elapsedMs, samples } = untrack(() => run);
+    const fromMs = Math.max(0, elapsedMs - shownMs);
+    const shown = samples.filter(({ atMs }) => atMs >= fromMs);
+    return {
+      samples: shown.map((sample) => ({ ...sample, atMs: sample.atMs - fromMs })),
+      toMs: Math.min(elapsedMs, shownMs),
+    };
+  });
+  const said = $derived(
+    run.marks
+      .filter(({ client }) => client !== 'on call')
+      .slice(-linesMax)
+      .reverse(),
+  );
+  const log = $derived(
+    [
+      ...(onCall.noticedAtMs === null ? [] : [{ atMs: onCall.noticedAtMs, text: 'Report a problem' }]),
+      ...onCall.diagnoses.map(({ atMs, cause, place }) => ({ atMs, text: choiceText(causes[cause], [place]) })),
+      ...onCall.repairs.map(({ atMs, repair, place, refusal }) => {
+        const text = choiceText(repairs[repair], [place]);
+        return { atMs, text: refusal === null ? text : `${text}. Failed: ${refusal}` };
+      }),
+    ].sort((a, b) => a.atMs - b.atMs),
+  );
+  const diagnosis = $derived(onCall.diagnoses.at(-1));
+  let repairing = $state(false);
+
+  $effect(() => {
+    if (run.isOver) router.go('drills', ['runs', run.runId]);
+  });
+
+  const close = (): void => void actions.closeIncident();
+  async function repair(kind: keyof typeof repairs, place: string): Promise<void> {
+    repairing = true;
+    await actions.haveRepaired(kind, place);
+    repairing = false;
+  }
+</script>
+
+<PageHead title="On call" crumbs={[{ label: 'Drills', href: router.href('drills') }]}>
+  {#snippet facts()}<span>for {formatWatch(run.elapsedMs)}</span>{/snippet}
+  {#snippet actions()}
+    <Button look="primary" disabled={isBusy} tip="Ends the incident, fixed or not, and shows its cause" onclick={close}
+      >Close the incident</Button
+    >
+  {/snippet}
+</PageHead>
+<Narrator>
+  {#if onCall.isClosed || run.state === 'settling'}Closed. Everything is healed and read back; then you are told what it
+    was.
+  {:else if run.state === 'preparing'}The topics are made and the clients begin.
+  {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
+    not yet.
+  {:else if diagnosis === undefined}You noticed something. Look around on all screens: what is the cause?
+  {:else}Your diagnosis: {choiceText(causes[diagnosis.cause], [diagnosis.place])}. The report shows whether it is right.{/if}
+</Narrator>
+<div class="body">
+  <div class="desk">
+    <section aria-label="Notice">
+      <Button disabled={isBusy || onCall.noticedAtMs !== null} onclick={() => void actions.notice()}
+        >Something is wrong</Button
+      >
+    </section>
+    <section aria-label="Diagnosis">
+      <ChoiceForm
+        what="What is the cause?"
+        where="Where?"
+        choices={causes}
+        places={onCall.places}
+        button="Submit diagnosis"
+        disabled={isBusy}
+        onchoose={(cause, place) => actions.diagnose(cause, place)}
+      />
+    </section>
+    <section aria-label="Repairs">
+      <ChoiceForm
+        what="Repairs by others"
+        where="Where?"
+        choices={repairs}
+        places={onCall.places}
+        button={repairing ? 'Being done' : 'Request repair'}
+        disabled={isBusy || repairing}
+        onchoose={repair}
+      />
+      <p class="note">You fix topics, quotas, transactions and brokers yourself, on their screens.</p>
+    </section>
+    {#if log.length > 0}
+      <section aria-label="What you did">
+        <h2>What you did</h2>
+        <ol>
+          {#each log as { atMs, text }, index (index)}<li><b>{formatDuration(atMs)}</b><span>{text}</span></li>{/each}
+        </ol>
+      </section>
+    {/if}
+  </div>
+  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="clients" tabindex="0" role="region" aria-label="The clients">
+    <RunCharts {...charts} />
+    <section aria-label="What the clients log">
+      <PanelHead title="What the clients log" meta="newest first" />
+      {#if said.length === 0}<EmptyState title="Nothing yet">Errors, retries and rebalances of the clients.</EmptyState>
+      {:else}
+        <ol class="lines">
+          {#each said as mark (`${mark.client}/${mark.atMs}/${mark.text}`)}
+            <li>
+              <b>{formatDuration(mark.atMs)}</b>
+              <span
+                ><span class={mark.kind}>{mark.client} {mark.text}</span><span class="often"
+                  >{repeatedText(mark, run.elapsedMs)}</span
+                ></span
+              >
+            </li>
+          {/each}
+        </ol>
+      {/if}
+    </section>
+  </div>
+</div>
+
+<style>
+  .body {
+    display: grid;
+    grid-template-columns: minmax(300px, 380px) minmax(0, 1fr);
+    flex: 1;
+    min-height: 0;
+    background: var(--surface-1);
+  }
+  .desk {
+    overflow: auto;
+    border-right: 1px solid var(--line);
+  }
+  .desk section {
+    padding: 12px 16px;
+    border-bottom: 1px solid var(--line);
+  }
+  .clients {
+    overflow: auto;
+    padding-top: 8px;
+  }
+  h2 {
+    font-size: var(--size-table);
+    line-height: 16px;
+    font-weight: 600;
+  }
+  .note {
+    margin-top: 8px;
+    font-size: var(--size-table);
+    line-height: 16px;
+    color: var(--text-2);
+  }
+  ol {
+    margin-top: 4px;
+    font-size: var(--size-table);
+    line-height: 18px;
+  }
+  .lines {
+    padding: 4px 16px 16px;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 56px minmax(0, 1fr);
+    gap: 4px;
+  }
+  .lines .failed,
+  .lines .error,
+  .lines .crashed {
+    color: var(--lost-text);
+  }
+  .lines .recovered {
+    color: var(--ok-text);
+  }
+  .often {
+    margin-left: 8px;
+    color: var(--text-3);
+    font-variant-numeric: tabular-nums;
+  }
+  .clients:focus-visible {
+    outline-offset: -2px;
+  }
+  b {
+    font-weight: 500;
+    color: var(--text-3);
+    font-variant-numeric: tabular-nums;
+  }
+</style>

@@ -1,0 +1,14 @@
+// The words of the Drills screen: states, levels.
+
+import type { RunState } from '../../../main/contract/drill-views.ts';
+
+export const stateWords: Readonly<Record<RunState, string>> = {
+  preparing: 'Preparing',
+  running: 'Running',
+  settling: 'Reading the log',
+  passed: 'Passed',
+  failed: 'Failed',
+  aborted: 'Stopped',
+};
+
+export const levelWords = { first: 'Start here', basic: 'Basic', advanced: 'Advanced' } as const;

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import type { BrokerView, ClusterView } from '../../../main/contract/views.ts';
+import { modelOf } from '../../state/cluster-model.ts';
+import { clusterStanding } from '../../state/cluster-standing.ts';
+import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { headlineOf } from './headline.ts';
+
+const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
+  ...{ id, pid: id, host: 'h', port: 1, controllerPort: null, metricsPort: null, logDir: '/tmp', rack: null },
+  ...{ process: 'running', registration: 'active', isController: id === 1, brokerEpoch: 1, residentBytes: 1 },
+  ...{ cpuShare: 0, bytesInPerSecond: 0, bytesOutPerSecond: 0, messagesInPerSecond: 0, leaderCount: 0 },
+  ...{ replicaCount: 0, startedWallMs: 0, problem: null },
+  ...changes,
+});
+const brokers = [broker(1), broker(2), broker(3)];
+const said = (changes: Partial<ClusterView> = {}, carriedOnMs = 0) =>
+  headlineOf(modelOf(aView({ brokers, ...changes })), carriedOnMs);
+
+test('the headline is how the cluster stands now, whatever happened before', () => {
+  expect(said()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
+  const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
+  const short = [aPartition('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
+  expect(said({ brokers: killed, partitions: short })).toEqual({
+    sentence: 'Broker 1 is down (killed). 1 partition has fewer in-sync replicas than configured.',
+    tone: 'warn',
+  });
+  expect(said({ partitions: [aPartition('orders', 0, { leader: -1 })] })).toMatchObject({
+    sentence: '1 partition without a leader: no reads, no writes.',
+    tone: 'bad',
+  });
+});
+
+test('it is not green while a producer is blocked', () => {
+  const refusing = [aPartition('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
+  expect(said({ partitions: refusing })).toEqual({
+    sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
+    tone: 'bad',
+  });
+  expect(clusterStanding(modelOf(aView({ brokers, partitions: refusing })))).toBe('unavailable');
+  const workload = { ...aView().workload, running: true, unavailableForMs: 900 };
+  expect(said({ workload })).toMatchObject({ tone: 'good' });
+  expect(said({ workload }, 2300)).toEqual({
+    sentence: 'The workload has written nothing for 3.2 s.',
+    tone: 'bad',
+    // Nobody wants to hear every tenth of a second.
+    spoken: 'The workload can’t write.',
+  });
+});
+
+test('an external cluster of which no broker answers is unreachable, not ready', () => {
+  const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
+  const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
+  expect(clusterStanding(modelOf(aView({ brokers: gone, external })))).toBe('unreachable');
+  expect(said({ brokers: gone, external })).toMatchObject({ tone: 'bad' });
+  expect(clusterStanding(modelOf(aView({ brokers: [...gone.slice(1), broker(1)], external })))).toBe('degraded');
+});

@@ -1,0 +1,96 @@
+// The state of the cluster in one sentence, the most serious problem first. Pure.
+
+import { isUp } from '../../../main/contract/broker-standing.ts';
+import type { BrokerView } from '../../../main/contract/views.ts';
+import type { Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
+import { formatDuration, listed, plural } from '../../text/format.ts';
+import { isUnreachable, lacksController } from '../../state/cluster-standing.ts';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+import { moveProgress, moveText } from '../topics/partition-moves.ts';
+import { type BrokerStanding, standingOf, summarise, type TopicSummary } from '../../state/matrix-rows.ts';
+
+export type Headline = {
+  readonly sentence: string;
+  readonly tone: Tone;
+  /** For screen readers, where the sentence has a figure that runs: they would read out each of its values. */
+  readonly spoken?: string;
+};
+
+/** A write that takes longer is news; a shorter pause is a busy machine. */
+const blockedFromMs = 1000;
+
+const standings: Readonly<Record<BrokerStanding, string>> = {
+  starting: 'is starting',
+  fenced: 'is fenced',
+  active: 'is up',
+  frozen: 'is frozen',
+  stopping: 'is shutting down',
+  stopped: 'is stopped',
+  killed: 'is down (killed)',
+  crashed: 'is down (crashed)',
+  absent: 'is gone',
+  unreachable: 'does not answer',
+};
+
+/** `carriedOnMs`: since the engine last reported. */
+export function headlineOf(model: ClusterModel, carriedOnMs: number): Headline {
+  const { facts, brokers } = model;
+  if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');
+  if (facts.state === 'starting') return { sentence: 'The cluster is starting.', tone: 'plain' };
+  if (facts.state === 'stopping') return { sentence: 'The cluster is shutting down.', tone: 'plain' };
+  if (facts.state === 'failed') return bad('The cluster is not running.');
+  const { offline, underReplicated, refusing } = countPartitions(model);
+  const down = brokers.filter((broker) => !isUp(broker));
+  const who = down.length === 0 ? '' : ` ${brokersText(down)}`;
+  if (offline > 0) return bad(`${plural(offline, 'partition')} without a leader: no reads, no writes.${who}`);
+  if (refusing > 0) {
+    const them = `${plural(refusing, 'partition')} ${refusing === 1 ? 'refuses' : 'refuse'} writes with acks=all`;
+    return bad(`${them}: fewer replicas are in sync than min.insync.replicas.${who}`);
+  }
+  const { unavailableForMs } = facts.workload;
+  const blockedMs = unavailableForMs === null ? 0 : unavailableForMs + carriedOnMs;
+  if (blockedMs >= blockedFromMs)
+    return {
+      ...bad(`The workload has written nothing for ${formatDuration(blockedMs)}.${who}`),
+      spoken: `The workload can’t write.${who}`,
+    };
+  if (lacksController(facts)) {
+    return bad(`No active controller: nothing can be created, changed or elected.${who}`);
+  }
+  const short = `${plural(underReplicated, 'partition')} ${underReplicated === 1 ? 'has' : 'have'} fewer in-sync replicas than configured.`;
+  if (down.length > 0) return warn(`${brokersText(down)}${underReplicated > 0 ? ` ${short}` : ''}`);
+  if (underReplicated > 0) return warn(short);
+  const moves = moveProgress([...model.partitions.values()].filter((list) => summarise(list).moving > 0).flat());
+  if (moves.partitions > 0) {
+    const spoken = 'All brokers are up. Partitions are moving.';
+    return { sentence: `All brokers are up. ${moveText(moves)}.`, tone: 'good', spoken };
+  }
+  const all = brokers.length === 1 ? 'The broker is' : `All ${brokers.length} brokers are`;
+  return { sentence: `${all} up, and every replica is in sync.`, tone: 'good' };
+}
+
+function bad(sentence: string): Headline {
+  return { sentence, tone: 'bad' };
+}
+
+function warn(sentence: string): Headline {
+  return { sentence, tone: 'warn' };
+}
+
+function brokersText(brokers: readonly BrokerView[]): string {
+  return `${listed(brokers.map((broker) => `broker ${broker.id} ${standings[standingOf(broker)]}`))}.`.replace(
+    /^b/,
+    'B',
+  );
+}
+
+function countPartitions({ partitions }: ClusterModel): Pick<TopicSummary, 'offline' | 'underReplicated' | 'refusing'> {
+  const sum = { offline: 0, underReplicated: 0, refusing: 0 };
+  for (const list of partitions.values()) {
+    const { offline, underReplicated, refusing } = summarise(list);
+    sum.offline += offline;
+    sum.underReplicated += underReplicated;
+    sum.refusing += refusing;
+  }
+  return sum;
+}

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest';
+import { clearLink } from '../../../main/core/link-conditions.ts';
+import type { BrokerView } from '../../../main/contract/views.ts';
+import { modelOf } from '../../state/cluster-model.ts';
+import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { networkOutlook } from './network-outlook.ts';
+import { linkKey, type LinkDraft } from './network-plan.ts';
+import { networkPresets } from './network-presets.ts';
+
+const broker = (id: number) => ({ id, process: 'running', registration: 'active', leaderCount: 4 - id }) as BrokerView;
+const node = (id: number) => ({ id, role: 'follower', epoch: 1, votedFor: null, logEndOffset: 1, deadlineInMs: null });
+const model = modelOf(
+  aView({
+    brokers: [1, 2, 3].map(broker),
+    quorum: { leaderId: 1, epoch: 1, highWatermark: 1, nodes: [1, 2, 3].map(node) },
+    partitions: [
+      aPartition('orders', 0, { leader: 1 }),
+      aPartition('orders', 1, { leader: 2 }),
+      aPartition('orders', 2, { leader: 1, inSyncReplicas: [1] }),
+    ],
+  }),
+);
+const outlook = (draft: LinkDraft) => networkOutlook(model, (link) => draft.get(linkKey(link)) ?? clearLink, 2);
+function preset(label: string): LinkDraft {
+  const found = networkPresets(model).find((each) => each.label === label);
+  if (found === undefined) throw new Error(`no preset ${label}`);
+  return found.draft;
+}
+
+test('all is well where everybody reaches everybody', () => {
+  expect(outlook(new Map())).toMatchObject({
+    controllers: [1, 2, 3],
+    keepsController: true,
+    fenced: [],
+    moved: 0,
+    leaderless: 0,
+    stuck: 0,
+    unreachable: 0,
+  });
+});
+
+test('an added broker has no vote, and a dead voter still counts', () => {
+  const killed = { ...broker(5), process: 'killed' } as BrokerView;
+  const added = { ...broker(6), isAdded: true };
+  const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
+  const quorum = { leaderId: 1, epoch: 1, highWatermark: 1, nodes };
+  const cut = (...ends: number[]): LinkDraft =>
+    new Map(ends.map((to) => [linkKey({ from: 1, to }), { ...clearLink, isCut: true }] as const));
+  const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
+    networkOutlook(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? clearLink, 2).controllers;
+  expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
+  // Three of five are a majority only together.
+  expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
+});
+
+test('an isolated controller is replaced, is fenced, and its partitions move where somebody is in sync', () => {
+  expect(outlook(preset('Isolate the controller'))).toMatchObject({
+    controllers: [2, 3],
+    keepsController: false,
+    fenced: [1],
+    moved: 1,
+    leaderless: 1,
+    belowMinInSync: 0,
+  });
+});
+
+test('a controller that is only unheard loses its majority as well: questions need answers', () => {
+  expect(outlook(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
+});
+
+test('with nobody in the majority nothing is decided, and acks=all waits', () => {
+  const cut = { ...clearLink, isCut: true };
+  const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
+  expect(outlook(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
+});
+
+test('a leader that clients do not reach is nobody’s business but theirs', () => {
+  const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...clearLink, isCut: true }]]);
+  expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
+});
+
+test('slow links make acks=all as slow as the way there and back', () => {
+  expect(outlook(preset('Slow between brokers')).addedMs).toBe(200);
+});

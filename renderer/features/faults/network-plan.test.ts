@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { clearLink, linkCondition, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
+import { conditionOf, type Link, linkKey, linksOf, planFaults } from './network-plan.ts';
+
+const ids = [1, 2, 3];
+const cut: LinkCondition = { ...clearLink, isCut: true };
+const active = (...faults: Fault[]): ActiveFault[] =>
+  faults.map((fault, index) => ({ id: `fault-${index + 1}`, fault, sinceWallMs: 0, sinceMonotonicMs: 0 }));
+const draft = (...links: readonly (readonly [Link['from'], Link['to'], LinkCondition])[]) =>
+  new Map(links.map(([from, to, condition]) => [linkKey({ from, to }), condition]));
+
+/** What every link is like after the plan was carried out. */
+function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
+  const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
+  return new Map(linksOf(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
+}
+
+test('both directions of a link are one fault, one direction is one, clients are the broker’s', () => {
+  expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
+    clear: [],
+    add: [
+      { kind: 'cut', brokerId: 1, peer: 2, direction: 'both' },
+      { kind: 'cut', brokerId: 3, peer: 1, direction: 'out' },
+      { kind: 'cut', brokerId: 2, peer: 'clients', direction: 'in' },
+    ],
+  });
+});
+
+test('mending one link of a broker that is cut off from all leaves the others cut', () => {
+  const faults = active(
+    { kind: 'cut', brokerId: 1, peer: 'everyone', direction: 'both' },
+    { kind: 'delay', brokerId: 2, peer: 3, direction: 'both', delayMs: 50, jitterMs: 0 },
+  );
+  const wanted = draft([1, 2, clearLink], [2, 1, clearLink]);
+  const plan = planFaults(faults, wanted, ids);
+  expect(plan.clear).toEqual(['fault-1']);
+  const links = after(faults, plan);
+  for (const link of linksOf(ids)) expect(links.get(linkKey(link))).toEqual(conditionOf(faults, wanted, link));
+});
+
+test('all that can be wrong with a link at once is laid on it', () => {
+  const bad: LinkCondition = {
+    isCut: false,
+    delayMs: 20,
+    jitterMs: 5,
+    loss: 0.25,
+    bytesPerSecond: 1000,
+    flapping: [{ everyMs: 500, sinceMonotonicMs: 0 }],
+  };
+  const plan = planFaults([], draft([1, 3, bad]), ids);
+  expect(after([], plan).get('1 3')).toEqual(bad);
+  expect(after([], plan).get('3 1')).toEqual(clearLink);
+});
+
+test('a draft of what is so already changes nothing', () => {
+  const faults = active({ kind: 'cut', brokerId: 1, peer: 2, direction: 'out' });
+  expect(planFaults(faults, draft([1, 2, cut], [2, 1, clearLink]), ids)).toEqual({ clear: [], add: [] });
+});

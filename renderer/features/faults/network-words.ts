@@ -1,0 +1,40 @@
+// A link's condition in a cell, and what would follow from a network in sentences; the worst first.
+
+import { cellText } from '../../../main/core/fault-text.ts';
+import { faultsOn, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import type { NetworkOutlook } from './network-outlook.ts';
+import type { Link } from './network-plan.ts';
+import { formatDuration, listed, plural } from '../../text/format.ts';
+
+export function endName(end: Link['from']): string {
+  return end === 'clients' ? 'clients' : `broker ${end}`;
+}
+
+/** Empty: the link is well. */
+export function conditionText(link: LinkCondition): string {
+  const faults = link.isCut ? [{ kind: 'cut' } as const] : faultsOn(link);
+  return faults.map(cellText).join(' ');
+}
+
+export function outlookSentences(outlook: NetworkOutlook, minInSync: number): readonly string[] {
+  const { controllers, keepsController, fenced, moved, leaderless, belowMinInSync, stuck, unreachable, addedMs } =
+    outlook;
+  const lines = [
+    controllers.length === 0
+      ? 'No broker reaches a majority of the voters: no controller, no elections, no new topics.'
+      : !keepsController &&
+        `The controller loses its majority: ${listed(controllers.map((id) => `broker ${id}`))} can be elected.`,
+    leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no replica in sync can be reached.`,
+    stuck > 0 &&
+      `${plural(stuck, 'partition')} with replicas that can’t be removed from the ISR: acks=all waits and times out.`,
+    belowMinInSync > 0 &&
+      `${plural(belowMinInSync, 'partition')} below min.insync.replicas (${minInSync}): acks=all writes are rejected.`,
+    fenced.length > 0 &&
+      `The controller gets no heartbeats from ${listed(fenced.map((id) => `broker ${id}`))}: fenced when the session ends.`,
+    moved > 0 && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
+    unreachable > 0 &&
+      `${plural(unreachable, 'partition')} with a leader that clients can’t reach: no election follows, and writes fail.`,
+    addedMs > 0 && `acks=all takes up to ${formatDuration(addedMs)} longer.`,
+  ];
+  return lines.filter((line) => line !== false);
+}

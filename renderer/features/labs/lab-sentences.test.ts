@@ -1,0 +1,66 @@
+import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
+import { expect, test } from 'vitest';
+import { loadOf, plainCure } from '../../../main/rehearsal/labs/models/key-load.ts';
+import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { loadSentence, plainCureSentence, priceOf, runSentence } from './lab-sentences.ts';
+
+const setup: KeyLabSetup = {
+  stream: { kind: 'list', list: [{ key: 'shoes', weight: 1 }] },
+  perSecond: 400,
+  recordBytes: 100,
+  workMs: 5,
+  layout: { partitions: 2, members: 2, keying: { kind: 'plain' } },
+};
+const keys = keysOf(setup.stream);
+
+test('who is asked for too much falls behind by what it can not do', () => {
+  // 400 a second at 5 ms each are two seconds of work; one consumer does 200.
+  expect(loadSentence(setup, loadOf(setup, keys))).toMatch(
+    /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
+  );
+  const calm = { ...setup, workMs: 1 };
+  expect(loadSentence(calm, loadOf(calm, keys))).toBe(
+    'No consumer is busy for more than 40 % of its time: lag stays near zero.',
+  );
+});
+
+test('every cure has its price', () => {
+  const { layout } = setup;
+  expect(priceOf(setup, keys, layout)).toBeNull();
+  expect(priceOf(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
+    'Records without a key have no order',
+  );
+  expect(priceOf(setup, keys, { ...layout, keying: { kind: 'composite', suffixes: 4 } })).toMatch(
+    /^Records of shoes keep their order by composite key only\. At the switch new records are read before the backlog\./,
+  );
+  expect(priceOf(setup, keys, { ...layout, members: 3 })).toBe(
+    '1 consumer will idle: in a consumer group a partition has one consumer.',
+  );
+});
+
+test('more consumers come before split keys, where one partition is not too much for one of them', () => {
+  const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
+  const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
+  const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
+  const cure = plainCure(blackFriday, keysOf(blackFriday.stream), layout, 12);
+  expect(cure && plainCureSentence(cure)).toBe(
+    'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
+  );
+  // One key with two seconds of work a second is too much for any consumer.
+  expect(plainCure(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
+});
+
+test('a run says whether the lag drained, and not that nothing did', () => {
+  const run: KeyLabRunView = {
+    ...{ state: 'running', topic: 'lab', setup, layout: setup.layout, elapsedMs: 9000, acknowledged: 9, failed: 0 },
+    ...{ partitions: [], members: [], maxLag: 2100, changes: [], samples: [], problem: null },
+  };
+  const after = (lag: number, drainedMs: number | null): string =>
+    runSentence({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });
+  expect(runSentence(run)).toContain('Watch the lag');
+  expect(after(2000, null)).toContain('Lag was 2,000 records when the fix was applied; not drained yet');
+  expect(after(2000, 12_300)).toContain('drained in 12.3 s');
+  expect(after(100, null)).toBe(
+    'There was hardly any lag when the fix was applied. The lag reached 2,100 records at most.',
+  );
+});

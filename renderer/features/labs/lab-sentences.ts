@@ -1,0 +1,78 @@
+// Sentences of the key-skew lab: about a load, about the cost of a fix, and about a run.
+
+import type { KeyLabRunView, KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
+import { type KeyLoad, movedKeys, type PlainCure, sentKeys } from '../../../main/rehearsal/labs/models/key-load.ts';
+import type { HashedKey } from '../../../main/rehearsal/labs/models/key-stream.ts';
+import { formatCount, formatDuration, formatPercent, listed, plural } from '../../text/format.ts';
+
+const namedMax = 3;
+
+/** Who is asked for too much, and how fast that grows. */
+export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): string {
+  const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
+    member: 0,
+    utilisation: 0,
+    share: 0,
+  });
+  const all = members.reduce((sum, { utilisation }) => sum + utilisation, 0);
+  if (busiest.utilisation <= 1)
+    return `No consumer is busy for more than ${formatPercent(busiest.utilisation)} of its time: lag stays near zero.`;
+  const behind = Math.round(busiest.share * perSecond * (1 - 1 / busiest.utilisation));
+  const falls = `worker-${busiest.member + 1} needs ${formatPercent(busiest.utilisation)} of its time and falls behind by ${plural(behind, 'record')} per second`;
+  if (all >= members.length) return `${falls}; all of them together are too slow.`;
+  return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
+}
+
+/** What a layout costs that another one does not; null: nothing. */
+export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): string | null {
+  const before = setup.layout;
+  const sentences: string[] = [];
+  if (layout.keying.kind === 'none')
+    return 'Records without a key have no order. They fill one partition after another, batch by batch.';
+  if (layout.partitions !== before.partitions) sentences.push(moveSentence(keys, before.partitions, layout.partitions));
+  if (layout.keying.kind === 'composite') {
+    const split = new Set(sentKeys(setup, keys, layout).flatMap(({ key, of }) => (key === of ? [] : [of])));
+    const names = [...split].slice(0, namedMax);
+    const more = split.size - names.length;
+    sentences.push(
+      split.size === 0
+        ? 'No key is hot enough to be split.'
+        : `Records of ${listed([...names, ...(more > 0 ? [`${more} more`] : [])])} keep their order by composite key only. At the switch new records are read before the backlog. Compaction, joins and totals by key need the plain key.`,
+    );
+  }
+  if (layout.members > layout.partitions) {
+    sentences.push(
+      `${plural(layout.members - layout.partitions, 'consumer')} will idle: in a consumer group a partition has one consumer.`,
+    );
+  }
+  return sentences.length === 0 ? null : sentences.join(' ');
+}
+
+/** Whole keys keep their order, so more consumers come before split keys. */
+export function plainCureSentence({ members, busiest }: PlainCure): string {
+  return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
+}
+
+function moveSentence(keys: readonly HashedKey[], before: number, after: number): string {
+  const { count, hottest } = movedKeys(keys, before, after, namedMax);
+  if (count === 0) return 'No key moves.';
+  const examples = hottest.map(({ key, from, to }) => `${key} from ${from} to ${to}`).join(', ');
+  return `${formatCount(count)} of ${plural(keys.length, 'key')} move (${examples}): their new records may be read before their old ones.`;
+}
+
+/** Where the run stands, or how it went. */
+export function runSentence({ state, setup, changes, maxLag, problem }: KeyLabRunView): string {
+  const last = changes.at(-1);
+  const isOver = state === 'ending' || state === 'ended';
+  if (problem !== null) return `The run stopped: ${problem}.`;
+  if (state === 'preparing') return 'Creating the topic and starting consumers.';
+  if (last === undefined) {
+    if (isOver) return `Ended without a fix; the lag reached ${plural(maxLag, 'record')}.`;
+    return 'Watch the lag. When you have seen enough, apply the fix.';
+  }
+  const reached = `Lag was ${plural(last.lag, 'record')} when the fix was applied`;
+  const most = `The lag reached ${plural(maxLag, 'record')} at most.`;
+  if (last.drainedMs !== null) return `${reached}; drained in ${formatDuration(last.drainedMs)}. ${most}`;
+  if (last.lag <= setup.perSecond) return `There was hardly any lag when the fix was applied. ${most}`;
+  return `${reached}; ${isOver ? 'never drained' : 'not drained yet'}. ${most}`;
+}

@@ -1,0 +1,27 @@
+// What became of the records of one client, as an equation and in a word.
+
+import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
+import { formatCount } from '../../text/format.ts';
+
+export const bucketWords: Readonly<Record<LedgerBucket, string>> = {
+  once: 'once',
+  twice: 'twice',
+  lost: 'lost',
+  unknown: 'unknown',
+};
+
+/** What a cell says first. */
+export function ledgerWord({ twice, lost, unknown }: LedgerCounts): string {
+  const parts = [
+    ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
+    ...(twice > 0 ? [`${formatCount(twice)} twice`] : []),
+    ...(unknown > 0 ? [`${formatCount(unknown)} unknown`] : []),
+  ];
+  return parts.length === 0 ? 'each once' : parts.join(', ');
+}
+
+/** `1,204 sent = 1,180 once + 0 twice + 24 lost (of which 24 acknowledged) + 0 unknown` */
+export function ledgerEquation({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
+  const acknowledged = lost === 0 ? '' : ` (of which ${formatCount(lostAcknowledged)} acknowledged)`;
+  return `${formatCount(sent)} sent = ${formatCount(once)} once + ${formatCount(twice)} twice + ${formatCount(lost)} lost${acknowledged} + ${formatCount(unknown)} unknown`;
+}

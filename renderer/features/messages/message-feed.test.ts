@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import type { Bridge } from '../../../main/contract/contract.ts';
+import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+import { type FeedQuestion, MessageFeed } from './message-feed.svelte.ts';
+import { RecentAnswers } from '../../state/recent-answers.ts';
+
+const newest: FeedQuestion = {
+  topic: 'orders',
+  partitions: null,
+  from: { kind: 'last', count: 200 },
+  live: false,
+  isolation: 'read_uncommitted',
+  text: '',
+  expression: '',
+  control: false,
+};
+
+/** A topic of one partition that holds `log`. */
+function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => void } {
+  let refused: string | null = null;
+  const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
+  const answers: Record<string, () => unknown> = {
+    'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }], bounds: bounds(), unanswered: [] }),
+    'messages.read': () => ({
+      messages: log.map((value, offset) => ({ partition: 0, offset, value })),
+      positions: [{ partition: 0, offset: log.length }],
+      bounds: bounds(),
+      problems: [],
+      scanned: log.length,
+      scannedBytes: log.length,
+      failed: 0,
+      atEnd: true,
+    }),
+  };
+  const request = (endpoint: string): Promise<unknown> =>
+    refused === null ? Promise.resolve(answers[endpoint]?.()) : Promise.reject(new Error(refused));
+  return { bridge: { request } as unknown as Bridge, refuse: (message) => (refused = message) };
+}
+
+const values = ({ messages }: MessageFeed): (MessageView['value'] | null)[] => messages.map(({ value }) => value);
+
+test('what was shown last stands at once when one comes back, until the topic has answered', async () => {
+  const log = ['a', 'b'];
+  const { bridge } = topicOf(log);
+  const answers = new RecentAnswers(bridge);
+  await new MessageFeed(bridge, answers).ask(newest);
+
+  log.push('c');
+  const feed = new MessageFeed(bridge, answers);
+  const asked = feed.ask(newest);
+  expect(values(feed)).toEqual(['a', 'b']);
+  await asked;
+  expect(values(feed)).toEqual(['a', 'b', 'c']);
+});
+
+test('a search begins with nothing, and a refusal takes away what was shown before', async () => {
+  const { bridge, refuse } = topicOf(['a']);
+  const feed = new MessageFeed(bridge, new RecentAnswers(bridge));
+  await feed.ask(newest);
+  const searched = feed.ask({ ...newest, text: 'b' });
+  expect(values(feed)).toEqual([]);
+  await searched;
+  refuse('no broker answers');
+  await feed.ask(newest);
+  expect(values(feed)).toEqual([]);
+  expect(feed.refusal?.message).toBe('no broker answers');
+});
+
+test('a live view goes on with a partition once its leader answers', async () => {
+  let hasLeader = false;
+  const read: number[][] = [];
+  const place = (partition: number) => ({ partition, offset: 7 });
+  const request = (endpoint: string, input: Record<string, unknown>): Promise<unknown> => {
+    if (endpoint === 'messages.positions') {
+      const asked = (input['partitions'] as number[] | null) ?? [0, 1];
+      const found = asked.filter((partition) => partition === 0 || hasLeader);
+      const bounds = found.map((partition) => ({ partition, logStartOffset: 0, endOffset: 7 }));
+      return Promise.resolve({
+        positions: found.map(place),
+        bounds,
+        unanswered: asked.filter((one) => !found.includes(one)),
+      });
+    }
+    const positions = input['positions'] as { partition: number }[];
+    read.push(positions.map(({ partition }) => partition));
+    hasLeader = true;
+    if (read.length === 2) feed.stop();
+    return Promise.resolve({
+      messages: [],
+      positions,
+      bounds: [],
+      problems: [],
+      scanned: 0,
+      scannedBytes: 0,
+      failed: 0,
+    });
+  };
+  const bridge = { request } as unknown as Bridge;
+  const feed = new MessageFeed(bridge, new RecentAnswers(bridge));
+  await feed.ask({ ...newest, from: { kind: 'newest' }, live: true });
+  await expect.poll(() => read).toEqual([[0], [0, 1]]);
+  expect(feed.unanswered).toEqual([]);
+});

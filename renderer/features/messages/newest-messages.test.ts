@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
+import { newestMessages, type NewestState } from './newest-messages.ts';
+
+/** A partition of `end` offsets, of which compaction or a filter left some. */
+async function newest(
+  end: number,
+  left: readonly number[],
+  { count = 3, backMax = Infinity } = {},
+  known: NewestState | null = null,
+) {
+  const asked: number[] = [];
+  const states: NewestState[] = [];
+  const place = (offset: number) => [{ partition: 0, offset }];
+  const question = {
+    count,
+    backMax,
+    positions: (back: number) => {
+      asked.push(back);
+      const bounds = [{ partition: 0, logStartOffset: 0, endOffset: end }];
+      return Promise.resolve({ positions: place(Math.max(0, end - back)), bounds, unanswered: [] });
+    },
+    read: (positions: readonly { offset: number }[], until: readonly { offset: number }[]) => {
+      const [from = 0, to = 0] = [positions[0]?.offset, until[0]?.offset];
+      const messages = left
+        .filter((offset) => offset >= from && offset < to)
+        .map((offset) => ({ partition: 0, offset, timestamp: offset }) as MessageView);
+      const figures = { bounds: [], scanned: messages.length, scannedBytes: 0, failed: 0, problems: [] };
+      return Promise.resolve({ ...figures, messages, positions: place(to), atEnd: true });
+    },
+  };
+  for await (const state of newestMessages(question, known)) states.push(state);
+  const last = states.at(-1);
+  return {
+    last,
+    asked,
+    shown: last?.messages.map(({ offset }) => offset),
+    older: last?.older,
+    from: last?.started[0]?.offset,
+  };
+}
+
+test('a compacted topic is read back until there are enough, and no offset twice', async () => {
+  expect(await newest(1000, [10, 20, 30, 999])).toMatchObject({
+    asked: [3, 24, 192, 1536],
+    shown: [20, 30, 999],
+    older: 1,
+    from: 0,
+  });
+  expect(await newest(1000, [10])).toMatchObject({ shown: [10], older: 0, from: 0 });
+});
+
+test('a search stops where it was told to, and says from where on it looked', async () => {
+  expect(await newest(1000, [10], { backMax: 100 })).toMatchObject({ asked: [3, 24, 100], shown: [], from: 900 });
+  expect(await newest(1000, [990, 995, 996, 997, 998, 999])).toMatchObject({ shown: [997, 998, 999], from: 997 });
+});
+
+test('looking further back adds to what was found, and reads nothing twice', async () => {
+  const left = [10, 300, 950, 960];
+  const first = await newest(1000, left, { count: 10, backMax: 100 });
+  expect(first).toMatchObject({ shown: [950, 960], from: 900 });
+  const further = await newest(1000, left, { count: 10, backMax: 1000 }, first.last);
+  expect(further).toMatchObject({ asked: [800, 1000], shown: [10, 300, 950, 960], from: 0 });
+  expect(further.last?.scanned).toBe(4);
+});

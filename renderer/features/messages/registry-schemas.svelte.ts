@@ -1,0 +1,116 @@
+// Schemas of this cluster's registry by the ids in messages, or the GUIDs in their headers. Each is requested once, many in one
+// request.
+
+import type { SchemaForReading } from '../../../main/contract/endpoints/schemas.ts';
+import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
+import { toRefusal } from '../../engine/engine-link.ts';
+
+const schemasAtOnce = 200;
+
+export class RegistrySchemas {
+  /** Why the registry did not answer; null: it did, or was not asked. */
+  problem = $state.raw<Refusal | null>(null);
+  readonly #byId: Lookup<number>;
+  readonly #byGuid: Lookup<string>;
+
+  constructor(bridge: Bridge) {
+    const told = (problem: Refusal | null): void => void (this.problem = problem);
+    this.#byId = new Lookup(
+      (ids) => bridge.request('schemas.byIds', { ids }),
+      ({ id }) => id,
+      told,
+    );
+    this.#byGuid = new Lookup(
+      (guids) => bridge.request('schemas.byGuids', { guids }),
+      ({ guid }) => guid ?? '',
+      told,
+    );
+  }
+
+  /** What messages named so far. */
+  get known(): readonly SchemaForReading[] {
+    return [...this.#byId.known.values(), ...this.#byGuid.known.values()];
+  }
+
+  /** null: nobody knows it, or not yet. Whoever asked in a derivation is told when it comes. */
+  find(id: number): SchemaForReading | null {
+    // One that came by its GUID is read by its id afterwards.
+    return [...this.#byGuid.known.values()].find((schema) => schema.id === id) ?? this.#byId.find(id);
+  }
+
+  /** Those that the registry did not answer for. */
+  retry(): void {
+    this.#byId.retry();
+    this.#byGuid.retry();
+  }
+
+  findByGuid(guid: string): SchemaForReading | null {
+    return this.#byGuid.find(guid);
+  }
+}
+
+class Lookup<Name extends string | number> {
+  known = $state.raw<ReadonlyMap<Name, SchemaForReading>>(new Map());
+  readonly #request: (names: Name[]) => Promise<readonly SchemaForReading[]>;
+  readonly #nameOf: (schema: SchemaForReading) => Name;
+  readonly #told: (problem: Refusal | null) => void;
+  readonly #asked = new Set<Name>();
+  readonly #failed = new Set<Name>();
+  #waiting: Name[] = [];
+
+  constructor(
+    request: (names: Name[]) => Promise<readonly SchemaForReading[]>,
+    nameOf: (schema: SchemaForReading) => Name,
+    told: (problem: Refusal | null) => void,
+  ) {
+    this.#request = request;
+    this.#nameOf = nameOf;
+    this.#told = told;
+  }
+
+  find(name: Name): SchemaForReading | null {
+    const schema = this.known.get(name) ?? null;
+    if (schema === null && !this.#asked.has(name)) {
+      this.#want(name);
+    }
+    return schema;
+  }
+
+  retry(): void {
+    const names = [...this.#failed];
+    this.#failed.clear();
+    for (const name of names) if (!this.#asked.has(name)) this.#want(name);
+  }
+
+  #want(name: Name): void {
+    this.#asked.add(name);
+    if (this.#waiting.push(name) === 1) queueMicrotask(() => void this.#ask());
+  }
+
+  async #ask(): Promise<void> {
+    const names = this.#waiting;
+    this.#waiting = [];
+    for (let from = 0; from < names.length; from += schemasAtOnce) {
+      const some = names.slice(from, from + schemasAtOnce);
+      const found = await this.#request(some).then(
+        (schemas) => {
+          this.#told(null);
+          // It answers again: also what was missing before can be read.
+          this.retry();
+          return schemas;
+        },
+        (error: unknown): readonly SchemaForReading[] => {
+          // Until then messages are shown as bytes. The next ones that are read ask again.
+          for (const name of some) {
+            this.#asked.delete(name);
+            this.#failed.add(name);
+          }
+          this.#told(toRefusal(error));
+          return [];
+        },
+      );
+      if (found.length === 0) continue;
+      this.known = new Map([...this.known, ...found.map((schema) => [this.#nameOf(schema), schema] as const)]);
+    }
+  }
+}

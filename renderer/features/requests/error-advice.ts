@@ -1,0 +1,134 @@
+// Kafka's error codes in plain words: what one means, and what clients do about it by themselves.
+
+import type { RequestError } from '../../../main/contract/request-views.ts';
+
+export type ErrorAdvice = { readonly means: string; readonly clients: string };
+
+const newLeader = 'The client refreshes its metadata and retries with the new leader.';
+const sameAgain = 'The client waits for its back-off (retry.backoff.ms) and tries again.';
+const findsCoordinator = 'The client asks who the coordinator is (FindCoordinator) and tries there.';
+const rejoins = 'The member rejoins the group. Until then it reads nothing.';
+const newSession = 'The client starts a new fetch session with all its partitions. Nothing is lost.';
+const toTheApplication = 'The client gives the error to the application: retrying does not help.';
+const fatalForProducer = 'The application closes the producer and creates a new one.';
+const producerEpochIsOver =
+  'This producer’s epoch is outdated. Its transaction took longer than transaction.timeout.ms, or another producer uses the same transactional.id.';
+const abortsTransaction = 'The application aborts the transaction and begins it again.';
+
+const advice: Readonly<Record<string, readonly [means: string, clients: string]>> = {
+  NOT_LEADER_OR_FOLLOWER: ['This broker is not the leader of the partition, or no longer.', newLeader],
+  UNKNOWN_TOPIC_OR_PARTITION: [
+    'This broker does not know the topic or partition: it was deleted, not created yet, or is too new.',
+    'The client refreshes metadata until it finds the topic or times out.',
+  ],
+  LEADER_NOT_AVAILABLE: [
+    'The partition has no leader now: it is being elected, or no replica in sync is alive.',
+    'The client asks for metadata again after its back-off.',
+  ],
+  FENCED_LEADER_EPOCH: ['The client uses an old leader epoch.', newLeader],
+  UNKNOWN_LEADER_EPOCH: ['The client knows of a newer leader epoch than this broker, which lags behind.', sameAgain],
+  REQUEST_TIMED_OUT: [
+    'The request timed out. It can still succeed.',
+    'The client tries again. Without idempotence records can be written twice.',
+  ],
+  NOT_ENOUGH_REPLICAS: [
+    'Fewer replicas are in sync than min.insync.replicas asks for: nothing was written.',
+    'The producer tries again until delivery.timeout.ms is over.',
+  ],
+  NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
+    'The records were written, and then fewer replicas were in sync than min.insync.replicas asks for.',
+    'The producer tries again. Without idempotence records can be written twice.',
+  ],
+  NOT_COORDINATOR: ['Another broker coordinates this group or transaction now.', findsCoordinator],
+  COORDINATOR_NOT_AVAILABLE: ['There is no coordinator for this group or transaction yet.', findsCoordinator],
+  COORDINATOR_LOAD_IN_PROGRESS: ['The new coordinator still reads its log.', sameAgain],
+  UNKNOWN_MEMBER_ID: ['The group does not know this member: its session ended, or it left.', rejoins],
+  ILLEGAL_GENERATION: ['The group has rebalanced: this member uses an old generation.', rejoins],
+  REBALANCE_IN_PROGRESS: [
+    'The group is being rebalanced.',
+    'The member joins again (JoinGroup) and gets its new partitions.',
+  ],
+  MEMBER_ID_REQUIRED: [
+    'Not a failure: a new member first receives its id.',
+    'The client joins again at once, with the id that it was given.',
+  ],
+  FENCED_INSTANCE_ID: [
+    'Another member with the same group.instance.id took this one’s place.',
+    'The consumer stops; two programs run with one instance id.',
+  ],
+  FENCED_MEMBER_EPOCH: ['The group has moved on without this member.', rejoins],
+  STALE_MEMBER_EPOCH: [
+    'The member’s epoch is outdated. Its next heartbeat returns the current one.',
+    'The client commits again after its next heartbeat.',
+  ],
+  UNRELEASED_INSTANCE_ID: [
+    'Another member with this group.instance.id is still in the group.',
+    'The consumer stops for good. Start it again when the other member has left or its session has ended.',
+  ],
+  GROUP_MAX_SIZE_REACHED: ['The group has as many members as group.max.size allows.', toTheApplication],
+  GROUP_ID_NOT_FOUND: ['There is no such group.', toTheApplication],
+  NON_EMPTY_GROUP: ['The group has members: only an empty one can be deleted.', toTheApplication],
+  INCONSISTENT_GROUP_PROTOCOL: [
+    'The member shares no assignment strategy with the rest of its group.',
+    'The consumer stops: give all members a common partition.assignment.strategy.',
+  ],
+  UNSTABLE_OFFSET_COMMIT: ['Offsets of an open transaction are pending.', sameAgain],
+  OFFSET_OUT_OF_RANGE: [
+    'The log does not hold this offset: retention deleted it, or it is beyond the end.',
+    'The consumer goes where auto.offset.reset says: earliest, latest, or an error.',
+  ],
+  OFFSET_NOT_AVAILABLE: ['A new leader does not know its high watermark yet.', sameAgain],
+  FETCH_SESSION_ID_NOT_FOUND: [
+    'The broker has forgotten the fetch session: it restarted, or had too many.',
+    newSession,
+  ],
+  INVALID_FETCH_SESSION_EPOCH: ['The fetch session’s requests are out of sequence.', newSession],
+  FETCH_SESSION_TOPIC_ID_ERROR: ['The fetch session mixed topic ids with names.', newSession],
+  UNKNOWN_TOPIC_ID: ['This broker knows no topic with this id: it was deleted, or is too new.', newLeader],
+  INCONSISTENT_TOPIC_ID: ['The topic was deleted and created again, with another id.', newLeader],
+  OUT_OF_ORDER_SEQUENCE_NUMBER: [
+    'An earlier batch is missing in the log, so this one was rejected.',
+    'The producer resends from the missing batch on. If it can’t, the send fails.',
+  ],
+  DUPLICATE_SEQUENCE_NUMBER: [
+    'The log holds this batch already.',
+    'The producer treats it as written. This is how idempotence works.',
+  ],
+  UNKNOWN_PRODUCER_ID: ['The broker does not know this producer.', 'The producer restarts its sequence.'],
+  INVALID_PRODUCER_EPOCH: [producerEpochIsOver, fatalForProducer],
+  PRODUCER_FENCED: [producerEpochIsOver, fatalForProducer],
+  INVALID_TXN_STATE: ['The transaction is not in a state that allows this.', fatalForProducer],
+  INVALID_PRODUCER_ID_MAPPING: ['The transactional.id belongs to another producer id.', fatalForProducer],
+  CONCURRENT_TRANSACTIONS: ['The previous transaction is still being completed.', sameAgain],
+  TRANSACTION_ABORTABLE: ['The transaction can’t be committed any more.', abortsTransaction],
+  MESSAGE_TOO_LARGE: [
+    'The batch is larger than the topic’s max.message.bytes.',
+    'The Java client splits a batch of several records; a single record fails.',
+  ],
+  CORRUPT_MESSAGE: ['The batch’s checksum is wrong.', sameAgain],
+  INVALID_RECORD: ['The broker refuses the records; compacted topics need keys.', toTheApplication],
+  INVALID_TIMESTAMP: ['Timestamps are further off than the topic allows.', toTheApplication],
+  UNSUPPORTED_VERSION: [
+    'The broker does not support this version of the request.',
+    'The client chooses one that ApiVersions names, or gives up.',
+  ],
+  TOPIC_AUTHORIZATION_FAILED: ['The principal may not do this with the topic.', toTheApplication],
+  GROUP_AUTHORIZATION_FAILED: ['The principal may not do this with the group.', toTheApplication],
+  CLUSTER_AUTHORIZATION_FAILED: ['The principal may not do this with the cluster.', toTheApplication],
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: ['The principal may not use this transactional.id.', toTheApplication],
+  TOPIC_ALREADY_EXISTS: ['There is a topic with this name.', toTheApplication],
+  INVALID_TOPIC_EXCEPTION: ['No topic can have this name, or it is an internal one.', toTheApplication],
+  NOT_CONTROLLER: ['Another node is the active controller.', 'The client asks for the controller and tries there.'],
+  KAFKA_STORAGE_ERROR: ['The broker’s log directory has failed.', newLeader],
+  THROTTLING_QUOTA_EXCEEDED: ['The client changes more than its quota allows.', sameAgain],
+  REBOOTSTRAP_REQUIRED: [
+    'The broker can’t help this client: its metadata is too old.',
+    'The client starts again with its bootstrap servers.',
+  ],
+};
+
+export function adviceOn({ name, isRetriable, refreshesMetadata }: RequestError): ErrorAdvice {
+  const known = advice[name];
+  if (known !== undefined) return { means: known[0], clients: known[1] };
+  return { means: '', clients: refreshesMetadata ? newLeader : isRetriable ? sameAgain : toTheApplication };
+}

@@ -1,0 +1,86 @@
+// What the sender of a held message does meanwhile, and which timeout of the brokers is running.
+
+import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
+
+export type Meanwhile = {
+  readonly says: string;
+  /** A setting of the brokers; null: the client's own request.timeout.ms, or none. */
+  readonly limit: string | null;
+};
+
+type Asks = Readonly<Record<string, readonly [says: string, limit?: string]>>;
+
+/** Nodes of the metadata quorum. */
+const voters: Asks = {
+  Fetch: [
+    'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
+    'controller.quorum.fetch.timeout.ms',
+  ],
+  Vote: [
+    'This vote is missing. The candidate still wins with a majority of the other votes. Otherwise it starts another election.',
+    'controller.quorum.election.timeout.ms',
+  ],
+  BeginQuorumEpoch: ['The new leader is not known there until the node finds it by itself.'],
+};
+
+const brokers: Asks = {
+  Fetch: [
+    'It stops replicating from this leader, and writes with acks=all wait. If it still lacks records after the timeout, it leaves the ISR.',
+    'replica.lag.time.max.ms',
+  ],
+  BrokerHeartbeat: [
+    'The controller misses its heartbeats. When the session ends, the broker is fenced and other brokers lead its partitions.',
+    'broker.session.timeout.ms',
+  ],
+  AlterPartition: ['The change of the ISR is not decided: until then the high watermark follows the old members, too.'],
+  WriteTxnMarkers: [
+    'The transaction is decided, but these partitions have no marker yet. Consumers with read_committed wait.',
+  ],
+  AddPartitionsToTxn: ['The leader does not know yet whether the transaction is open: the producer’s batch waits.'],
+};
+
+const clients: Asks = {
+  Produce: [
+    'The producer waits for request.timeout.ms, then reconnects and resends the batch. With idempotence it is in the log once.',
+  ],
+  Fetch: ['The consumer gets no records and its lag grows. Its heartbeats go on, so it keeps its partitions.'],
+  Metadata: ['The client keeps using its old metadata. If its leader is gone, it waits.'],
+  FindCoordinator: ['The client does not know its coordinator: it can neither join nor commit.'],
+  JoinGroup: ['The rebalance waits for this member, and all others with it, until their max.poll.interval.ms.'],
+  SyncGroup: ['The member does not get its partitions, or the others wait for the assignment that it brings.'],
+  Heartbeat: [
+    'The coordinator misses the member’s heartbeats. After session.timeout.ms the member is removed and the group rebalances.',
+  ],
+  ConsumerGroupHeartbeat: [
+    'The coordinator misses the member’s heartbeats. When the session ends, its partitions are reassigned.',
+    'group.consumer.session.timeout.ms',
+  ],
+  OffsetCommit: ['If the member dies now, its successor reads the records since the last commit again.'],
+  InitProducerId: ['The producer has no id yet: it sends nothing.'],
+  AddPartitionsToTxn: ['The partition is not part of the transaction yet: the producer’s batch waits.'],
+  TxnOffsetCommit: ['The offsets are not part of the transaction yet: it can’t be committed.'],
+  EndTxn: [
+    'The transaction stays open. Consumers with read_committed wait, and after transaction.timeout.ms it is aborted.',
+  ],
+};
+
+const anything = ['It waits for its request timeout, then closes the connection and retries.'] as const;
+
+/** Requests that are worth a pause, by who sends them. */
+export const brokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
+export const clientApis = Object.keys(clients).sort();
+
+export function meanwhileOf({ api, message }: MessageHold, { from, clientId }: HeldMessage): Meanwhile {
+  const asks = from === 'clients' ? clients : clientId?.startsWith('raft-client-') === true ? voters : brokers;
+  const [says, limit = null] = asks[api] ?? anything;
+  return {
+    says: message === 'answer' ? `The request succeeded, but the sender has not been told. ${says}` : says,
+    limit,
+  };
+}
+
+export function givenUpText({ message }: MessageHold): string {
+  return message === 'request'
+    ? 'The sender has given up. If released, the request is still carried out: too late, or a second time.'
+    : 'The sender has given up and will not receive the response.';
+}

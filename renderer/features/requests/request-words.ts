@@ -1,0 +1,53 @@
+// A request's outcome and times in words.
+
+import type { RequestView } from '../../../main/contract/request-views.ts';
+import { formatDuration } from '../../text/format.ts';
+
+export type Phase = { readonly name: 'queued' | 'handled' | 'waited' | 'held'; readonly ms: number };
+
+export const phaseNames: Readonly<Record<Phase['name'], string>> = {
+  queued: 'waiting for earlier requests or a quota',
+  handled: 'at work',
+  waited: 'waiting for replicas, records, members or the controller',
+  held: 'ready, waiting for earlier responses',
+};
+
+/** Shorter ones are shown as 0.0 ms. */
+const phaseMsMin = 0.05;
+
+/** In their order; those that took next to no time are left out. */
+export function phasesOf(request: RequestView): readonly Phase[] {
+  const phases: readonly Phase[] = [
+    { name: 'queued', ms: request.queuedMs },
+    { name: 'handled', ms: request.handledMs },
+    { name: 'waited', ms: request.waitedMs },
+    { name: 'held', ms: request.heldMs },
+  ];
+  return phases.filter(({ ms }) => ms >= phaseMsMin);
+}
+
+export function tookMs({ queuedMs, handledMs, waitedMs, heldMs }: RequestView): number {
+  return queuedMs + handledMs + waitedMs + heldMs;
+}
+
+export function timesText(request: RequestView): string {
+  return phasesOf(request)
+    .map(({ name, ms }) => `${formatDuration(ms)} ${phaseNames[name]}`)
+    .join('\n');
+}
+
+export function outcomeText({ state, errors, throttleMs }: RequestView): string {
+  if (errors.length > 0) return errors.map(({ name }) => name).join(', ');
+  switch (state) {
+    case 'under way':
+      return 'under way';
+    case 'lost':
+      return 'never answered';
+    case 'refused':
+      return 'refused, connection closed';
+    case 'none':
+      return 'no response requested';
+    case 'answered':
+      return throttleMs > 0 ? `ok, throttled ${formatDuration(throttleMs)}` : 'ok';
+  }
+}

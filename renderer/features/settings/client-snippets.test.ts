@@ -1,0 +1,210 @@
+import { expect, it } from 'vitest';
+import type { ClientLogin } from '../../../main/contract/client-logins.ts';
+import type { PresetView } from '../../../main/contract/producer-views.ts';
+import { securityOf } from '../../../main/contract/client-security.ts';
+import { snippet, snippetLanguages } from './client-snippets.ts';
+import { registryOf } from './registry-snippets.ts';
+
+const preset = (settings: Record<string, string>): PresetView => ({
+  name: 'durable',
+  title: 'Durable',
+  isSafe: true,
+  summary: '',
+  settings: Object.entries(settings).map(([name, value]) => ({ name, value, sentence: '' })),
+});
+const settings = {
+  acks: 'all',
+  'enable.idempotence': 'true',
+  retries: '2147483647',
+  'max.in.flight.requests.per.connection': '5',
+  'linger.ms': '5',
+  'batch.size': '65536',
+  'compression.type': 'lz4',
+  'delivery.timeout.ms': '120000',
+  'buffer.memory': '33554432',
+};
+const subject = {
+  bootstrap: '127.0.0.1:19092,127.0.0.1:19093',
+  topic: 'orders',
+  preset: preset(settings),
+  security: null,
+  registry: null,
+};
+
+it('every language names this cluster and this topic', () => {
+  for (const { id } of snippetLanguages) {
+    const code = snippet(id, subject);
+    expect(code, id).toContain('127.0.0.1:19092');
+    if (id !== 'properties') expect(code, id).toContain('orders');
+  }
+});
+
+it('settings take the names and units of each library', () => {
+  expect(snippet('java', subject)).toContain('settings.put("batch.size", "65536");');
+  expect(snippet('go', subject)).toContain('kgo.AllISRAcks()');
+  expect(snippet('node', subject)).toContain('acks: -1');
+  expect(snippet('python', subject)).toContain('"enable.idempotence": True');
+  // librdkafka refuses a name that it does not know.
+  expect(snippet('kcat', subject)).not.toContain('buffer.memory');
+});
+
+it('clients of librdkafka put a key where Java does', () => {
+  expect(snippet('python', subject)).toContain('"partitioner": "murmur2_random",');
+  expect(snippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
+  expect(snippet('java', subject)).not.toContain('partitioner');
+});
+
+it('acks=all names the topic setting that makes it durable; acks=1 can’t be made durable', () => {
+  const leaderOnly = { ...subject, preset: preset({ ...settings, acks: '1' }) };
+  for (const { id } of snippetLanguages) {
+    expect(snippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
+    expect(snippet(id, leaderOnly), id).not.toContain('min.insync.replicas');
+  }
+});
+
+it('an unsafe preset stays unsafe in Go, where idempotence is the default', () => {
+  const unsafe = {
+    ...subject,
+    preset: preset({ ...settings, acks: '1', 'enable.idempotence': 'false', retries: '0' }),
+  };
+  expect(snippet('go', unsafe)).toContain('kgo.DisableIdempotentWrite()');
+  expect(snippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
+});
+
+it('a listener with TLS and a login is told to every library in its own words', () => {
+  const security = securityOf({
+    bootstrap: '127.0.0.1:19142',
+    protocol: 'SASL_SSL',
+    isBetweenNodes: false,
+    users: ['alice'],
+    tls: {
+      clientAuth: 'required',
+      files: { authority: '/tls/ca.pem', client: '/tls/client-client.pem' },
+      certificateEndsMs: null,
+    },
+  });
+  const secured = { ...subject, security };
+  for (const { id } of snippetLanguages) {
+    const code = snippet(id, secured);
+    expect(code, id).toContain('/tls/ca.pem');
+    expect(code, id).toContain('/tls/client-client.pem');
+    expect(code, id).toContain('alice');
+    expect(code, id).toContain('PASSWORD');
+  }
+  expect(snippet('properties', secured)).toContain('ssl.truststore.type=PEM');
+  expect(snippet('java', secured)).toContain('username=\\"alice\\" password=\\"PASSWORD\\";");');
+  expect(snippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(2);
+});
+
+it('a certificate of the client is named only where one is asked for', () => {
+  const files = { authority: '/tls/ca.pem', client: '/tls/client-client.pem' };
+  const tls = { clientAuth: 'none', files, certificateEndsMs: null } as const;
+  const security = securityOf({ bootstrap: '127.0.0.1:19142', protocol: 'SSL', isBetweenNodes: false, users: [], tls });
+  for (const { id } of snippetLanguages) {
+    const code = snippet(id, { ...subject, security });
+    expect(code, id).toContain('/tls/ca.pem');
+    expect(code, id).not.toContain('client-client.pem');
+    expect(code, id).not.toMatch(/sasl/i);
+  }
+});
+
+const security = { protocol: 'SASL_SSL', authorityFile: null, clientFile: null } as const;
+const codeFor = (login: ClientLogin) =>
+  Object.fromEntries(
+    snippetLanguages.map(({ id }) => [id, snippet(id, { ...subject, security: { ...security, login } })]),
+  );
+
+it('a connection’s own mechanism is what the code uses', () => {
+  const plain = codeFor({ mechanism: 'PLAIN', user: 'KEY' });
+  expect(plain['java']).toContain('PlainLoginModule required username=\\"KEY\\"');
+  expect(plain['node']).toContain("mechanism: 'plain', username: 'KEY'");
+  expect(plain['python']).toContain('"sasl.mechanism": "PLAIN"');
+  expect(plain['go']).toContain('plain.Auth{User: "KEY"');
+  expect(codeFor({ mechanism: 'SCRAM-SHA-256', user: 'a' })['go']).toContain('AsSha256Mechanism()');
+});
+
+it('tokens are asked for where the connection asks for them, with its extensions', () => {
+  const token = { url: 'https://login.example.com/token', scope: 'kafka', extensions: { logicalCluster: 'lkc-1' } };
+  const code = codeFor({ mechanism: 'OAUTHBEARER', user: 'app', token });
+  for (const id of ['java', 'node', 'python', 'kcat', 'properties']) expect(code[id], id).toContain(token.url);
+  expect(code['properties']).toContain(
+    'clientId="app" clientSecret="PASSWORD" scope="kafka" extension_logicalCluster="lkc-1"',
+  );
+  expect(code['kcat']).toContain('-X sasl.oauthbearer.extensions=logicalCluster=lkc-1');
+  expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await askForToken() })');
+});
+
+it('AWS’s login names the library that each client needs', () => {
+  const code = codeFor({ mechanism: 'AWS_MSK_IAM', user: 'AKID', awsRegion: 'eu-west-1' });
+  expect(code['properties']).toContain('sasl.mechanism=AWS_MSK_IAM');
+  expect(code['node']).toContain("generateAuthToken({ region: 'eu-west-1' })");
+  expect(code['python']).toContain('aws-msk-iam-sasl-signer-python');
+});
+
+const tlsListener = {
+  bootstrap: '127.0.0.1:19142',
+  protocol: 'SASL_SSL',
+  isBetweenNodes: false,
+  users: ['alice'],
+  tls: { clientAuth: 'none', files: { authority: '/tls/ca.pem', client: '/tls/c.pem' }, certificateEndsMs: null },
+} as const;
+const local = {
+  external: null,
+  schemaRegistryUrl: 'http://127.0.0.1:19200',
+  securedSchemaRegistryUrl: 'https://127.0.0.1:19201',
+};
+
+it('the code finds the local registry as the chosen listener has it', () => {
+  const open = registryOf(local, null);
+  for (const { id } of snippetLanguages) {
+    const code = snippet(id, { ...subject, registry: open });
+    expect(code, id).toContain('http://127.0.0.1:19200');
+    expect(code, id).not.toContain('PASSWORD');
+  }
+  const code = (id: 'java' | 'node' | 'python' | 'go' | 'properties') =>
+    snippet(id, { ...subject, security: securityOf(tlsListener), registry: registryOf(local, tlsListener) });
+  expect(code('properties')).toContain('basic.auth.user.info=alice:PASSWORD');
+  expect(code('properties')).toContain('schema.registry.ssl.truststore.location=/tls/ca.pem');
+  expect(code('java')).toContain('settings.put("schema.registry.url", "https://127.0.0.1:19201");');
+  expect(code('python')).toContain('"ssl.ca.location": "/tls/ca.pem",\n})');
+  expect(code('node').match(/import \{ readFileSync \}/g)).toHaveLength(1);
+  expect(code('go')).toContain('sr.DialTLSConfig(tlsConfig)');
+});
+
+it('the registry of a cluster elsewhere has a login of its own', () => {
+  const external = {
+    environment: 'test',
+    isReadOnly: true,
+    everyMs: 2000,
+    lookedWallMs: 0,
+    gaps: [],
+  } as const;
+  const schemaRegistryUrl = 'https://one.example.com,https://two.example.com';
+  const registry = (login: 'basic' | 'bearer') =>
+    registryOf({ external, schemaRegistryUrl, schemaRegistryLogin: { login, user: 'SRKEY' } }, tlsListener);
+  const code = (id: 'node' | 'go' | 'kcat' | 'properties', login: 'basic' | 'bearer') =>
+    snippet(id, { ...subject, registry: registry(login) });
+  expect(code('properties', 'basic')).toContain('basic.auth.user.info=SRKEY:PASSWORD');
+  expect(code('properties', 'bearer')).toContain('bearer.auth.credentials.source=STATIC_TOKEN');
+  expect(code('go', 'bearer')).toContain('sr.URLs("https://one.example.com", "https://two.example.com")');
+  expect(code('node', 'bearer')).toContain("Authorization: 'Bearer TOKEN'");
+  const asked = {
+    ...{ login: 'oauth', user: 'app', token: { url: 'https://login.example.com/token', scope: 'schemas' } },
+    cloud: { logicalCluster: 'lsrc-1', identityPool: 'pool-2' },
+  } as const;
+  const oauth = (id: 'java' | 'python' | 'node' | 'go') =>
+    snippet(id, {
+      ...subject,
+      registry: registryOf({ external, schemaRegistryUrl, schemaRegistryLogin: asked }, tlsListener),
+    });
+  for (const id of ['java', 'python'] as const) {
+    expect(oauth(id)).toMatch(/"bearer.auth.issuer.endpoint.url".*login.example.com/);
+    expect(oauth(id)).toMatch(/"bearer.auth.logical.cluster".*lsrc-1/);
+  }
+  for (const id of ['node', 'go'] as const) {
+    expect(oauth(id)).toContain('// TOKEN: from https://login.example.com/token, for client app');
+    expect(oauth(id)).toMatch(/Confluent-Identity-Pool-Id.*pool-2/);
+  }
+  // It can't log in with a token.
+  expect(code('kcat', 'bearer')).not.toContain('one.example.com');
+});

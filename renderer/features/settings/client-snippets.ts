@@ -1,0 +1,284 @@
+// Code to paste: a producer of each common client for this cluster, with the settings of a preset. Names and units
+// are those of each library; what a library can not do is said in a comment.
+
+import {
+  franzGo,
+  javaSettings,
+  kafkajsEntries,
+  librdkafkaSettings,
+  type ClientSecurity,
+} from '../../../main/contract/client-security.ts';
+import { kafkajsLogin, loginNote } from '../../../main/contract/client-logins.ts';
+import type { PresetView } from '../../../main/contract/producer-views.ts';
+import {
+  goRegistry,
+  kcatRegistry,
+  nodeRegistry,
+  pythonRegistry,
+  registrySettings,
+  type RegistrySubject,
+} from './registry-snippets.ts';
+
+export type SnippetLanguage = 'java' | 'node' | 'python' | 'go' | 'kcat' | 'properties';
+
+export const snippetLanguages: readonly {
+  readonly id: SnippetLanguage;
+  readonly label: string;
+  readonly library: string;
+}[] = [
+  { id: 'java', label: 'Java', library: 'org.apache.kafka:kafka-clients' },
+  { id: 'node', label: 'Node', library: 'kafkajs 2' },
+  { id: 'python', label: 'Python', library: 'confluent-kafka' },
+  { id: 'go', label: 'Go', library: 'franz-go' },
+  { id: 'kcat', label: 'kcat', library: 'kcat (librdkafka)' },
+  { id: 'properties', label: 'Properties', library: 'producer.properties' },
+];
+
+export type SnippetSubject = {
+  readonly bootstrap: string;
+  readonly topic: string;
+  readonly preset: PresetView;
+  /** Null: over the plaintext listener. */
+  readonly security: ClientSecurity | null;
+  /** Null: the cluster has none. */
+  readonly registry: RegistrySubject | null;
+};
+
+export function snippet(language: SnippetLanguage, subject: SnippetSubject): string {
+  return writers[language](subject);
+}
+
+const writers: Readonly<Record<SnippetLanguage, (subject: SnippetSubject) => string>> = {
+  java,
+  node,
+  python,
+  go,
+  kcat,
+  properties,
+};
+
+function valueOf(preset: PresetView, name: string): string {
+  return preset.settings.find((setting) => setting.name === name)?.value ?? '';
+}
+
+/** What acks=all needs of the topic, as a comment; nothing for other acks. */
+function topicNote(preset: PresetView, comment: '#' | '//'): readonly string[] {
+  if (valueOf(preset, 'acks') !== 'all') return [];
+  return [
+    `${comment} acks=all survives the loss of a broker only if the topic has min.insync.replicas=2 or more. Kafka's default is 1.`,
+  ];
+}
+
+/** What a login needs besides its settings. */
+function loginNotes(
+  { security }: SnippetSubject,
+  library: 'java' | 'librdkafka',
+  comment: '#' | '//',
+): readonly string[] {
+  const note = security?.login ? loginNote(security.login, library) : null;
+  return note === null ? [] : [`${comment} ${note}`];
+}
+
+function properties(subject: SnippetSubject): string {
+  const { bootstrap, preset, security, registry } = subject;
+  return [
+    `# ${preset.title}: ${preset.summary}`,
+    ...loginNotes(subject, 'java', '#'),
+    ...topicNote(preset, '#'),
+    `bootstrap.servers=${bootstrap}`,
+    ...(security === null ? [] : javaSettings(security)).map(([name, value]) => `${name}=${value}`),
+    ...preset.settings.map((setting) => `${setting.name}=${setting.value}`),
+    ...(registry === null ? [] : registrySettings(registry)).map(([name, value]) => `${name}=${value}`),
+  ].join('\n');
+}
+
+function java(subject: SnippetSubject): string {
+  const { bootstrap, topic, preset, security, registry } = subject;
+  return [
+    'import java.util.Properties;',
+    'import org.apache.kafka.clients.producer.*;',
+    'import org.apache.kafka.common.serialization.StringSerializer;',
+    '',
+    ...topicNote(preset, '//'),
+    ...loginNotes(subject, 'java', '//'),
+    'Properties settings = new Properties();',
+    `settings.put("bootstrap.servers", "${bootstrap}");`,
+    ...(security === null ? [] : javaSettings(security)).map(
+      ([name, value]) => `settings.put("${name}", ${JSON.stringify(value)});`,
+    ),
+    ...preset.settings.map((setting) => `settings.put("${setting.name}", "${setting.value}");`),
+    ...(registry === null
+      ? []
+      : [
+          "// For io.confluent's KafkaAvroSerializer, KafkaJsonSchemaSerializer and KafkaProtobufSerializer",
+          ...registrySettings(registry).map(
+            ([name, value]) => `settings.put(${JSON.stringify(name)}, ${JSON.stringify(value)});`,
+          ),
+        ]),
+    '',
+    'try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {',
+    `  producer.send(new ProducerRecord<>("${topic}", "key", "value"), (metadata, error) -> {`,
+    '    if (error != null) error.printStackTrace();',
+    '    else System.out.println(metadata.topic() + "-" + metadata.partition() + "@" + metadata.offset());',
+    '  });',
+    '}',
+  ].join('\n');
+}
+
+function node({ bootstrap, topic, preset, security, registry }: SnippetSubject): string {
+  const acks = valueOf(preset, 'acks');
+  const compression = valueOf(preset, 'compression.type');
+  const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
+  const retries = Number(valueOf(preset, 'retries'));
+  const codec: Readonly<Record<string, string>> = { none: 'None', gzip: 'GZIP' };
+  const known = codec[compression];
+  const brokers = bootstrap
+    .split(',')
+    .map((address) => `'${address}'`)
+    .join(', ');
+  const entries = security === null ? [] : kafkajsEntries(security);
+  const before = security?.login ? kafkajsLogin(security.login).before : [];
+  const readsFiles = entries.some((entry) => entry.includes('readFileSync'));
+  return [
+    ...(readsFiles ? ["import { readFileSync } from 'node:fs';"] : []),
+    "import { CompressionTypes, Kafka } from 'kafkajs';",
+    ...before.filter((line) => line.startsWith('import')),
+    '',
+    ...before.filter((line) => !line.startsWith('import')),
+    ...(entries.length === 0
+      ? [`const kafka = new Kafka({ clientId: 'my-app', brokers: [${brokers}] });`]
+      : [
+          'const kafka = new Kafka({',
+          "  clientId: 'my-app',",
+          `  brokers: [${brokers}],`,
+          ...entries.map((entry) => `  ${entry},`),
+          '});',
+        ]),
+    ...topicNote(preset, '//'),
+    '// kafkajs has no linger.ms and no batch.size: a batch is what one send() is given.',
+    'const producer = kafka.producer({',
+    `  idempotent: ${String(idempotent)},`,
+    `  maxInFlightRequests: ${valueOf(preset, 'max.in.flight.requests.per.connection')},`,
+    `  retry: { retries: ${retries > 1000 ? 'Number.MAX_SAFE_INTEGER' : String(retries)} },`,
+    '});',
+    'await producer.connect();',
+    ...(known === undefined ? [`// ${compression} needs a codec package in kafkajs; GZIP is built in.`] : []),
+    'await producer.send({',
+    `  topic: '${topic}',`,
+    `  acks: ${acks === 'all' ? '-1' : acks},`,
+    `  compression: CompressionTypes.${known ?? 'GZIP'},`,
+    "  messages: [{ key: 'key', value: 'value' }],",
+    '});',
+    'await producer.disconnect();',
+    ...after(registry, nodeRegistry),
+  ].join('\n');
+}
+
+/** librdkafka takes the Java names, except these. */
+const unknownToLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory']);
+
+function librdkafka({ preset, security }: SnippetSubject): readonly (readonly [string, string])[] {
+  const settings = preset.settings
+    .filter((setting) => !unknownToLibrdkafka.has(setting.name))
+    .map((setting) => [setting.name, setting.value] as const);
+  return [...(security === null ? [] : librdkafkaSettings(security)), ...settings, ['partitioner', 'murmur2_random']];
+}
+
+const partitionerNote =
+  "# partitioner: keys get the same partitions as in Java. librdkafka's own default hashes them differently (CRC32).";
+
+function python(subject: SnippetSubject): string {
+  const { bootstrap, topic, preset, registry } = subject;
+  const literal = (value: string): string =>
+    value === 'true' ? 'True' : value === 'false' ? 'False' : /^\d+$/.test(value) ? value : JSON.stringify(value);
+  return [
+    'from confluent_kafka import Producer',
+    '',
+    ...topicNote(preset, '#'),
+    ...loginNotes(subject, 'librdkafka', '#'),
+    partitionerNote,
+    'producer = Producer({',
+    `    "bootstrap.servers": "${bootstrap}",`,
+    ...librdkafka(subject).map(([name, value]) => `    "${name}": ${literal(value)},`),
+    '})',
+    '',
+    'def told(error, message):',
+    '    print(error or f"{message.topic()}-{message.partition()}@{message.offset()}")',
+    '',
+    `producer.produce("${topic}", key="key", value="value", on_delivery=told)`,
+    'producer.flush()',
+    ...after(registry, pythonRegistry),
+  ].join('\n');
+}
+
+function go({ bootstrap, topic, preset, security, registry }: SnippetSubject): string {
+  const acks = valueOf(preset, 'acks');
+  const idempotent = valueOf(preset, 'enable.idempotence') === 'true';
+  const retries = Number(valueOf(preset, 'retries'));
+  const codecs: Readonly<Record<string, string>> = {
+    none: 'kgo.NoCompression()',
+    gzip: 'kgo.GzipCompression()',
+    snappy: 'kgo.SnappyCompression()',
+    lz4: 'kgo.Lz4Compression()',
+    zstd: 'kgo.ZstdCompression()',
+  };
+  const inFlight = valueOf(preset, 'max.in.flight.requests.per.connection');
+  const { before, options } = security === null ? { before: [], options: [] } : franzGo(security);
+  return [
+    ...before,
+    ...topicNote(preset, '//'),
+    'client, err := kgo.NewClient(',
+    `\tkgo.SeedBrokers(${bootstrap
+      .split(',')
+      .map((address) => `"${address}"`)
+      .join(', ')}),`,
+    ...options.map((option) => `\t${option},`),
+    `\tkgo.RequiredAcks(${acks === 'all' ? 'kgo.AllISRAcks()' : acks === '1' ? 'kgo.LeaderAck()' : 'kgo.NoAck()'}),`,
+    ...(idempotent
+      ? []
+      : ['\tkgo.DisableIdempotentWrite(),', `\tkgo.MaxProduceRequestsInflightPerBroker(${inFlight}),`]),
+    ...(retries > 1000 ? [] : [`\tkgo.RecordRetries(${retries}),`]),
+    `\tkgo.ProducerLinger(${valueOf(preset, 'linger.ms')}*time.Millisecond),`,
+    `\tkgo.ProducerBatchMaxBytes(${valueOf(preset, 'batch.size')}),`,
+    `\tkgo.ProducerBatchCompression(${codecs[valueOf(preset, 'compression.type')] ?? 'kgo.NoCompression()'}),`,
+    `\tkgo.RecordDeliveryTimeout(${valueOf(preset, 'delivery.timeout.ms')}*time.Millisecond),`,
+    ')',
+    'if err != nil {',
+    '\tpanic(err)',
+    '}',
+    'defer client.Close()',
+    `record := &kgo.Record{Topic: "${topic}", Key: []byte("key"), Value: []byte("value")}`,
+    'if err := client.ProduceSync(context.Background(), record).FirstErr(); err != nil {',
+    '\tpanic(err)',
+    '}',
+    ...after(registry, goRegistry),
+  ].join('\n');
+}
+
+/** What stands below the code of the producer. */
+function after(
+  registry: RegistrySubject | null,
+  linesOf: (registry: RegistrySubject) => readonly string[],
+): readonly string[] {
+  return registry === null ? [] : ['', ...linesOf(registry)];
+}
+
+function kcat(subject: SnippetSubject): string {
+  const { bootstrap, topic, preset, security, registry } = subject;
+  const options = (settings: readonly (readonly [string, string])[]): string[] =>
+    settings.map(([name, value], index) => `  -X ${name}=${value}${index < settings.length - 1 ? ' \\' : ''}`);
+  const toRead = security === null ? [] : librdkafkaSettings(security);
+  return [
+    ...topicNote(preset, '#'),
+    ...loginNotes(subject, 'librdkafka', '#'),
+    partitionerNote,
+    '# Produce: one record per line, key and value separated by a colon',
+    `kcat -b ${bootstrap} -t ${topic} -P -K : \\`,
+    ...options(librdkafka(subject)),
+    '',
+    '# Consume from the beginning',
+    ...(registry === null ? [] : kcatRegistry(registry)),
+    `kcat -b ${bootstrap} -t ${topic} -C -o beginning -f '%t-%p@%o %k: %s\\n'${toRead.length === 0 ? '' : ' \\'}`,
+    ...options(toRead),
+  ].join('\n');
+}

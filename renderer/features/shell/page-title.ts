@@ -1,0 +1,27 @@
+// What the tab, the window and the browser's history call a place: the most special part first. Pure.
+
+import type { Route } from '../../state/route.ts';
+import { screenFacts } from '../../state/screen-list.ts';
+
+/** `cluster`: the name of another cluster than the one that the app was started with. */
+export function pageTitle(route: Route, cluster: string | null): string {
+  const label = route.screen === 'cluster' ? null : screenFacts.find(({ name }) => name === route.screen)?.label;
+  return [thingOf(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');
+}
+
+function thingOf({ screen, path }: Route): string | null {
+  const [name, part] = path;
+  if (name === undefined) return null;
+  switch (screen) {
+    case 'topics':
+      return part === undefined ? name : `${name}-${part}`;
+    case 'messages':
+    case 'schemas':
+    case 'groups':
+      return name;
+    case 'brokers':
+      return `Broker ${name}`;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,43 @@
+// The screens with their icons, for the side bar, the palette and the list of shortcuts.
+
+import type { Component } from 'svelte';
+import Activity from '@lucide/svelte/icons/activity';
+import ArrowLeftRight from '@lucide/svelte/icons/arrow-left-right';
+import Boxes from '@lucide/svelte/icons/boxes';
+import Braces from '@lucide/svelte/icons/braces';
+import Crown from '@lucide/svelte/icons/crown';
+import Flask from '@lucide/svelte/icons/flask-conical';
+import Flame from '@lucide/svelte/icons/flame';
+import Grid from '@lucide/svelte/icons/grid-3x3';
+import KeyRound from '@lucide/svelte/icons/key-round';
+import Layers from '@lucide/svelte/icons/layers';
+import Mail from '@lucide/svelte/icons/message-square-text';
+import Send from '@lucide/svelte/icons/send';
+import Server from '@lucide/svelte/icons/server';
+import Settings from '@lucide/svelte/icons/settings';
+import Users from '@lucide/svelte/icons/users';
+import { screenFacts, type ScreenFacts, type ScreenName } from '../../state/screen-list.ts';
+
+type Icon = Component<{ size?: number }>;
+
+export const screenIcons: Readonly<Record<ScreenName, Icon>> = {
+  workspaces: Boxes,
+  cluster: Grid,
+  topics: Layers,
+  messages: Mail,
+  schemas: Braces,
+  groups: Users,
+  brokers: Server,
+  access: KeyRound,
+  drills: Flame,
+  labs: Flask,
+  requests: ArrowLeftRight,
+  quorum: Crown,
+  producers: Send,
+  events: Activity,
+  settings: Settings,
+};
+
+export const screens: readonly (ScreenFacts & { readonly name: ScreenName; readonly icon: Icon })[] = screenFacts.map(
+  (facts) => ({ ...facts, icon: screenIcons[facts.name] }),
+);

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
+import { bytesGone, recordsGone } from './deletion-sums.ts';
+
+const replica = (sizeBytes: number | null): ReplicaView => ({
+  brokerId: 1,
+  state: sizeBytes === null ? 'offline' : 'in-sync',
+  logEndOffset: null,
+  highWatermark: null,
+  sizeBytes,
+});
+const partition = (logEndOffset: number | null): PartitionView => ({
+  topic: 'orders',
+  partition: 0,
+  leader: logEndOffset === null ? -1 : 1,
+  leaderEpoch: 0,
+  partitionEpoch: 0,
+  replicas: [],
+  inSyncReplicas: [],
+  logStartOffset: logEndOffset === null ? null : 10,
+  highWatermark: logEndOffset,
+  logEndOffset,
+  messagesInPerSecond: 0,
+});
+
+test('what is not known of a deletion is never left out of its words', () => {
+  expect(recordsGone([partition(1010), partition(10)])).toBe('≈ 1,000 records');
+  expect(recordsGone([partition(1010), partition(null)])).toBe('at least 1,000 records');
+  expect(recordsGone([partition(null)])).toBe('an unknown number of records');
+  expect(recordsGone([])).toBe('0 records');
+  expect(bytesGone([replica(2000), replica(1000)])).toBe('3 KB');
+  expect(bytesGone([replica(2000), replica(null)])).toBe('at least 2 KB');
+  expect(bytesGone([replica(null)])).toBe('an unknown size');
+});

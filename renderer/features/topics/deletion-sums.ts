@@ -1,0 +1,26 @@
+// How much goes with partitions that are deleted, in words that tell when some of it is not known. Pure.
+
+import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
+import { recordsOf } from './topic-rows.ts';
+import { formatBytes, plural, pluralEstimate } from '../../text/format.ts';
+
+export function recordsGone(partitions: readonly PartitionView[]): string {
+  const { sum, isWhole, isKnown } = sumOf(partitions.map(recordsOf));
+  if (!isKnown) return 'an unknown number of records';
+  return isWhole ? pluralEstimate(sum, 'record') : `at least ${plural(sum, 'record')}`;
+}
+
+export function bytesGone(replicas: readonly ReplicaView[]): string {
+  const { sum, isWhole, isKnown } = sumOf(replicas.map(({ sizeBytes }) => sizeBytes));
+  if (!isKnown) return 'an unknown size';
+  return isWhole ? formatBytes(sum) : `at least ${formatBytes(sum)}`;
+}
+
+function sumOf(values: readonly (number | null)[]): { sum: number; isWhole: boolean; isKnown: boolean } {
+  const known = values.filter((value) => value !== null);
+  return {
+    sum: known.reduce((sum, value) => sum + value, 0),
+    isWhole: known.length === values.length,
+    isKnown: known.length > 0 || values.length === 0,
+  };
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { modelOf } from '../../state/cluster-model.ts';
+import { clusterStanding } from '../../state/cluster-standing.ts';
+import { aPartition, aView } from '../../state/fixtures.test-data.ts';
+import { isUnderReplicated } from '../../state/matrix-rows.ts';
+import { moveProgress, moveText } from './partition-moves.ts';
+
+const replica = (brokerId: number, sizeBytes: number | null) => ({
+  ...{ brokerId, sizeBytes, logEndOffset: null, highWatermark: null },
+  state: brokerId === 1 ? ('leader' as const) : ('lagging' as const),
+});
+const moving = aPartition('orders', 0, {
+  replicas: [replica(1, 100), replica(2, 100), replica(3, 25)],
+  inSyncReplicas: [1, 2],
+  move: { adding: [3], removing: [2] },
+});
+
+test('progress is what has arrived of what is copied', () => {
+  expect(moveProgress([moving, aPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
+  expect(moveText({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
+  expect(moveProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({ partitions: 1, share: null });
+});
+
+test('a partition that moves is not under-replicated while all replicas that it had are in sync', () => {
+  expect(isUnderReplicated(moving)).toBe(false);
+  expect(isUnderReplicated({ ...moving, inSyncReplicas: [1] })).toBe(true);
+  expect(clusterStanding(modelOf(aView({ partitions: [moving] })))).toBe('ready');
+});

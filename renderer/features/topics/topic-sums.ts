@@ -1,0 +1,11 @@
+// Sums over a topic's partitions in words: `≈` what offsets estimate, `≥` what some partitions do not tell. Pure.
+
+import type { TopicRow, TopicSum } from './topic-rows.ts';
+import { formatBytes, formatCount, formatEstimate } from '../../text/format.ts';
+
+export function topicSum(row: TopicRow, sum: TopicSum): string {
+  const value = row[sum];
+  const isPartial = value !== null && row.partial.has(sum);
+  if (isPartial) return `≥ ${sum === 'records' ? formatCount(value) : formatBytes(value)}`;
+  return sum === 'records' ? formatEstimate(value) : formatBytes(value);
+}

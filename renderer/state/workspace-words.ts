@@ -1,0 +1,109 @@
+// Words and shapes for the state and the kind of a workspace.
+
+import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
+import { environmentLooks } from '../text/external-words.ts';
+import type { Look } from './standings.ts';
+import { clusterLooks } from './standings.ts';
+
+/** The first cluster, when it was asked for without a directory: its data go when it stops, not only with the app. */
+export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
+  return ephemeral && isHome;
+}
+
+export function workspaceLook(workspace: WorkspaceView): Look {
+  const { state, figures, problem, runBy } = workspace;
+  if (runBy !== null) {
+    return {
+      word: 'Elsewhere',
+      shape: 'disc',
+      tone: 'muted',
+      meaning: `Another Highwater runs this directory now (pid ${runBy}). Stop that one to use it here.`,
+    };
+  }
+  if (workspace.settings.kind === 'external') return connectionLook(workspace);
+  switch (state) {
+    case 'running':
+      return clusterLooks[figures?.state ?? 'ready'];
+    case 'starting':
+      return clusterLooks.starting;
+    case 'stopping':
+      return clusterLooks.stopping;
+    case 'failed':
+      return { ...clusterLooks.failed, meaning: problem ?? clusterLooks.failed.meaning };
+    case 'stopped':
+      return {
+        word: 'Stopped',
+        shape: 'square',
+        tone: 'muted',
+        meaning: losesDataOnStop(workspace)
+          ? 'No broker runs. The cluster was ephemeral: its data were removed, and a start creates a new one.'
+          : 'No broker runs; its data and settings are kept.',
+      };
+  }
+}
+
+function connectionLook({ state, figures, problem }: WorkspaceView): Look {
+  switch (state) {
+    case 'running':
+      return figures?.state === 'degraded'
+        ? { word: 'Unreachable', shape: 'triangle', tone: 'lost', meaning: 'No broker answers. Highwater tries again.' }
+        : { word: 'Connected', shape: 'disc', tone: 'ok', meaning: 'Its brokers answer.' };
+    case 'starting':
+      return { word: 'Connecting', shape: 'clock', tone: 'degraded', meaning: 'Connecting for the first time.' };
+    case 'failed':
+      return {
+        word: 'No connection',
+        shape: 'triangle',
+        tone: 'lost',
+        meaning: problem ?? 'No broker accepted the login.',
+      };
+    case 'stopping':
+    case 'stopped':
+      return {
+        word: 'Disconnected',
+        shape: 'square',
+        tone: 'muted',
+        meaning: 'An external cluster: it runs whether you are connected or not.',
+      };
+  }
+}
+
+export type Environment = {
+  readonly word: string;
+  readonly tone: 'plain' | 'accent' | 'degraded' | 'lost';
+  readonly meaning: string;
+};
+
+export function environmentOf(workspace: WorkspaceView): Environment {
+  const { drilling, ephemeral, settings } = workspace;
+  if (settings.kind === 'external') return environmentLooks[settings.environment];
+  if (drilling) return { word: 'drill', tone: 'degraded', meaning: 'A drill is breaking things here on purpose.' };
+  const kept = ephemeral
+    ? ` Nothing of it is kept when ${losesDataOnStop(workspace) ? 'it stops' : 'Highwater ends'}.`
+    : '';
+  return { word: ephemeral ? 'local, ephemeral' : 'local', tone: 'plain', meaning: `Runs on this machine.${kept}` };
+}
+
+/** Why a verb makes no sense for a workspace now; null: it does. */
+export function workspaceBlocked(
+  verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete',
+  workspace: WorkspaceView,
+): string | null {
+  const { state, figures, runBy, isAdopted } = workspace;
+  const runs = figures !== null;
+  /** An address that does not answer is tried for a while. */
+  const isTaken = runs || state === 'starting';
+  if (workspace.settings.kind === 'external') {
+    if (verb === 'reset') return 'not our data';
+    if (verb === 'start') return runs ? 'connected' : state === 'starting' ? 'is connecting' : null;
+    if (verb === 'stop') return isTaken ? null : 'not connected';
+    return verb !== 'duplicate' && isTaken ? 'disconnect first' : null;
+  }
+  if (runBy !== null && verb !== 'duplicate') return `run by pid ${runBy}`;
+  if (verb === 'start') return runs ? 'already runs' : state === 'starting' ? 'is starting' : null;
+  if (verb === 'stop') return !isTaken ? 'not running' : state === 'stopping' ? 'is stopping' : null;
+  if (verb === 'duplicate') return null;
+  if (isTaken) return 'stop it first';
+  if (verb === 'delete' && isAdopted) return 'given on the command line';
+  return null;
+}

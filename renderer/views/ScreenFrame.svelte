@@ -1,0 +1,122 @@
+<!-- Shows the screen that the address names. A view that has been loaded once appears at once. -->
+<script lang="ts">
+  import { type Component, onMount } from 'svelte';
+  import { errorMessage } from '../../main/core/error-message.ts';
+  import { getPage } from '../state/context.ts';
+  import { pageTitle } from '../features/shell/page-title.ts';
+  import NeedsLocal from '../features/shell/NeedsLocal.svelte';
+  import { screenOf, screenViews } from './screens.ts';
+
+  const { cluster, router, workspaces } = getPage();
+  let loaded = $state.raw<ReadonlyMap<string, Component>>(new Map());
+  const keep = (name: string, view: Component): void => void (loaded = new Map(loaded).set(name, view));
+  let problem = $state<string | null>(null);
+  const entry = $derived(screenOf(router.route.screen));
+  const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
+  // Derived, so that a view never sees an address that is another one's.
+  const View = $derived.by(() => {
+    const known = loaded.get(entry.name);
+    if (known) return known;
+    const loading = entry.load();
+    return loading instanceof Promise ? null : loading;
+  });
+
+  $effect(() => {
+    const { name, load } = entry;
+    problem = null;
+    if (loaded.has(name)) return;
+    const loading = load();
+    if (!(loading instanceof Promise)) return;
+    loading.then(
+      (view) => keep(name, view),
+      (error: unknown) => (problem = errorMessage(error)),
+    );
+  });
+  // The other screens' code, and what never changes on them, is fetched when there is nothing else to do: then even the
+  // first visit is quick. What fails now is tried again, and explained, when someone goes there.
+  onMount(() => {
+    const fetchAll = (): void => {
+      for (const { name, load, constants = [] } of screenViews) {
+        void Promise.resolve(load()).then(
+          (view) => keep(name, view),
+          () => undefined,
+        );
+        for (const endpoint of constants) void cluster.answers.ask(endpoint, {}).catch(() => undefined);
+      }
+    };
+    // A machine under load may never be idle.
+    const asked = requestIdleCallback(fetchAll, { timeout: 2_000 });
+    return () => cancelIdleCallback(asked);
+  });
+  // In a window that is narrower than the frame: who looked at the right end of one screen begins the next at its left.
+  $effect(() => {
+    void entry;
+    // Elsewhere there is nothing to scroll, and asking would lay out the half-made screen.
+    if (matchMedia('(max-width: 959px)').matches) document.getElementById('app')?.scrollTo({ left: 0 });
+  });
+  $effect(() => {
+    const { route } = router;
+    document.title = pageTitle(
+      route,
+      route.workspace === null ? null : (workspaces.find(route.workspace)?.name ?? null),
+    );
+  });
+</script>
+
+<div class="frame" class:old={cluster.freshness === 'disconnected' || cluster.freshness === 'unreachable'}>
+  {#if problem !== null}
+    <main class="problem" role="alert">
+      <h1>The {entry.label} screen could not be loaded</h1>
+      <p>{problem}. Reload the page to try again.</p>
+    </main>
+  {:else if needsLocal}
+    <main>
+      <h1 class="visually-hidden">{entry.label}</h1>
+      <NeedsLocal title="{entry.label} need a local cluster">{needsLocal}</NeedsLocal>
+    </main>
+  {:else if View}<View />{:else}
+    <main aria-busy="true">
+      <h1 class="visually-hidden">{entry.label}</h1>
+      <p class="waiting caption">{entry.label} is being loaded…</p>
+    </main>
+  {/if}
+</div>
+
+<style>
+  .frame {
+    display: flex;
+    flex-direction: column;
+    flex: 1;
+    min-height: 0;
+  }
+  .frame > :global(main) {
+    display: flex;
+    flex-direction: column;
+    flex: 1;
+    min-height: 0;
+    min-width: 0;
+  }
+  .old {
+    filter: grayscale(0.9) opacity(0.7);
+  }
+  .problem {
+    display: grid;
+    place-content: center;
+    gap: 8px;
+    text-align: center;
+  }
+  .waiting {
+    margin: auto;
+    /* Nearly always it is there before anybody could read this. */
+    animation: appear 0s 400ms both;
+  }
+  @keyframes appear {
+    from {
+      visibility: hidden;
+    }
+  }
+  h1 {
+    font-size: var(--size-headline);
+    font-weight: 600;
+  }
+</style>
