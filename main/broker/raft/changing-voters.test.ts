@@ -1,5 +1,5 @@
-// KIP-853 in a simulated world: voters are added, removed, replaced and updated while the quorum works; what is
-// refused, in Kafka's words; and seeds of trouble all the while.
+// Dynamic voters (KIP-853) in a simulated world: adding, removing, replacing and updating voters in a running quorum,
+// Kafka's error messages for rejected changes, and seeded runs with random faults.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -45,7 +45,7 @@ function remove(group: RaftGroup, to: Member, voterId: number, more: object = {}
   );
 }
 
-/** The world goes on until the answer is there. */
+/** Runs the simulation until the response arrives. */
 async function answered(group: RaftGroup, answer: Answer | Promise<Answer>): Promise<Answer> {
   let result: Answer | null = null;
   void Promise.resolve(answer).then((value) => (result = value));
@@ -57,7 +57,7 @@ const votersOf = (member: Member) => member.node.voters.map(({ id }) => Number(i
 const done = { errorCode: ErrorCode.NONE };
 
 describe('a quorum at kraft.version 1', () => {
-  it('starts with the voters of its bootstrap checkpoints, which the first leader writes into the log', async () => {
+  it('starts with the voters of its bootstrap checkpoints', async () => {
     const { group } = await settled({ seed: 1 });
     for (const member of group.members.values()) {
       expect(member.node.kraftVersion).toBe(1);
@@ -66,13 +66,13 @@ describe('a quorum at kraft.version 1', () => {
     expect(group.member(4).node.report().role).toBe('observer');
   });
 
-  it('adds a voter that has caught up; from then on it counts', async () => {
+  it('adds a caught-up voter, which then counts towards the majority', async () => {
     const { group, leader } = await settled({ seed: 2 });
     expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
     await group.appendAndCommit('b');
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
-    // Of four voters three are needed: with two gone nothing is committed, with one gone it is.
+    // Four voters need a majority of three: commits continue with one voter down and stop with two down.
     const others = group.nodeIds.filter((id) => id !== leader.node.nodeId);
     group.kill(others[0] ?? 0);
     await group.appendAndCommit('c');
@@ -82,7 +82,7 @@ describe('a quorum at kraft.version 1', () => {
     for (const { witness } of group.members.values()) expect(witness.nextOffset).toBeLessThanOrEqual(offset);
   });
 
-  it('removes a follower, which may be gone for good', async () => {
+  it('removes a follower that is down', async () => {
     const { group, leader } = await settled({ seed: 3 });
     const [first = 0, second = 0] = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     group.kill(first);
@@ -96,7 +96,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(leader.witness.nextOffset).toBeLessThanOrEqual(offset);
   });
 
-  it('removes its leader, which leads until that is committed and then resigns for another', async () => {
+  it('removes its leader, which resigns once the removal is committed', async () => {
     const { group, leader } = await settled({ seed: 4 });
     const { nodeId } = leader.node;
     expect(await answered(group, remove(group, leader, nodeId))).toMatchObject(done);
@@ -108,14 +108,14 @@ describe('a quorum at kraft.version 1', () => {
     expect([...leader.witness.records.values()]).toEqual(['a', 'b']);
   });
 
-  it('does not count a leader that is being removed: a majority of those that stay must have it', async () => {
+  it('does not count a leader that is being removed towards the majority', async () => {
     const { group, leader } = await settled({ seed: 19 });
     const { nodeId } = leader.node;
     const [, away = 0] = [1, 2, 3].filter((id) => id !== nodeId);
     group.kill(away);
     const removal = remove(group, leader, nodeId);
     const offset = group.append(leader, 'b');
-    // One of the two that stay has both records, and so has the leader: that is no majority of two.
+    // The leader and one of the two remaining voters have both records, but a majority of two voters needs both.
     await group.world.runFor(1000);
     for (const { witness } of group.members.values()) expect(witness.nextOffset).toBeLessThan(offset);
     group.start(away);
@@ -125,7 +125,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(votersOf(group.member(away))).not.toContain(nodeId);
   });
 
-  it('finds a leader again when only the one that was being removed has the record of it', async () => {
+  it('elects a leader when only the removed node has the record of its removal', async () => {
     const { group, leader } = await settled({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
     const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
@@ -141,7 +141,7 @@ describe('a quorum at kraft.version 1', () => {
     expect(group.leader?.node.nodeId).toBe(stays);
   });
 
-  it('goes down to one voter and up again', async () => {
+  it('shrinks to one voter and grows again', async () => {
     const { group } = await settled({ seed: 5 });
     for (const id of [1, 2]) {
       const leader = await group.waitForLeader();
@@ -157,7 +157,7 @@ describe('a quorum at kraft.version 1', () => {
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 3]);
   });
 
-  it('keeps its voters over restarts, in the log and in snapshots', async () => {
+  it('keeps its voters across a restart from snapshots', async () => {
     const { group, leader } = await settled({ seed: 6 });
     expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
     await group.converge();
@@ -172,7 +172,7 @@ describe('a quorum at kraft.version 1', () => {
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
   });
 
-  it('takes a node with a new disk for another replica: it votes again once the old one is removed', async () => {
+  it('treats a node with a new disk as a new replica, which can be added once the old one is removed', async () => {
     const { group, leader } = await settled({ seed: 7 });
     const lost = leader.node.nodeId === 1 ? 2 : 1;
     const oldDirectoryId = group.directoryIdOf(lost);
@@ -193,7 +193,7 @@ describe('a quorum at kraft.version 1', () => {
   });
 });
 
-describe('nodes that join by themselves', () => {
+describe('nodes with auto-join enabled', () => {
   it('become voters once they have caught up', async () => {
     const { group } = await settled({ seed: 8, dynamic: { autoJoins: true } });
     await group.world.runUntil(() => votersOf(group.member(4)).length === 4, 30_000);
@@ -201,7 +201,7 @@ describe('nodes that join by themselves', () => {
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
   });
 
-  it('replace the voter that they were on a disk that is gone', async () => {
+  it('replace their old voter entry after losing their disk', async () => {
     const { group, leader } = await settled({ seed: 9, observerCount: 0, dynamic: { autoJoins: true } });
     const lost = leader.node.nodeId === 3 ? 2 : 3;
     group.crash(lost);
@@ -215,8 +215,8 @@ describe('nodes that join by themselves', () => {
   });
 });
 
-describe('a change of voters is refused', () => {
-  it('by who does not lead, for another cluster, and without a directory or the right listener', async () => {
+describe('a voter change is rejected', () => {
+  it('on a follower, for another cluster, and without a directory id or the controller listener', async () => {
     const { group, leader } = await settled({ seed: 10 });
     const follower = group.member(leader.node.nodeId === 1 ? 2 : 1);
     expect(add(group, follower, 4)).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });
@@ -239,7 +239,7 @@ describe('a change of voters is refused', () => {
     });
   });
 
-  it('when the id votes already, or nobody of that name does', async () => {
+  it('when the added id is already a voter, or the removed id is not', async () => {
     const { group, leader } = await settled({ seed: 11 });
     const key = (id: number) => `ReplicaKey(id=${id}, directoryId=${group.directoryIdOf(id)})`;
     const keys = `[${[1, 2, 3].map(key).join(', ')}]`;
@@ -253,7 +253,7 @@ describe('a change of voters is refused', () => {
     });
   });
 
-  it('while another one is under way', async () => {
+  it('while another change is in progress', async () => {
     const { group, leader } = await settled({ seed: 12 });
     const first = add(group, leader, 4);
     for (const second of [add(group, leader, 4), remove(group, leader, 1)]) {
@@ -265,7 +265,7 @@ describe('a change of voters is refused', () => {
     expect(await answered(group, first)).toMatchObject(done);
   });
 
-  it('when the new voter has never fetched, or is not there', async () => {
+  it('when the new voter has never fetched or is unreachable', async () => {
     const { group, leader } = await settled({ seed: 13 });
     const stranger = { voterDirectoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' };
     const behind = await answered(group, add(group, leader, 4, stranger));
@@ -278,7 +278,7 @@ describe('a change of voters is refused', () => {
     expect(votersOf(leader)).toEqual([1, 2, 3]);
   });
 
-  it('when it is not committed in time; it may be later', async () => {
+  it('when it cannot be committed in time, and the quorum recovers afterwards', async () => {
     const { group, leader } = await settled({ seed: 14 });
     const others = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     for (const id of others) group.kill(id);
@@ -290,7 +290,7 @@ describe('a change of voters is refused', () => {
   });
 });
 
-describe('kraft.version raised from 0 to 1', () => {
+describe('upgrading kraft.version from 0 to 1', () => {
   const atZero = { dynamic: { startsStatic: true } };
   const raised = async (seed: number) => {
     const { group } = await settled({ seed, ...atZero });
@@ -303,7 +303,7 @@ describe('kraft.version raised from 0 to 1', () => {
     return group;
   };
 
-  it('waits until every voter has told its leader that it can', async () => {
+  it('is rejected until every voter has reported support to the leader', async () => {
     const { leader, group } = await settled({ seed: 16, ...atZero });
     const { epoch } = leader.node.leaderAndEpoch();
     expect(leader.node.kraftUpgradeRefusal(epoch, 1)).toBe(
@@ -314,7 +314,7 @@ describe('kraft.version raised from 0 to 1', () => {
     expect(leader.node.kraftVersion).toBe(0);
   });
 
-  it('writes the voters with their directories; from then on they come and go', async () => {
+  it('writes the voters with their directory ids and enables voter changes', async () => {
     const group = await raised(17);
     for (const { node } of group.members.values()) {
       expect(node.kraftVersion).toBe(1);
@@ -330,7 +330,7 @@ describe('kraft.version raised from 0 to 1', () => {
       expect(votersOf(member)).toEqual([1, 2, 3, 4].filter((id) => id !== nodeId));
   });
 
-  it('stays over restarts, from the log and from a snapshot, whatever the configuration says', async () => {
+  it('survives a restart from snapshots and cannot be downgraded', async () => {
     const group = await raised(18);
     for (const member of group.members.values()) snapshot(member);
     for (const id of group.nodeIds) group.crash(id);
@@ -348,7 +348,7 @@ describe('kraft.version raised from 0 to 1', () => {
 });
 
 describe('UpdateRaftVoter', () => {
-  it('changes what the log says of the voter, and nothing for who is none', async () => {
+  it("updates the voter's endpoints in the log and rejects an unknown directory id", async () => {
     const { group, leader } = await settled({ seed: 15 });
     const id = leader.node.nodeId === 1 ? 2 : 1;
     const update = (voterId: number, directoryId: string) =>
@@ -367,13 +367,13 @@ describe('UpdateRaftVoter', () => {
     await group.converge();
     const follower = group.member([1, 2, 3].find((each) => each !== id && each !== leader.node.nodeId) ?? 0);
     expect(follower.node.voters.find((voter) => Number(voter.id) === id)?.port).toBe(9099);
-    // The voter itself sees that this is wrong, and says so after a while.
+    // The voter notices that its entry is wrong and sends an UpdateRaftVoter request of its own.
     const isMended = () => follower.node.voters.find((voter) => Number(voter.id) === id)?.port === 9093;
     await group.world.runUntil(isMended, 30_000);
   });
 });
 
-/** Random additions and removals under loss, cuts, crashes and new disks. */
+/** Adds and removes voters at random under message loss, network partitions and crashes. */
 async function trouble(seed: number, autoJoins: boolean, startsStatic = false): Promise<RaftGroup> {
   const group = dynamicGroup({ seed: `voters-${seed}`, observerCount: 2, dynamic: { autoJoins, startsStatic } });
   const { random } = group.world;
@@ -391,7 +391,7 @@ async function trouble(seed: number, autoJoins: boolean, startsStatic = false): 
           group.append(member, `${seed}-${appended++}`);
           const id = 1 + random.below(group.nodeIds.length);
           const key = member.node.voters.find((voter) => Number(voter.id) === id);
-          // Nobody waits for the answers: whether a change was made shows in the log.
+          // The responses are ignored: the log shows whether a change was made.
           if (key === undefined) void add(group, member, id, { ackWhenCommitted: random.below(2) === 0 });
           else if (member.node.voters.length > 1) {
             void remove(group, member, id, { voterDirectoryId: key.directoryId });
@@ -411,7 +411,7 @@ async function trouble(seed: number, autoJoins: boolean, startsStatic = false): 
   return group;
 }
 
-/** kraft.version to 1, where nothing is in the way. */
+/** Upgrades kraft.version to 1 if the leader allows it. */
 function raise({ node }: Member): void {
   const { epoch } = node.leaderAndEpoch();
   if (node.kraftUpgradeRefusal(epoch, 1) === null) node.upgradeKraftVersion(epoch, 1);
@@ -443,16 +443,16 @@ function snapshot({ node, witness }: Member): void {
   node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
 }
 
-describe('committed records survive changes of voters in trouble', () => {
+describe('committed records survive voter changes under random faults', () => {
   const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
 
-  it.each(seeds)('added and removed, seed %i', async (seed) => {
+  it.each(seeds)('with voters added and removed, seed %i', async (seed) => {
     const group = await trouble(seed, false);
-    // And none of it keeps the next change from being made, once what was under way has ended or timed out.
+    // Another change must still be possible once any pending change has finished or timed out.
     await group.world.runFor(group.config.requestTimeoutMs);
     const leader = await group.waitForLeader();
     const voters = votersOf(leader);
-    // The last one stays.
+    // The last voter cannot be removed.
     const added = voters.includes(5) ? 1 : 5;
     const change = voters.length > 1 && added === 1 ? remove(group, leader, 5) : add(group, leader, added);
     expect(await answered(group, change)).toEqual({ ...done, errorMessage: null });
@@ -462,7 +462,7 @@ describe('committed records survive changes of voters in trouble', () => {
     for (const other of others) expect(other).toEqual(first);
   });
 
-  it.each(seeds)('with kraft.version raised in the midst of it, seed %i', async (seed) => {
+  it.each(seeds)('with kraft.version upgraded during the run, seed %i', async (seed) => {
     const group = await trouble(seed, false, true);
     await group.world.runUntil(() => {
       const leader = group.leader;
@@ -474,7 +474,7 @@ describe('committed records survive changes of voters in trouble', () => {
     for (const { node } of group.members.values()) expect(node.kraftVersion).toBe(1);
   });
 
-  it.each(seeds)('joining by themselves, seed %i', async (seed) => {
+  it.each(seeds)('with auto-join enabled, seed %i', async (seed) => {
     const group = await trouble(seed, true);
     await group.world.runUntil(() => [...group.members.values()].every((each) => votersOf(each).length === 5), 60_000);
     await group.converge();

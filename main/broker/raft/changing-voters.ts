@@ -1,5 +1,13 @@
-// Changing who votes (KIP-853), one voter at a time: the leader's side of adding, removing and updating a voter, with
-// the checks, their order and their words of Kafka's AddVoterHandler, RemoveVoterHandler and UpdateVoterHandler. Pure.
+// Voter changes (KIP-853): the leader's handling of AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter, and the requests
+// that a follower sends about itself. The checks, their order and their messages follow Kafka's AddVoterHandler,
+// RemoveVoterHandler and UpdateVoterHandler. No I/O.
+//
+// The voter set changes by one voter at a time, and a change starts only after the previous one is committed. Every
+// majority of the old set then overlaps every majority of the new set, so nodes that disagree about the current set
+// still cannot elect two leaders or commit conflicting records.
+//
+// A new leader also waits until it has committed a record of its own epoch. Until then, another node may hold an
+// uncommitted change from an earlier epoch, and the two changes together could produce majorities that do not overlap.
 
 import type { QuorumCore } from './quorum-core.ts';
 import type {
@@ -14,7 +22,7 @@ import type {
 import type { Leader } from './roles/leader.ts';
 import { isSameVoter, replicaKeyText, type VoterSet } from './voter-set.ts';
 
-/** As in Kafka: a replica may vote that was caught up and has fetched within the last hour. */
+/** As in Kafka, a replica can become a voter if it has caught up at some point and has fetched within the last hour. */
 const caughtUpWithinMs = 60 * 60 * 1000;
 
 type Refusal = { readonly error: RaftError; readonly message: string | null };
@@ -47,14 +55,21 @@ export class ChangingVoters {
     this.askForVersions(role);
   }
 
-  /** The new voter is asked once; should it be busy with another request of this node, right after that. */
+  /**
+   * Sends one ApiVersions request to the node that is being added. If another request to that node is in flight, a
+   * later step tries again.
+   */
   askForVersions(role: Leader): void {
     const { pendingChange: pending } = role;
     if (pending === null || pending.voter === null || pending.isAsked) return;
     pending.isAsked = this.#core.send(pending.voter.id, { api: 'apiVersions', voter: pending.voter });
   }
 
-  /** `answer` is null when the new voter could not be reached. */
+  /**
+   * Completes an AddRaftVoter request: checks that the new voter supports the current kraft.version and has caught up,
+   * then appends the voters record. A lagging voter would raise the majority without helping to reach it, which could
+   * stall commits. The response is null if the new voter was unreachable.
+   */
   onVersions(from: number, answer: VersionsAnswer | null): void {
     const { role, nowMs } = this.#core;
     if (role.name !== 'leader') return;
@@ -72,7 +87,7 @@ export class ChangingVoters {
     const { kraftVersion } = this.#core.options.voters;
     const range = answer.kraftVersions;
     if (range === null || range.min > kraftVersion || range.max < kraftVersion) {
-      // Kafka's own text, its missing parenthesis too.
+      // Kafka's message verbatim, including the missing closing parenthesis.
       const rangeText = range === null ? '(min: 0, max: 0)' : `(min: ${range.min}, max: ${range.max}`;
       return abort(
         'INVALID_REQUEST',
@@ -131,7 +146,8 @@ export class ChangingVoters {
     if (range === undefined || range.min > kraftVersion || range.max < kraftVersion) return refuse('INVALID_REQUEST');
     const { voterSet } = this.#core;
     const key = { id: voter.id, directoryId: voter.directoryId ?? null };
-    // At kraft.version 0 the configuration of each process says where voters are; an upgrade will write what they told.
+    // At kraft.version 0 the voters come from the configuration, so the update is kept in memory for a later upgrade to
+    // write.
     const updated = isReconfigurable ? voterSet.withUpdatedVoter(voter) : role.toldVoters.withUpdatedVoterOfId(voter);
     if (updated === null) return refuse('VOTER_NOT_FOUND');
     if (isReconfigurable) this.#append(role, updated);
@@ -140,14 +156,15 @@ export class ChangingVoters {
     this.#refuse(token, 'updateVoter', { error: 'NONE', message: null });
   }
 
-  /** Something was committed: perhaps the change that somebody waits for. */
+  /** Called when the high watermark advances. Completes the pending change if its voters record is now committed. */
   onHighWatermark(role: Leader): void {
     const { pendingChange: pending, highWatermark } = role;
     const isCommitted = (offset: number): boolean => offset < (highWatermark ?? 0);
     if (pending !== null && pending.lastOffset !== null && isCommitted(pending.lastOffset)) {
       this.#core.finishChange(role, 'NONE', null);
     }
-    // Also when nobody waits for the removal any more (Kafka's leader stays then): a node that is no voter must not lead on.
+    // A leader resigns once its own removal is committed, even if the request has already timed out. (Kafka's leader
+    // stays in that case.)
     const { lastEntry } = this.#core.options.voters;
     if (!role.isVoter && lastEntry !== null && isCommitted(lastEntry.offset)) {
       this.#core.becomeResigned('it was removed from the voters');
@@ -159,7 +176,9 @@ export class ChangingVoters {
     this.#core.finishChange(role, 'REQUEST_TIMED_OUT', null);
   }
 
-  /** What this node, as a follower, asks of the leader about itself; null: nothing. */
+  /**
+   * The request that this follower should send to add, remove or update its own voter entry, or null if none is needed.
+   */
   ownChange(): AddVoterAsk | RemoveVoterAsk | UpdateVoterAsk | null {
     const { role, voterSet, isVoter, self, epoch, options } = this.#core;
     const { ownVoter, autoJoins, voters } = options;
@@ -173,7 +192,7 @@ export class ChangingVoters {
       return listed === null || isSameVoter(listed, ownVoter) ? null : { api: 'updateVoter', epoch, voter: ownVoter };
     }
     if (!autoJoins) return null;
-    // This id voted with another disk, which is gone: that voter must leave first.
+    // This id is listed with the directory id of a lost disk. That entry must be removed before this node can join.
     if (listed !== null) return { api: 'removeVoter', voter: { id: self, directoryId: listed.directoryId ?? null } };
     return { api: 'addVoter', voter: ownVoter, ackWhenCommitted: false };
   }
@@ -203,7 +222,7 @@ export class ChangingVoters {
     return { role, voters: lastEntry.value };
   }
 
-  /** Returns the offset of the voters record. */
+  /** Appends a voters record and returns its offset. */
   #append(role: Leader, voters: VoterSet): number {
     const offset = this.#core.log.endOffset;
     this.#core.emit({ type: 'appendVoters', epoch: role.epoch, voters });

@@ -25,7 +25,10 @@ import type { VoteRequest, VoteResponse } from '../../wire/protocol/messages/vot
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 
-/** Names a snapshot: all records before `offset`, whose last one was written in `epoch`. */
+/**
+ * A position in the log: an exclusive end offset and the epoch of the last record before it. Also identifies a
+ * snapshot.
+ */
 export type OffsetAndEpoch = { readonly offset: number; readonly epoch: number };
 
 export type LeaderAndEpoch = { readonly leaderId: BrokerId | null; readonly epoch: LeaderEpoch };
@@ -35,24 +38,24 @@ export type Endpoint = { readonly name: string; readonly host: string; readonly 
 /** One voter of `controller.quorum.voters`, or of a voters record (KIP-853). */
 export type Voter = {
   readonly id: BrokerId;
-  /** Where this node reaches it. */
+  /** The address at which this node connects to the voter. */
   readonly host: string;
   readonly port: number;
-  /** Known only from kraft.version 1 on; the zero uuid otherwise. */
+  /** Known only from kraft.version 1 on. Absent or the zero UUID otherwise. */
   readonly directoryId?: string;
-  /** What the voters record says of it, for all listeners; absent at kraft.version 0. */
+  /** The endpoints of all listeners in the voters record. Absent at kraft.version 0. */
   readonly endpoints?: readonly Endpoint[];
-  /** The kraft.version range that it supports. */
+  /** The kraft.version range that the voter supports. */
   readonly kraftVersions?: { readonly min: number; readonly max: number };
 };
 
-/** Turns metadata records into the framed bytes of a record's value (frame version, type, version, body) and back. */
+/** Encodes a metadata record as a framed record value (frame version, type, version, body) and decodes it again. */
 export type RecordCodec<R> = {
   encode(record: R): Buffer;
   decode(frame: Buffer): R;
 };
 
-/** A committed batch. Control batches come with no records: they only move the offset. */
+/** A committed batch. A control batch is delivered with no records and only advances the offset. */
 export type CommittedBatch<R> = {
   readonly baseOffset: Offset;
   readonly lastOffset: Offset;
@@ -63,7 +66,7 @@ export type CommittedBatch<R> = {
 };
 
 export type SnapshotReader<R> = {
-  /** The snapshot holds everything before this offset. */
+  /** The snapshot covers all records before this offset. */
   readonly snapshotId: OffsetAndEpoch;
   readonly lastContainedLogTimestampMs: number;
   readonly sizeBytes: number;
@@ -71,22 +74,22 @@ export type SnapshotReader<R> = {
 };
 
 /**
- * Calls come from the scheduler's turn, one at a time, in log order, never from inside a call into RaftNode that
- * the listener itself makes. They may call `append`.
+ * Receives committed state from a RaftNode. Callbacks run from the scheduler, one at a time and in log order. They
+ * never run inside a call that the listener makes into the node, and they may call `append`.
  */
 export type RaftListener<R> = {
   onCommit(batch: CommittedBatch<R>): void;
-  /** The state before `snapshotId.offset` is replaced by the snapshot: forget all that came before. */
+  /** The listener must discard its state and replace it with the snapshot's contents. */
   onSnapshot(reader: SnapshotReader<R>): void;
   /**
-   * A new leader or epoch. When the leader is this node it is called only once this listener has been given
-   * every batch of earlier epochs, so that its state is complete when it starts to decide.
+   * Reports a new leader or epoch. If this node is the leader, the call is delayed until the listener has received
+   * every batch of earlier epochs. Otherwise the listener could make decisions based on incomplete state.
    */
   onLeaderChange(leader: LeaderAndEpoch): void;
   onShutdown(): void;
 };
 
-/** Requests to other voters, as the wire has them. */
+/** The Kafka request and response types of each API that quorum nodes call on each other. */
 export type RaftApis = {
   readonly vote: { readonly request: VoteRequest; readonly response: VoteResponse };
   readonly beginQuorumEpoch: { readonly request: BeginQuorumEpochRequest; readonly response: BeginQuorumEpochResponse };
@@ -101,8 +104,8 @@ export type RaftApis = {
 export type RaftApiName = keyof RaftApis;
 
 /**
- * Carries a request to another voter. Rejects when it can't be delivered or is not answered within `timeoutMs`.
- * A Fetch waits at the leader: it must not keep other requests to the same node waiting behind it.
+ * Sends a request to another quorum node. Rejects if the request cannot be delivered or no response arrives within
+ * `timeoutMs`. A Fetch is a long poll, so the transport must not queue other requests to the same node behind it.
  */
 export type RaftTransport = {
   send<Name extends RaftApiName>(
@@ -116,7 +119,10 @@ export type RaftTransport = {
 /** Kafka's `controller.quorum.*` and `metadata.*` settings. */
 export type RaftConfig = {
   readonly electionTimeoutMs: number;
-  /** A node that has never heard of a leader stands within this; without it, after one to two election timeouts. */
+  /**
+   * A node that has never known a leader starts its first election within this time. If unset, the node waits one to
+   * two election timeouts.
+   */
   readonly firstElectionTimeoutMs?: number;
   readonly fetchTimeoutMs: number;
   readonly electionBackoffMaxMs: number;
@@ -130,13 +136,13 @@ export type RaftConfig = {
   readonly segmentBytes: number;
   /** metadata.log.segment.ms */
   readonly segmentMs: number;
-  /** metadata.max.retention.bytes, −1: no limit */
+  /** metadata.max.retention.bytes, or -1 for no limit. */
   readonly retentionBytes: number;
-  /** metadata.max.retention.ms, −1: no limit */
+  /** metadata.max.retention.ms, or -1 for no limit. */
   readonly retentionMs: number;
   /** metadata.log.max.record.bytes.between.snapshots */
   readonly recordBytesBetweenSnapshotsMax: number;
-  /** metadata.log.max.snapshot.interval.ms, 0: none by time */
+  /** metadata.log.max.snapshot.interval.ms, or 0 to disable time-based snapshots. */
   readonly snapshotIntervalMaxMs: number;
   /** internal.metadata.max.batch.size.in.bytes */
   readonly batchBytesMax: number;
@@ -161,23 +167,26 @@ export const defaultRaftConfig: RaftConfig = {
 
 export type RaftNodeOptions<R> = {
   readonly runtime: Runtime;
-  /** What all logs of the node share. */
+  /** Resources shared by all logs of the node. */
   readonly logEnvironment: LogEnvironment;
   readonly nodeId: BrokerId;
   readonly clusterId: string;
-  /** `directory.id` of meta.properties. */
+  /** `directory.id` from meta.properties. */
   readonly directoryId: string;
-  /** Path of `__cluster_metadata-0`; made when missing (its parent must be there). */
+  /** Path of `__cluster_metadata-0`. Created if missing, but its parent must exist. */
   readonly directory: string;
-  /** Static voters; a directory at kraft.version 1 brings its own, which win. */
+  /** The configured voters. Ignored at kraft.version 1, where the log defines the voters. */
   readonly voters: readonly Voter[];
-  /** Name of the controller listener, as told to others. */
+  /** Name of the controller listener, as advertised to other nodes. */
   readonly listenerName: string;
-  /** Where others reach this node's controller listener; without it the node can't become a voter by itself. */
+  /**
+   * The advertised address of this node's controller listener. Defaults to this node's entry in `voters`. A node with
+   * neither cannot add itself as a voter.
+   */
   readonly endpoint?: { readonly host: string; readonly port: number };
-  /** `controller.quorum.bootstrap.servers`: asked who leads, besides the voters. */
+  /** `controller.quorum.bootstrap.servers`: queried for the current leader, in addition to the voters. */
   readonly bootstrapServers?: readonly { readonly host: string; readonly port: number }[];
-  /** `controller.quorum.auto.join.enable`: becomes a voter as soon as it has caught up. */
+  /** `controller.quorum.auto.join.enable`: the node adds itself as a voter once it has caught up. */
   readonly autoJoins?: boolean;
   readonly config: RaftConfig;
   readonly transport: RaftTransport;
@@ -185,7 +194,7 @@ export type RaftNodeOptions<R> = {
   readonly journal: Journal;
 };
 
-/** Thrown by `append` when this node does not lead in the caller's epoch. Nothing was written. */
+/** Thrown by `append` when this node is not the leader in the caller's epoch. Nothing was written. */
 export class NotLeaderError extends Error {
   override readonly name = 'NotLeaderError';
   readonly leader: LeaderAndEpoch;
@@ -195,7 +204,9 @@ export class NotLeaderError extends Error {
   }
 }
 
-/** Thrown by `append` when the records don't fit one batch (an append is atomic). Nothing was written. */
+/**
+ * Thrown by `append` when the records do not fit into one batch, which an atomic append requires. Nothing was written.
+ */
 export class BatchTooLargeError extends Error {
   override readonly name = 'BatchTooLargeError';
 }

@@ -1,4 +1,5 @@
-// The control batches that raft itself writes: leader change, snapshot header and footer. Bytes as Kafka's. Pure.
+// Builds and reads raft's control batches in Kafka's binary format: leader change, kraft.version, voters, and snapshot
+// header and footer. No I/O.
 
 import {
   controlRecordTypeSchema,
@@ -16,7 +17,7 @@ import { recordsOf } from '../../wire/records/record.ts';
 
 export type BatchPlace = { readonly baseOffset: number; readonly epoch: number; readonly timestampMs: number };
 
-/** kraft.version with its voters, as it stands in the log from version 1 on. */
+/** A kraft.version and its voter set, as recorded in the log from kraft.version 1 on. */
 export type DynamicVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
 
 function keyOf(type: ControlRecordType): Buffer {
@@ -38,7 +39,10 @@ export type LeaderChange = {
   readonly grantingVoters: readonly number[];
 };
 
-/** With `dynamicVoters` the new leader puts kraft.version and the voters into the log, in the same batch. */
+/**
+ * Builds the first batch of a leader's epoch. If `dynamicVoters` is set, the batch also records kraft.version and the
+ * voters.
+ */
 export function leaderChangeBatch(
   place: BatchPlace,
   change: LeaderChange,
@@ -54,12 +58,12 @@ export function leaderChangeBatch(
   return controlBatch(place, [{ type: ControlRecordType.LEADER_CHANGE, value }, ...voterRows(dynamicVoters)]);
 }
 
-/** A change of the voters. */
+/** Builds the batch that records a new voter set. */
 export function votersBatch(place: BatchPlace, voters: VotersRecord): Buffer {
   return controlBatch(place, [votersRow(voters)]);
 }
 
-/** kraft.version raised, with the voters that hold from then on. */
+/** Builds the batch that records a kraft.version upgrade together with the voter set. */
 export function kraftUpgradeBatch(place: BatchPlace, dynamicVoters: DynamicVoters): Buffer {
   return controlBatch(place, voterRows(dynamicVoters));
 }
@@ -92,13 +96,16 @@ export function snapshotFooterBatch(place: BatchPlace): Buffer {
 type Found<T> = { readonly offset: number; readonly value: T };
 
 export type ControlContents = {
-  /** Of a snapshot's header; null in other batches. */
+  /** Taken from a snapshot header. Null for other batches. */
   readonly lastContainedLogTimestampMs: number | null;
   readonly kraftVersion: Found<number> | null;
   readonly voters: Found<VotersRecord> | null;
 };
 
-/** What a control batch says that outlives it. Types that are not known are passed over, as Kafka does. */
+/**
+ * Extracts the snapshot timestamp, kraft.version and voters from a control batch. Other record types are skipped, as in
+ * Kafka.
+ */
 export function readControlBatch(batch: RecordBatch): ControlContents {
   let lastContainedLogTimestampMs: number | null = null;
   let kraftVersion: Found<number> | null = null;

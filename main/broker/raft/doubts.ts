@@ -1,12 +1,18 @@
-// Handles responses that can't be true. One corrupted number must neither end this node nor use up the epochs for good,
-// so the response is ignored and the question repeated. If the same node repeats the same response, it is believed, and
-// this node's invariants decide what follows. Pure.
+// Filters out responses that contradict raft's invariants. No I/O.
+//
+// A single corrupted field must not crash this node or push the epoch so high that no further election is possible. An
+// implausible response is therefore treated as a failed request and retried. If a peer makes the same claim ten times
+// in a row, it is not random corruption: the response is accepted, and the quorum's assertions stop the node if an
+// invariant really is violated. An out-of-range epoch is never accepted.
 
 import { commonEnd } from './following.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { RaftAnswer } from './quorum-types.ts';
 
-/** Far beyond any number of elections, and far from the end of the numbers, where nobody could be elected any more. */
+/**
+ * Epochs at or above this limit are rejected. It is far above any realistic number of elections and well below the
+ * int32 maximum, where the epoch could no longer be incremented.
+ */
 export const epochEnd = 2 ** 30;
 const believedFrom = 10;
 
@@ -18,7 +24,7 @@ export class Doubts {
     this.#core = core;
   }
 
-  /** True: the answer is not to be taken. */
+  /** Returns true if the response must be ignored. */
   has(from: number, answer: Exclude<RaftAnswer, { readonly api: 'apiVersions' }>): boolean {
     if (answer.epoch >= epochEnd) return true;
     const claim = this.#otherLeader(from, answer.epoch, answer.leader) ?? this.#misplacedRecords(answer);
@@ -32,13 +38,16 @@ export class Doubts {
     return times < believedFrom;
   }
 
-  /** An epoch has one leader. */
+  /**
+   * An epoch has at most one leader. Returns the claim if the response names a different leader for the current epoch.
+   */
   #otherLeader(from: number, epoch: number, leader: number | null): string | null {
     const { role } = this.#core;
     if (epoch !== role.epoch || role.leader === null || role.leader === leader || !this.#core.canFollow(leader)) {
       return null;
     }
-    // This node may have been told wrongly before: those two know.
+    // A leader that this node has never fetched from may have come from a corrupted response. Accept a correction from
+    // either of the two nodes in question.
     const isHearsay = role.name === 'follower' && !role.hasFetchedFromLeader;
     if (isHearsay && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);
@@ -47,7 +56,10 @@ export class Doubts {
     return `leader ${leader}`;
   }
 
-  /** What was committed stays, and what comes next begins where this log ends. */
+  /**
+   * Returns the claim if a fetch response would discard committed records, or if its records do not start at the local
+   * log end offset.
+   */
   #misplacedRecords(answer: RaftAnswer): string | null {
     if (answer.api !== 'fetch' || answer.epoch !== this.#core.epoch) return null;
     const { highWatermark, log } = this.#core;

@@ -1,5 +1,9 @@
-// The file `quorum-state`: epoch, leader and vote, in Kafka's JSON. A vote counts only once it is in this file; so
-// it is written whole and synced (data_version 0 at kraft.version 0, else 1).
+// Reads and writes the `quorum-state` file, which holds the epoch, leader and vote in Kafka's JSON format (data_version
+// 0 at kraft.version 0, otherwise 1).
+//
+// The file is replaced atomically and synced before a vote is sent. A node that forgot its vote in a crash could vote
+// twice in one epoch and help elect two leaders. For the same reason, an unreadable file is an error and is never
+// treated as missing.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
@@ -10,7 +14,7 @@ export function electionFilePath(directory: string): string {
   return `${directory}/quorum-state`;
 }
 
-/** Null when there is none yet. Throws an Error that names the file when it can't be understood. */
+/** Returns null if the file does not exist. Throws an Error that names the file if it cannot be parsed. */
 export function readElectionFile(disk: Disk, directory: string): ElectionState | null {
   const path = electionFilePath(directory);
   if (!disk.exists(path)) return null;
@@ -39,7 +43,7 @@ export function formatElection(election: ElectionState, dataVersion: 0 | 1, vote
   const votedDirectoryId = votedDirectory ?? zeroUuid;
   if (dataVersion === 1) return JSON.stringify({ leaderId, leaderEpoch, votedId, votedDirectoryId, data_version: 1 });
   const currentVoters = voters.map((voterId) => ({ voterId }));
-  // Kafka leaves clusterId and appliedOffset at nothing.
+  // Kafka also writes an empty clusterId and a zero appliedOffset.
   return JSON.stringify({
     clusterId: '',
     leaderId,

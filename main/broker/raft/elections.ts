@@ -1,4 +1,12 @@
-// Elections: votes and pre-votes asked and given, the beginning and the end of an epoch. Pure.
+// Leader election: requests and grants votes and pre-votes, and handles BeginQuorumEpoch and EndQuorumEpoch. No I/O.
+//
+// Two rules make elections safe. First, a voter grants at most one vote per epoch and persists it before responding.
+// Any two majorities overlap, so an epoch has at most one leader. Second, a voter rejects a candidate whose log is
+// behind its own, comparing the last epoch first and then the end offset. Every committed record is on a majority, so
+// the winner holds all committed records (Raft, §5.4.1).
+//
+// A pre-vote (KIP-996) is not binding and is not persisted. It lets a node find out whether it could win before it
+// increments the epoch and forces a working leader to step down.
 
 import { assert } from '../../core/assert.ts';
 import { epochEnd } from './doubts.ts';
@@ -18,14 +26,14 @@ import { Prospective, type Candidate } from './roles/nominee.ts';
 import type { Resigned } from './roles/resigned.ts';
 import { Unattached } from './roles/unattached.ts';
 
-/** An answer given again within this time is not news. */
+/** An identical vote response within this interval is not journaled again. */
 const oldNewsMs = 1000;
 
 export class Elections {
   readonly #core: QuorumCore;
-  /** Which votes the journal knows this node to have asked for, in its present role. */
+  /** The voters for which a vote request has been journaled in the current role. */
   #toldAsks: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
-  /** By candidate, what the journal was told of its last vote. */
+  /** The last vote response journaled for each candidate. */
   readonly #toldAnswers = new Map<number, { readonly text: string; readonly atMs: number }>();
 
   constructor(core: QuorumCore) {
@@ -46,7 +54,9 @@ export class Elections {
     this.#replyVote(token, ask, 'NONE', refusal);
   }
 
-  /** The same id on another disk is another candidate: a vote for both would be two votes. */
+  /**
+   * The same id with a different directory id is a different candidate. Granting both would be two votes in one epoch.
+   */
   #otherDiskRefusal({ candidate, candidateDirectory, preVote }: VoteAsk): string | null {
     const { role, votedDirectory } = this.#core;
     if (preVote || role.votedFor !== candidate || candidateDirectory === null || votedDirectory === null) return null;
@@ -64,7 +74,8 @@ export class Elections {
       const { epoch, leader, electionDeadlineMs, tally } = role;
       this.#core.role = new Prospective(epoch, leader, candidate, electionDeadlineMs, tally);
     } else assert(false, `a ${role.name} has no vote to give`);
-    // Persisted before the reply behind it: a vote that a crash makes this node forget could be given twice.
+    // `QuorumCore.emit` persists the new role before the reply is sent. A vote forgotten in a crash could be granted
+    // twice.
   }
 
   #replyVote(token: ReplyToken, ask: VoteAsk, error: RaftError, refusal: string | null): void {
@@ -77,7 +88,7 @@ export class Elections {
     this.#core.emit({ type: 'reply', token, answer: { api: 'vote', error, epoch, leader, granted } });
   }
 
-  /** A nominee asks on every few milliseconds until it is answered as it wishes: people need not read that each time. */
+  /** A rejected node repeats its pre-vote request frequently. Suppress the repeats to keep the journal readable. */
   #isNews(candidate: number, text: string): boolean {
     const told = this.#toldAnswers.get(candidate);
     const atMs = this.#core.nowMs;
@@ -109,7 +120,10 @@ export class Elections {
     this.#replyEpoch(token, 'endQuorumEpoch', error ?? 'NONE');
   }
 
-  /** The first of the preferred stands at once, the others one after another, should it not succeed. */
+  /**
+   * How long to wait before starting an election after the leader resigns. The first preferred candidate starts at
+   * once, and the others follow with exponentially growing delays to avoid a split vote.
+   */
   #succeedingDelayMs(preferred: readonly number[]): number {
     const position = preferred.indexOf(this.#core.self);
     if (position === 0) return 0;
@@ -127,7 +141,10 @@ export class Elections {
     });
   }
 
-  /** A request that is meant for the replica on another disk of this id is not for this one. */
+  /**
+   * Validates the epoch, sender and recipient of an election request. A request addressed to this id with a different
+   * directory id is meant for another replica.
+   */
   #voterRequestError(
     epoch: number,
     sender: number,
@@ -158,7 +175,7 @@ export class Elections {
   }
 
   askForVotes(role: Prospective | Candidate): void {
-    // What this node claims to have it must not lose by a crash: see the vote it may be given for it again.
+    // Wait for the flush: the request advertises the log end offset, and the records before it must survive a crash.
     if (this.#core.isFlushing) return;
     const preVote = role.name === 'prospective';
     const { epoch, self } = this.#core;

@@ -1,28 +1,37 @@
-// The quorum's time limits, longer where the machine needs it. A vote counts once it is on the device, and a follower asks for
-// more once it has synced what it got: limits below the time of a sync would end every epoch soon after it began. So would
-// limits below the time that a message waits on a busy machine.
+// Extends the configured quorum timeouts when the disk is slow or the machine is busy.
+//
+// A vote is sent only after it is synced, and a follower fetches again only after syncing the previous response. With
+// timeouts shorter than a sync, every epoch would end soon after it began. The same happens when timeouts are shorter
+// than the scheduling delay on a busy machine. Timeouts never drop below their configured values, and they affect only
+// liveness, not safety.
 
 import type { QuorumTimeouts } from './quorum-types.ts';
 
-/** How many syncs fit into a limit: one at each end, and in a fetch timeout some of the next round. */
+/** The number of syncs that each timeout must cover: one on each node, plus a margin for requests and fetches. */
 const syncsPerElection = 2;
 const syncsPerRequest = 2.5;
 const syncsPerFetch = 2.5;
-/** The slowest of so many counts: an idle cluster syncs every five seconds, and would end epochs while it waits for a second one. */
+/**
+ * The timeouts follow the slowest of this many recent syncs. One slow sync is enough: an idle cluster syncs only every
+ * five seconds and would lose leaders while waiting for a second sample.
+ */
 const syncsRemembered = 8;
-/** A disk that takes longer is broken rather than slow. */
+/** Sync times are capped at this value. A slower disk is considered broken. */
 const syncMsMax = 4000;
-/** How many such waits fit into a limit: the leader's, the follower's, and one to spare. */
+/** The number of scheduling delays that a timeout must cover: the leader's, the follower's and one spare. */
 const waitsPerLimit = 3;
-/** A wait counts once it is one of three within this time: a process that was frozen or debugged has one or two. */
+/**
+ * The timeouts follow the third-longest delay in this window. A process that was frozen or paused in a debugger sees
+ * only one or two delays, which are ignored.
+ */
 const waitsRememberedMs = 30_000;
 const waitsThatCount = 3;
-/** Of a long trouble the longest ones will do. */
+/** Only this many of the longest delays are kept. */
 const waitsKept = 32;
-/** What any machine has now and then. */
+/** Shorter delays are normal on any machine and are ignored. */
 const waitMsMin = 50;
 const waitMsMax = 2000;
-/** Smaller changes are not worth a word. */
+/** A change of the fetch timeout by less than this factor is not reported. */
 const announcedChange = 1.25;
 
 export type FittedLimits = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
@@ -49,7 +58,7 @@ export class FittedTimeouts implements QuorumTimeouts {
   }
 
   get fetchTimeoutMs(): number {
-    // A leader with nothing to say answers after half of it.
+    // An idle leader holds a fetch for up to half the fetch timeout, so delays are added on top of that.
     return this.#fitted(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 
@@ -70,7 +79,7 @@ export class FittedTimeouts implements QuorumTimeouts {
     return Math.ceil(Math.max(configuredMs, this.#syncMs * syncs, waitsMs));
   }
 
-  /** Returns the new limits when they are worth telling. */
+  /** Records the duration of a sync. Returns the new timeouts if the change should be reported. */
   noteSync(tookMs: number): FittedLimits | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
     if (this.#recent.length > syncsRemembered) this.#recent.shift();
@@ -78,7 +87,7 @@ export class FittedTimeouts implements QuorumTimeouts {
     return this.#news();
   }
 
-  /** A message or a timer was `ms` late. Returns the new limits when they are worth telling. */
+  /** Records that a message or timer was `ms` late. Returns the new timeouts if the change should be reported. */
   noteWait(ms: number, nowMs: number): FittedLimits | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;

@@ -1,5 +1,13 @@
-// The follower's and observer's side of replication: fetching, truncating, loading a snapshot, finding the leader.
-// Pure.
+// Replication on followers and observers: fetching, truncating, downloading a snapshot and discovering the leader. No
+// I/O.
+//
+// Replication is pull-based, and the fetch offset doubles as the acknowledgement: the leader counts every earlier
+// record as stored on this node. A follower therefore never fetches while a flush is in progress. Otherwise the leader
+// could commit records that a power loss then removes from the majority.
+//
+// When the logs diverge, the leader returns the end offset of the closest matching epoch, and the follower truncates
+// and fetches again until the logs match. Truncation never goes below the high watermark. The follower's high watermark
+// is the leader's, capped at the locally synced offset.
 
 import { assert, present } from '../../core/assert.ts';
 import type { ChangingVoters } from './changing-voters.ts';
@@ -36,7 +44,10 @@ export class Following {
     this.#core.startFlush();
   }
 
-  /** A leader that lacks committed records was elected wrongly, or lost its disk: going back to its state would lose them here too. */
+  /**
+   * Asserts that following the leader discards no committed record. A leader that lacks committed records was elected
+   * incorrectly or lost its disk. Stopping this node preserves its copy of those records.
+   */
   #requireCommitted(endOffset: number): void {
     const { highWatermark } = this.#core;
     assert(
@@ -48,7 +59,7 @@ export class Following {
   #truncateTo(endOffset: number): void {
     this.#requireCommitted(endOffset);
     if (endOffset >= this.#core.log.endOffset) {
-      // Nothing to drop: the leader and this node misunderstand each other. Don't ask again in a hurry.
+      // There is nothing to truncate, so the same fetch would get the same response. Back off before retrying.
       if (this.#core.role.leader !== null) {
         this.#core.onFailed(this.#core.role.leader);
       }
@@ -64,7 +75,7 @@ export class Following {
     const fetching = role.fetchingSnapshot;
     if (fetching === null) return;
     if (answer.error !== 'NONE' || answer.position !== fetching.position || answer.chunk.length === 0) {
-      // The leader has it no more: fetch again, and hear which one to take.
+      // The snapshot was deleted or the chunk is unusable. The next Fetch response names the snapshot to download.
       role.fetchingSnapshot = null;
       return this.#core.onFailed(from);
     }
@@ -81,7 +92,7 @@ export class Following {
   }
 
   fetchFromLeader(role: Follower): void {
-    // A fetch tells the leader what this node has for certain; so first the disk, then the fetch.
+    // The fetch offset acknowledges all earlier records, so they must be synced first.
     if (this.#core.isFlushing) return;
     if (role.isLeaderSilent) return this.lookForLeader();
     const { fetchingSnapshot: fetching, epoch, leader } = role;
@@ -93,7 +104,10 @@ export class Following {
       this.#core.send(leader, { api: 'fetchSnapshot', ...head, snapshotId: fetching.id, position: fetching.position });
   }
 
-  /** Joins the voters, or tells the leader what changed of this voter, in place of a fetch: rarely (KIP-853). */
+  /**
+   * Sends a request about this node's own voter entry in place of a fetch, at most once per fetch timeout (KIP-853).
+   * Returns true if a request was sent.
+   */
   #askedForOwnChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
     const ask = this.#changes.ownChange();
@@ -106,18 +120,22 @@ export class Following {
     const { epoch } = this.#core;
     const { id: replica, directoryId: replicaDirectory } = this.#core.selfKey;
     const { endOffset: fetchOffset, lastEpoch: lastFetchedEpoch } = this.#core.log;
-    // Well below the fetch timeout: a leader with nothing to say must still be heard in time.
+    // Stay well below the fetch timeout, so that an idle leader responds before this node gives up on it.
     const maxWaitMs = Math.min(fetchWaitMaxMs, Math.floor(this.#core.timeouts.fetchTimeoutMs / 2));
     const highWatermark = this.#core.highWatermark ?? -1;
     const place = { fetchOffset, lastFetchedEpoch, highWatermark };
     return { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs };
   }
 
-  /** Any voter's answer to a fetch tells who leads, or that of a bootstrap server. One is asked at a time. */
+  /**
+   * Discovers the leader by fetching from a random voter or bootstrap server, one at a time. Every fetch response names
+   * the leader known to the responder.
+   */
   lookForLeader(): void {
     const { role } = this.#core;
     const known = this.#core.others();
-    // A leader that is being removed, or whose voters this node has not seen yet, is none of the voters it knows.
+    // The leader may be missing from the local voter set: it is being removed, or this node has not yet replicated its
+    // addition.
     const leader = role.name === 'follower' && !known.includes(role.leader) ? [role.leader] : [];
     const others = [...known, ...leader, ...this.#core.options.bootstrapIds];
     if (this.#core.isShuttingDown || this.#core.isFlushing || others.length === 0) return;
@@ -131,7 +149,10 @@ export class Following {
   }
 }
 
-/** Where a log and its leader's part, given the leader's end of the epoch that the log ended with, or an older one. */
+/**
+ * The offset to which a follower truncates, given the diverging epoch and its end offset from the leader. If the local
+ * log does not contain that epoch, this is the end of the preceding local epoch, and the next fetch checks again.
+ */
 export function commonEnd(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
   const own = log.endOffsetForEpoch(diverging.epoch);
   return own.epoch === diverging.epoch ? Math.min(own.offset, diverging.offset) : own.offset;

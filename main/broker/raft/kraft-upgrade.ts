@@ -1,17 +1,18 @@
-// kraft.version from 0 to 1 (KIP-853): what voters told their leader of themselves while the configuration named them,
-// and when it suffices to name them in the log. Kafka's LeaderState.maybeAppendUpgradedKRaftVersion. Pure.
+// Validates an upgrade of kraft.version from 0 to 1 (KIP-853), like Kafka's
+// LeaderState.maybeAppendUpgradedKRaftVersion. The upgrade writes each voter's directory id and endpoints to the log,
+// so every voter must first have reported them, and its support for the new version, to the current leader. No I/O.
 
 import type { VotersView } from './quorum-types.ts';
 import type { Role } from './roles/role.ts';
 import type { VoterSet } from './voter-set.ts';
 
-/** Why the upgrade can't be, in Kafka's words; nothing to do; or the voters that it puts into the log. */
+/** The outcome of the validation: Kafka's error message, no change, or the voter set to write to the log. */
 export type KraftUpgrade =
   | { readonly kind: 'refused'; readonly message: string }
   | { readonly kind: 'unchanged' }
   | { readonly kind: 'upgrade'; readonly voters: VoterSet };
 
-/** `role` leads. The highest version that there is is 1. */
+/** Validates an upgrade to `version`. The highest existing kraft.version is 1. */
 export function kraftUpgrade(role: Role & { name: 'leader' }, view: VotersView, version: number): KraftUpgrade {
   const { kraftVersion } = view;
   const refused = (message: string): KraftUpgrade => ({ kind: 'refused', message });

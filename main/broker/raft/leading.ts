@@ -1,4 +1,12 @@
-// The leader's side of replication: the log end of each replica, what is committed, which fetches wait. Pure.
+// Replication on the leader: serves Fetch and FetchSnapshot, tracks each replica's log end offset and advances the high
+// watermark. No I/O.
+//
+// A fetch carries the replica's end offset and the epoch of its last record. Only one leader writes in an epoch, so if
+// that pair matches the leader's log, the two logs are identical up to that offset. Only a matching fetch counts
+// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica is
+// told where to truncate, or which snapshot to download.
+//
+// A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
 
 import { present } from '../../core/assert.ts';
 import { nextBeat } from '../../core/beat.ts';
@@ -8,7 +16,7 @@ import type { QuorumCore } from './quorum-core.ts';
 import type { FetchAsk, FetchSnapshotAsk, RaftError, ReplyToken } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 
-/** Fetches that may wait at the leader at a time; one more is answered at once. */
+/** The maximum number of parked fetches. Further fetches get an immediate response. */
 const parkedFetchesMax = 1000;
 
 export class Leading {
@@ -37,12 +45,13 @@ export class Leading {
     const place = this.#placeOf(ask.fetchOffset, ask.lastFetchedEpoch);
     const replica = { id: ask.replica, directoryId: ask.replicaDirectory };
     role.noteFetch(replica, place === 'valid' ? ask.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
-    // A replica has one fetch at a time: an older one of its waits for nobody.
+    // A replica has only one fetch in flight, so it has abandoned any earlier fetch that is still parked. Complete that
+    // one now.
     const replaced = role.takeDue((parked) => parked.ask.replica === ask.replica && ask.replica >= 0);
     for (const fetch of replaced) this.#replyRecords(role, fetch);
     if (place !== 'valid') return this.#replyElsewhere(token, role, place);
     this.commitWhatAMajorityHas(role);
-    // What this fetch committed may have been the removal of this node.
+    // This fetch may have committed the leader's own removal, in which case it has just resigned.
     if (this.#core.role !== role) return this.#core.replyFetchError(token, 'NOT_LEADER_OR_FOLLOWER');
     const mustWait = ask.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
     if (!mustWait || this.#hasNewsFor(role, ask)) return this.#replyRecords(role, { token, ask });
@@ -53,7 +62,10 @@ export class Leading {
     return ask.fetchOffset < this.#core.log.endOffset || (role.highWatermark ?? -1) > ask.highWatermark;
   }
 
-  /** Where a replica stands that has everything before `offset`, the last record of it from `epoch`. */
+  /**
+   * Compares a replica's end offset and last epoch with the leader's log. The replica either matches, has diverged, or
+   * is behind the log start and needs a snapshot.
+   */
   #placeOf(offset: number, epoch: number): 'valid' | { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch } {
     const log = this.#core.log;
     if (offset === 0 && epoch === 0 && log.startOffset === 0) return 'valid';

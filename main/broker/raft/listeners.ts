@@ -1,5 +1,6 @@
-// Hands committed batches, snapshots and leader changes to the listeners, each at its own pace and in log order.
-// Runs only in turns of the scheduler, so a listener may call back into the node at any time.
+// Delivers committed batches, snapshots and leader changes to the listeners in log order, tracking a position for each
+// listener. Nothing at or above the high watermark is delivered, so a listener never has to undo a record. Delivery
+// runs only from the scheduler, never inside a quorum step, so a listener may call back into the node.
 
 import { toBrokerId, toLeaderEpoch, toOffset } from '../../core/ids.ts';
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -7,7 +8,10 @@ import { recordsOf } from '../../wire/records/record.ts';
 import type { CommittedBatch, LeaderAndEpoch, RaftListener, RecordCodec } from './contract.ts';
 import type { MetadataLog } from './metadata-log.ts';
 
-/** What one turn reads for one listener; a long log is caught up with in several turns. */
+/**
+ * The bytes read per listener in one delivery round. A long log takes several rounds, which keeps the event loop
+ * responsive.
+ */
 const turnBytesMax = 64 * 1024;
 
 type Subscription<R> = {
@@ -19,7 +23,7 @@ type Subscription<R> = {
 export type LeaderNews = {
   readonly leaderId: number | null;
   readonly epoch: number;
-  /** When this node leads: the offset of its leader-change record. */
+  /** Offset of this node's leader-change record, or null if it is not the leader. */
   readonly epochStartOffset: number | null;
 };
 
@@ -28,13 +32,13 @@ export class Listeners<R> {
   readonly #codec: RecordCodec<R>;
   readonly #onNewBytes: (sizeBytes: number) => void;
   readonly #subscriptions: Subscription<R>[] = [];
-  /** What this turn has read and decoded already: several listeners mostly stand at the same place. */
+  /** Caches the bytes read and the batches decoded in this round, because listeners are usually at the same offset. */
   #lastRead: { readonly offset: number; readonly bytes: Buffer } | null = null;
   readonly #decoded = new Map<number, CommittedBatch<R>>();
-  /** Up to here batches were counted, whoever of the listeners was given them first. */
+  /** Batches before this offset have been reported to `onNewBytes`. */
   #countedOffset = 0;
 
-  /** `onNewBytes` is told the size of each batch the first time that it is handed out. */
+  /** `onNewBytes` receives the size of each batch when it is first delivered to any listener. */
   constructor(log: MetadataLog, codec: RecordCodec<R>, onNewBytes: (sizeBytes: number) => void) {
     this.#log = log;
     this.#codec = codec;
@@ -45,14 +49,14 @@ export class Listeners<R> {
     this.#subscriptions.push({ listener, nextOffset: 0, announced: null });
   }
 
-  /** One turn. True when there is more to hand over. */
+  /** Runs one delivery round. Returns true if another round is needed. */
   deliver(highWatermark: number | null, news: LeaderNews): boolean {
     let hasMore = false;
     for (const subscription of this.#subscriptions) {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
         const before = subscription.nextOffset;
         this.#catchUp(subscription, highWatermark);
-        // Without progress the next commit brings the rest.
+        // If this round made no progress, wait for the next commit instead of spinning.
         hasMore ||= subscription.nextOffset > before && subscription.nextOffset < highWatermark;
       }
       this.#announce(subscription, news);
@@ -71,14 +75,14 @@ export class Listeners<R> {
     const snapshotId = snapshots.latest;
     const isBehindLog = subscription.nextOffset < this.#log.startOffset || subscription.nextOffset === 0;
     if (snapshotId !== null && isBehindLog && snapshotId.offset > subscription.nextOffset) {
-      // A snapshot of what this node has not heard to be committed can only come from the leader: it is committed.
+      // Never deliver past the high watermark, even from a snapshot.
       if (snapshotId.offset > highWatermark) return;
       subscription.listener.onSnapshot(snapshots.reader(snapshotId, this.#codec));
       subscription.nextOffset = snapshotId.offset;
       return;
     }
     for (const batch of batchesIn(this.#readFrom(subscription.nextOffset))) {
-      // The read starts with the whole batch that holds the offset.
+      // A read starts at the beginning of the batch that contains the offset.
       if (batch.lastOffset < subscription.nextOffset) continue;
       if (batch.lastOffset >= highWatermark) return;
       subscription.nextOffset = batch.nextOffset;
@@ -120,7 +124,8 @@ export class Listeners<R> {
   #announce(subscription: Subscription<R>, news: LeaderNews): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === news.leaderId && announced.epoch === news.epoch) return;
-    // A node that leads has decided nothing yet that its listener does not know: first the past, then the office.
+    // Announce this node's leadership only after the listener has received the leader-change record, and with it every
+    // record of earlier epochs.
     if (news.epochStartOffset !== null && subscription.nextOffset <= news.epochStartOffset) return;
     const leaderId = news.leaderId === null ? null : toBrokerId(news.leaderId);
     subscription.announced = { leaderId, epoch: toLeaderEpoch(news.epoch) };

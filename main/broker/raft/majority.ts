@@ -1,18 +1,19 @@
-// The arithmetic of majorities, on its own so that it can be tested to exhaustion. Pure.
+// Majority arithmetic, kept separate so that it can be tested exhaustively. Raft's safety rests on the fact that any
+// two majorities of the same voter set share a voter.
 
 import { present } from '../../core/assert.ts';
 
-/** How many of `voterCount` voters are more than half. */
+/** The smallest number of voters that is more than half of `voterCount`. */
 export function majorityOf(voterCount: number): number {
   return Math.floor(voterCount / 2) + 1;
 }
 
-/** Whether so many refusals leave no majority to be won any more. */
+/** Whether too many voters have rejected the candidate for it to reach a majority. */
 export function isLost(voterCount: number, refusals: number): boolean {
   return voterCount - refusals < majorityOf(voterCount);
 }
 
-/** The largest end offset that a majority has reached, given what each voter (the leader too) has on its disk. */
+/** The largest end offset that a majority has reached, given the synced end offset of every voter. */
 export function majorityEndOffset(endOffsets: readonly number[]): number {
   const descending = [...endOffsets].sort((a, b) => b - a);
   return present(descending[majorityOf(endOffsets.length) - 1], 'end offset of a majority');

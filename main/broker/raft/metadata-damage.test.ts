@@ -1,4 +1,5 @@
-// A node whose metadata files were spoilt refuses to start and says which file, or starts with all that was committed.
+// A node with damaged metadata files either fails to start with an error that names the file, or starts with a gapless
+// prefix of the committed records.
 
 import { expect, test } from 'vitest';
 import type { Disk } from '../../runtime/runtime.ts';
@@ -6,7 +7,7 @@ import { RaftGroup } from './raft-group.test-kit.ts';
 
 const directory = '/data/__cluster_metadata-0';
 
-/** The files of a node that wrote `records`, made a snapshot of the first two, and was killed. */
+/** Returns the files of a node that wrote five records, took a snapshot after the first two, and was killed. */
 async function written(config: { readonly retentionBytes?: number } = {}): Promise<Map<string, Buffer>> {
   const group = new RaftGroup({ seed: 1, voterCount: 1, config: { segmentBytes: 300, ...config } });
   group.startAll();
@@ -38,16 +39,16 @@ function snapshotOf(files: ReadonlyMap<string, Buffer>): [string, Buffer] {
   return found;
 }
 
-test('the files as they were start a node that knows all', async () => {
+test('a node recovers every record from undamaged files', async () => {
   const group = startOn(await written());
   const { witness } = await group.waitForLeader();
   expect([...witness.records.values()]).toEqual(['one', 'two', 'three', 'four', 'five'].map((each) => each.repeat(30)));
 });
 
-test('a snapshot that lost its end, between two batches, is refused by name', async () => {
+test('a truncated snapshot is rejected with its file name', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
-  // The footer is the last batch: header of 61 bytes, one record.
+  // The footer is the last batch: a 61-byte header and one record.
   for (let length = bytes.length - 1; length >= bytes.length - 100; length--) {
     expect(() => startOn(new Map(files).set(name, bytes.subarray(0, length)))).toThrow(
       new RegExp(`the metadata snapshot .*/${name} is damaged: .*delete`),
@@ -55,7 +56,7 @@ test('a snapshot that lost its end, between two batches, is refused by name', as
   }
 });
 
-test('a snapshot with a flipped bit is refused by name, wherever it flipped', async () => {
+test('a flipped bit in a snapshot is either rejected with the file name or harmless', async () => {
   const files = await written();
   const [name, bytes] = snapshotOf(files);
   for (let at = 17; at < bytes.length; at += 7) {
@@ -65,7 +66,7 @@ test('a snapshot with a flipped bit is refused by name, wherever it flipped', as
     try {
       const group = startOn(new Map(files).set(name, spoilt));
       const { witness } = await group.waitForLeader();
-      // Offsets and epochs of batches have no checksum in Kafka's form, and nothing is read from a snapshot's.
+      // Kafka's batch checksum does not cover the base offset or the leader epoch, but a snapshot reader ignores both.
       expect([...witness.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
     } catch (caught) {
       error = caught;
@@ -74,7 +75,7 @@ test('a snapshot with a flipped bit is refused by name, wherever it flipped', as
   }
 });
 
-test('a log that was trimmed, without the snapshot before it, is refused', async () => {
+test('a trimmed log without a snapshot is rejected', async () => {
   const files = await written({ retentionBytes: 100 });
   const [name] = snapshotOf(files);
   const left = new Map(files);
@@ -82,7 +83,7 @@ test('a log that was trimmed, without the snapshot before it, is refused', async
   expect(() => startOn(left)).toThrow(/the metadata log begins at offset \d+ and there is no snapshot/);
 });
 
-test('a segment that is missing in the midst ends the log there: nothing is passed over', async () => {
+test('the log is truncated at a missing segment instead of skipping it', async () => {
   const files = await written();
   const segments = [...files.keys()].filter((name) => name.endsWith('.log')).sort();
   expect(segments.length).toBeGreaterThan(3);
@@ -95,7 +96,7 @@ test('a segment that is missing in the midst ends the log there: nothing is pass
   expect(known).toEqual(['one', 'two', 'three', 'four', 'five'].slice(0, known.length).map((each) => each.repeat(30)));
 });
 
-test('a topic id that is not the metadata’s is refused by name', async () => {
+test('a partition.metadata with another topic id is rejected with its file name', async () => {
   const files = await written();
   files.set('partition.metadata', Buffer.from('version: 0\ntopic_id: GOTMrur6GjUcg58XWgCh-A'));
   expect(() => startOn(files)).toThrow(/partition\.metadata names topic id GOTMrur6GjUcg58XWgCh-A/);

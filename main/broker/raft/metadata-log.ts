@@ -1,5 +1,10 @@
-// The metadata log on disk: a partition log with the metadata's settings, and the snapshots that stand for its
-// beginning. What the pure quorum sees of it is a LogView.
+// The metadata log on disk: a partition log plus the snapshots that replace its deleted prefix. The Quorum reads it
+// through the LogView interface.
+//
+// The latest snapshot and the log must together cover every offset from 0 to the log end, without gaps. Metadata
+// records are deltas, so replaying across a gap would silently produce a wrong cluster state. `open` restores this
+// invariant after a crash by truncating at a gap or restarting the log at the snapshot, and it fails if the beginning
+// is missing. `trim` preserves the invariant by deleting only segments that a snapshot covers.
 
 import { assert } from '../../core/assert.ts';
 import { metadataTopicId, metadataTopicName, toLeaderEpoch, toOffset, toPartitionId } from '../../core/ids.ts';
@@ -51,11 +56,11 @@ export class MetadataLog implements LogView {
         segmentBytes: config.segmentBytes,
         segmentMs: config.segmentMs,
         maxMessageBytes: config.batchBytesMax,
-        // Only snapshots let the beginning go.
+        // Disable normal retention. Segments may be deleted only once a snapshot covers them (see `trim`).
         retentionBytes: -1,
         retentionMs: -1,
       },
-      // As in Kafka: the whole log is looked through at each start, whatever the shutdown was.
+      // As in Kafka, the whole log is recovered at every start, even after a clean shutdown.
       recoveryPoint: toOffset(0),
       logStartOffset: toOffset(0),
       hadCleanShutdown: false,
@@ -66,7 +71,7 @@ export class MetadataLog implements LogView {
     opened.#startAtSnapshotIfAtOdds();
     opened.#ensureBeginning(directory);
     opened.flush();
-    // What a snapshot holds was committed, here or at the leader that sent it.
+    // A snapshot contains only committed records, whether it was taken locally or fetched from the leader.
     log.updateHighWatermark(opened.latestSnapshotId?.offset ?? 0);
     return opened;
   }
@@ -102,12 +107,12 @@ export class MetadataLog implements LogView {
     if (found === null) return { offset: this.endOffset, epoch: this.lastEpoch };
     const { epoch: foundEpoch, endOffset: offset } = found;
     const earliest = this.snapshots.earliest;
-    // Older than anything in the log: then the snapshot before it is where the lines part.
+    // The epoch ends at the earliest snapshot, so return that snapshot's offset and epoch.
     if (earliest !== null && offset === earliest.offset && foundEpoch === epoch) return earliest;
     return { offset, epoch: foundEpoch };
   }
 
-  /** Writes one batch at the end; returns its last offset. Not synced. */
+  /** Appends one batch without syncing it and returns its last offset. */
   appendAsLeader(batch: Buffer, epoch: number): number {
     const result = this.#log.appendAsLeader(batch, { leaderEpoch: toLeaderEpoch(epoch), origin: 'raft' });
     return result.lastOffset;
@@ -117,7 +122,7 @@ export class MetadataLog implements LogView {
     this.#log.appendAsFollower(records);
   }
 
-  /** Whole batches from `offset` on, at least one if there is one. */
+  /** Reads whole batches from `offset` on. The first batch is returned even if it exceeds `bytesMax`. */
   read(offset: number, bytesMax: number): Buffer {
     if (offset >= this.endOffset) return Buffer.alloc(0);
     const { records } = this.#log.read(offset, bytesMax, 'log-end', true);
@@ -145,15 +150,15 @@ export class MetadataLog implements LogView {
     this.#log.close();
   }
 
-  /** A fetched snapshot is whole: the log goes on from there. */
+  /** Validates a fully downloaded snapshot, then discards the log and restarts it at the snapshot's end offset. */
   installSnapshot(id: OffsetAndEpoch): void {
     this.snapshots.finishFetched(id);
     this.#startAt(id);
   }
 
   /**
-   * Lets go of old snapshots, and of the log before the oldest one kept, by metadata.max.retention.bytes and .ms.
-   * The newest snapshot always stays.
+   * Applies metadata.max.retention.bytes and .ms: deletes old snapshots and the segments before the oldest remaining
+   * one. The latest snapshot is always kept. Returns true if anything was deleted.
    */
   trim(): boolean {
     let isChanged = false;
@@ -169,12 +174,12 @@ export class MetadataLog implements LogView {
     }
   }
 
-  /** Makes `history` tell what the newest snapshot and the log after it say of kraft.version and the voters. */
+  /** Rebuilds `history` from the kraft.version and voters records in the latest snapshot and the log after it. */
   loadVoters(history: VoterHistory, listenerName: string): void {
     history.clear();
     const latest = this.latestSnapshotId;
     if (latest !== null) {
-      // What a snapshot says holds before its end; the bootstrap checkpoint ends at 0.
+      // Register the snapshot's voters at its last offset. For the bootstrap checkpoint, which ends at 0, that is -1.
       noteVotersIn(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);
@@ -196,8 +201,9 @@ export class MetadataLog implements LogView {
   }
 
   /**
-   * A power loss can bring back the log of before a fetched snapshot, whole or in part: then it lacks what the
-   * snapshot holds, or ends in records that were never committed. The snapshot is committed, so it wins.
+   * Restarts the log at the latest snapshot if the two are inconsistent. After a snapshot is installed, a power loss
+   * can bring back all or part of the previous log, which then ends before the snapshot or holds records that were
+   * never committed. The snapshot is committed, so it takes precedence.
    */
   #startAtSnapshotIfAtOdds(): void {
     const latest = this.latestSnapshotId;
@@ -214,7 +220,7 @@ export class MetadataLog implements LogView {
     return end === null || end.epoch !== epoch || end.endOffset < offset;
   }
 
-  /** What the log does not hold any more, a snapshot must: else nobody can tell the state of the cluster. */
+  /** A snapshot must cover every deleted segment. Otherwise the cluster state cannot be rebuilt. */
   #ensureBeginning(directory: string): void {
     const snapshotEnd = this.latestSnapshotId?.offset ?? 0;
     if (this.startOffset <= snapshotEnd) return;
@@ -226,8 +232,9 @@ export class MetadataLog implements LogView {
   }
 
   /**
-   * Offsets of metadata have no gaps: where one is, a segment is missing or another's. What is behind it stood on what is
-   * gone, and goes as what is behind a damaged batch does; other nodes of the quorum bring it back.
+   * Truncates the log at the first gap in its offsets. The metadata log is never compacted, so a gap means that a
+   * segment is missing or belongs to another log. Later records depend on the missing ones and are discarded, as they
+   * are after a corrupted batch. The node fetches them again from the leader.
    */
   #cutAtGap({ journal }: LogEnvironment): void {
     const { sizeBytes, endOffset } = this;
@@ -260,8 +267,8 @@ export class MetadataLog implements LogView {
 }
 
 /**
- * Adds to `history` what the batches say of kraft.version and voters, at `offset` or where each record stands; returns
- * the offset that the batches end at.
+ * Adds the kraft.version and voters records in `bytes` to `history`, each at its own offset unless `offset` is given.
+ * Returns the end offset of the last batch.
  */
 export function noteVotersIn(bytes: Buffer, history: VoterHistory, listenerName: string, offset?: number): number {
   let nextOffset = 0;
@@ -276,7 +283,10 @@ export function noteVotersIn(bytes: Buffer, history: VoterHistory, listenerName:
   return nextOffset;
 }
 
-/** The file is written without waiting for the device: a power loss can leave part of it. The metadata log's id is known. */
+/**
+ * Removes a partially written partition.metadata. The file is written without a sync, so a power loss can tear it, and
+ * it can be recreated because the metadata topic id is a constant. Throws if the file holds another valid id.
+ */
 function removeTornTopicId(disk: Disk, directory: string): void {
   const path = `${directory}/partition.metadata`;
   if (!disk.exists(path)) return;

@@ -1,15 +1,18 @@
-// Where the nodes of the quorum listen, as one node knows it: voters from the configuration or the log, other leaders
-// from responses, and the bootstrap servers. Pure.
+// Resolves node ids to addresses, using the voters in the configuration or the log, leader endpoints learned from other
+// nodes, and the bootstrap servers. No I/O.
 
 import { toBrokerId } from '../../core/ids.ts';
 import type { RaftNodeOptions, Voter } from './contract.ts';
 import type { VoterHistory } from './voter-history.ts';
 import type { NodeAddress } from './wire-messages.ts';
 
-/** Only leaders are learned; a quorum has had few. When there are too many, all are learned anew. */
+/**
+ * Bounds the learned addresses. Only leaders are learned, so the limit is rarely reached. When it is, the map is
+ * cleared.
+ */
 const learnedMax = 1000;
 
-/** What this software can do (KIP-853). */
+/** The kraft.version range that this implementation supports (KIP-853). */
 export const supportedKraftVersions = { min: 0, max: 1 };
 
 type AddressOptions = Pick<
@@ -18,9 +21,9 @@ type AddressOptions = Pick<
 >;
 
 export class NodeAddresses {
-  /** This node as a voter; null when it does not know where it can be reached. */
+  /** This node's voter entry, or null if it has no advertised address. */
   readonly own: Voter | null;
-  /** Ids that stand for the bootstrap servers: −2, −3 …, as in Kafka. */
+  /** Placeholder ids for the bootstrap servers: -2, -3 and so on, as in Kafka. */
   readonly bootstrapIds: readonly number[];
   readonly #configured: ReadonlyMap<number, Voter>;
   readonly #history: VoterHistory;
@@ -49,7 +52,7 @@ export class NodeAddresses {
     const voter = this.#history.last.get(id);
     const configured = this.#configured.get(id);
     if (voter !== null) {
-      // Our processes may have moved to other ports since: what is configured now wins over what was written then.
+      // Prefer the configured address: the cluster may have moved to other ports since the voters record was written.
       return configured === undefined ? voter : { ...voter, host: configured.host, port: configured.port };
     }
     if (id === this.own?.id) return this.own;

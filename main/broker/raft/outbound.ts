@@ -26,7 +26,10 @@ import {
   type WireContext,
 } from './wire-messages.ts';
 
-/** Null: the other node refused the request as a whole. Rejects when there was no answer, or none that makes sense. */
+/**
+ * Resolves to null if the response has a top-level error or no partition. Rejects if no response arrives or it is
+ * malformed.
+ */
 export async function sendAsk(
   transport: RaftTransport,
   wire: WireContext,

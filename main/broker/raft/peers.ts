@@ -1,5 +1,6 @@
-// The requests to each other node: one at a time per node, with a deadline for the response and a pause after a
-// failure. Pure; the quorum asks it before sending.
+// Tracks outbound requests: at most one in flight per node, with a response deadline and a backoff after a failure. A
+// response is accepted only if its correlation id matches the request in flight, so a late response to an abandoned
+// request has no effect. No I/O.
 
 import type { QuorumTimeouts, RaftAsk } from './quorum-types.ts';
 
@@ -20,14 +21,14 @@ export class Peers {
     this.#timeouts = timeouts;
   }
 
-  /** When the next request to this node may go: now, after its pause, or never while one is on its way. */
+  /** The earliest time at which the next request may be sent to the node. Infinity while a request is in flight. */
   readyAtMs(id: number): number {
     const peer = this.#peers.get(id);
     if (peer === undefined) return 0;
     return peer.inFlight === null ? peer.notBeforeMs : Infinity;
   }
 
-  /** Notes a request and returns its correlation. */
+  /** Registers an outbound request and returns its correlation id. */
   begin(id: number, ask: RaftAsk, nowMs: number): number {
     const correlation = ++this.#lastCorrelation;
     const inFlight = { ask, deadlineMs: nowMs + this.#timeouts.requestTimeoutMs };
@@ -35,7 +36,7 @@ export class Peers {
     return correlation;
   }
 
-  /** The request that this answers, or null when it was given up. */
+  /** Completes the request with this correlation id and returns it. Returns null if the request was abandoned. */
   finish(id: number, correlation: number): RaftAsk | null {
     const peer = this.#peers.get(id);
     if (peer === undefined || peer.inFlight === null || peer.correlation !== correlation) return null;
@@ -44,13 +45,13 @@ export class Peers {
     return ask;
   }
 
-  /** Nothing goes to this node before then. */
+  /** Blocks requests to the node until `untilMs`. */
   pause(id: number, untilMs: number): void {
     const peer = this.#peers.get(id);
     if (peer !== undefined) peer.notBeforeMs = untilMs;
   }
 
-  /** Gives up what was not answered in time; returns to whom. */
+  /** Abandons the requests that have timed out and returns the ids of their recipients. */
   expire(nowMs: number): number[] {
     const expired: number[] = [];
     for (const [id, peer] of this.#peers) {
@@ -62,7 +63,9 @@ export class Peers {
     return expired;
   }
 
-  /** Forgets everything: a new role asks new questions, and late answers to the old ones don't count. */
+  /**
+   * Abandons all requests and backoffs. Called on a role change, so that responses meant for the old role are ignored.
+   */
   reset(): void {
     this.#peers.clear();
   }

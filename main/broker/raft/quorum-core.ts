@@ -1,5 +1,10 @@
-// What all parts of the quorum share: role, log view, timers, the list of effects, and the transitions between
-// roles. Internal to raft; Quorum is the door. Pure.
+// The state shared by all parts of the quorum: the current role, the log view, timers, the pending effects and the role
+// transitions. Only Quorum and its helper classes use it. No I/O.
+//
+// Three invariants are enforced here:
+// - The epoch never decreases (`enter`). Otherwise the node could vote again in an epoch that it has left.
+// - The high watermark never decreases (`commit`). Listeners have already applied the records below it.
+// - The epoch, leader and vote are persisted before any effect that depends on them (`emit`).
 
 import { assert } from '../../core/assert.ts';
 import type { JournalEntry } from '../../core/journal.ts';
@@ -31,11 +36,11 @@ export type QuorumOptions = {
   /** `directory.id` of this node. */
   readonly selfDirectory: string | null;
   readonly voters: VotersView;
-  /** Ids under which `controller.quorum.bootstrap.servers` are asked who leads; negative. */
+  /** Negative placeholder ids for `controller.quorum.bootstrap.servers`, which are queried for the current leader. */
   readonly bootstrapIds: readonly number[];
-  /** Whether it is known where a node listens that is no voter (any more). */
+  /** Whether an address is known for the node. Needed to follow a leader that is not in the local voter set. */
   readonly isReachable: (id: number) => boolean;
-  /** This node as a voter would tell itself to be; null when it can't become one. */
+  /** The voter entry that this node advertises for itself, or null if it has no advertised address. */
   readonly ownVoter: Voter | null;
   /** `controller.quorum.auto.join.enable` */
   readonly autoJoins: boolean;
@@ -43,7 +48,7 @@ export type QuorumOptions = {
   readonly log: LogView;
   /** Uniform integer in [0, limit). */
   readonly randomBelow: (limit: number) => number;
-  /** What `quorum-state` held; null on a new node. */
+  /** The contents of `quorum-state`, or null on a new node. */
   readonly election: ElectionState | null;
   readonly nowMs: number;
 };
@@ -52,26 +57,32 @@ export class QuorumCore {
   readonly self: number;
   readonly selfKey: ReplicaKey;
   readonly options: QuorumOptions;
-  /** Those that count in this step; what a step appends counts from the next one on. */
+  /** The voter set for the current step. A voters record appended during a step takes effect in the next step. */
   voterSet: VoterSet;
   readonly timeouts: QuorumTimeouts;
   readonly log: LogView;
   readonly randomBelow: (limit: number) => number;
   readonly peers: Peers;
   role: Role;
-  /** Largest committed offset heard of in any role; null: nothing yet. Never falls. */
+  /** The highest high watermark seen in any role, or null if none is known. Never decreases. */
   highWatermark: number | null;
-  /** Everything before it is safe from power loss. */
+  /** Records before this offset are synced and survive a power loss. */
   syncedEndOffset: number;
-  /** Flushes are numbered; after a truncation the ones under way don't count. */
+  /**
+   * Sequence number of the latest flush. An earlier flush is ignored when it completes, because its end offset may
+   * predate a truncation.
+   */
   flush = 0;
   isFlushing = false;
   flushingSinceMs = 0;
   isShuttingDown = false;
   nowMs: number;
-  /** When something that is not due yet will be; found anew in each step. */
+  /** The earliest time at which a postponed request becomes due. Recomputed in every step. */
   wakeMs = 0;
-  /** To which disk of the candidate the vote of this epoch went; the role knows its id. */
+  /**
+   * The directory id of the candidate that this node voted for, and the epoch of that vote. The role holds the
+   * candidate's node id.
+   */
   vote: { readonly epoch: number; readonly directory: string | null } | null;
   effects: Effect[] = [];
   private lostElections = 0;
@@ -91,7 +102,7 @@ export class QuorumCore {
     this.persisted = options.election;
     this.vote = options.election && { epoch: options.election.epoch, directory: options.election.votedDirectory };
     this.syncedEndOffset = options.log.endOffset;
-    // Only what is committed gets into a snapshot.
+    // A snapshot contains only committed records, so its end offset is a lower bound for the high watermark.
     this.highWatermark = options.log.latestSnapshotId?.offset ?? null;
     this.role = this.initialRole(options.election);
   }
@@ -113,8 +124,9 @@ export class QuorumCore {
   }
 
   /**
-   * Voters stand for election, and so does who is removed by a record that may not be committed: perhaps no voter has that
-   * record yet, and none would be voted for by this node, whose log is ahead (Raft, §4.2.2).
+   * Whether this node may start an election. Voters may, and so may a node whose removal is not yet known to be
+   * committed. That node may be the only one with the removal record. Its longer log makes it reject every other
+   * candidate, so the quorum could stay leaderless unless it runs itself (Raft dissertation, §4.2.2).
    */
   get mayStand(): boolean {
     if (this.isVoter) return true;
@@ -129,7 +141,7 @@ export class QuorumCore {
     return Math.max(this.timeouts.retryBackoffMs, this.timeouts.electionTimeoutMs / 10);
   }
 
-  /** Whether a node that this one would fetch from. */
+  /** Whether `id` is another node that this node is able to fetch from. */
   canFollow(id: number | null): id is number {
     return id !== null && id !== this.self && (this.voterSet.has(id) || this.options.isReachable(id));
   }
@@ -141,7 +153,8 @@ export class QuorumCore {
       return new Unattached(Math.max(election?.epoch ?? 0, logEpoch), null, null, this.newElectionDeadline());
     }
     const { epoch, leader, votedFor } = election;
-    // A restarted leader may not lead its old epoch again: what it had not synced is gone.
+    // A restarted leader must not resume its epoch. It may have lost unsynced records that followers have already
+    // fetched, and would then write different records with the same offset and epoch.
     if (leader === this.self) {
       return new Resigned(epoch, votedFor, this.newResignedDeadline(), this.others(), this.others());
     }
@@ -153,7 +166,8 @@ export class QuorumCore {
 
   becomeUnattached(epoch: number, leader: number | null): void {
     const before = this.role;
-    // An election deadline already running is kept: a peer that keeps raising the epoch must not hold this node back.
+    // Keep a running election deadline, so that a peer that keeps raising the epoch cannot postpone this node's
+    // election forever.
     const deadlineMs = before.name === 'unattached' ? before.electionDeadlineMs : this.newElectionDeadline();
     const votedFor = before.epoch === epoch ? before.votedFor : null;
     this.enter(new Unattached(epoch, leader, votedFor, deadlineMs));
@@ -190,7 +204,7 @@ export class QuorumCore {
     this.enter(new Leader({ epoch, selfKey, voterSet, epochStartOffset, grantingVoters, nowMs, timeouts, ownVoter }));
     this.lostElections = 0;
     this.record({ kind: 'quorum.leaderElected', epoch, leader: self });
-    // The driver says `appended` afterwards, which begins the flush.
+    // The driver follows this effect with an `appended` input, which starts the flush.
     this.emit({ type: 'appendLeaderChange', epoch, leader: self, voters, grantingVoters });
   }
 
@@ -220,7 +234,7 @@ export class QuorumCore {
     this.finishChange(before, 'NOT_LEADER_OR_FOLLOWER', null);
   }
 
-  /** Answers whoever waits for the change of voters that was under way, and lets the next one come. */
+  /** Responds to the pending voter change request, if any, and allows the next change to start. */
   finishChange(role: Leader, error: RaftError, message: string | null): void {
     const { pendingChange: pending } = role;
     role.pendingChange = null;
@@ -232,7 +246,10 @@ export class QuorumCore {
     this.emit({ type: 'reply', token, answer: { api, error, message, epoch, leader } });
   }
 
-  /** The log brought other voters, or took them back: at the beginning of a step, before anything is counted. */
+  /**
+   * Adopts a voter set that changed through an append, a truncation or a snapshot. Runs at the start of each step,
+   * before any votes or offsets are counted.
+   */
   noticeVoters(): void {
     const { last } = this.options.voters;
     if (last === this.voterSet) return;
@@ -247,11 +264,11 @@ export class QuorumCore {
       const { epoch, leader, votedFor } = role;
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
-    // Time runs anew: an observer's may have stood still.
+    // Restart the fetch timeout, which an observer disables when its leader is silent.
     if (role.name === 'follower') role.beginToWait(this.nowMs);
   }
 
-  /** Only who came and who went: a directory that became known changes nobody. */
+  /** Journals added and removed voter ids. A change of only a directory id or endpoint is not journaled. */
   private recordVoters(before: VoterSet, after: VoterSet): void {
     const added = after.ids.filter((id) => !before.has(id));
     const removed = before.ids.filter((id) => !after.has(id));
@@ -259,7 +276,11 @@ export class QuorumCore {
     this.record({ kind: 'quorum.votersChanged', voters: after.ids, added, removed });
   }
 
-  /** What others say of epochs and leaders. True when this node's role changed with it. */
+  /**
+   * Applies the epoch and leader reported by another node, and returns true if the role changed. A higher epoch always
+   * wins, which is how a deposed leader learns to step down. Two different leaders in one epoch violate election safety
+   * and fail an assertion.
+   */
   observe(epoch: number, leader: number | null): boolean {
     const role = this.role;
     if (epoch < role.epoch) return false;
@@ -290,7 +311,10 @@ export class QuorumCore {
     this.emit({ type: 'reply', token, answer: { ...head, ...nothing } });
   }
 
-  /** Sends unless something is on its way already or a pause runs; then it makes sure to be woken. */
+  /**
+   * Sends the request and returns true, unless the node has a request in flight or is backing off. After a backoff, a
+   * tick is scheduled so that the caller can try again.
+   */
   send(to: number, ask: RaftAsk): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
     const correlation = this.peers.begin(to, ask, this.nowMs);
@@ -310,7 +334,8 @@ export class QuorumCore {
 
   persist(): void {
     const role = this.role;
-    // A leader that resigned stays the leader of its epoch in the file: after a restart it must not vote in it.
+    // A resigned leader is still stored as the leader of its epoch, so that it restarts as resigned and grants no vote
+    // in that epoch.
     const leader = role.name === 'resigned' ? this.self : role.leader;
     const { epoch, votedFor } = role;
     const before = this.persisted;
@@ -335,8 +360,9 @@ export class QuorumCore {
   }
 
   /**
-   * Of a node that has never heard of a leader. There is none to wait for when all nodes are new, and a new node in an old
-   * quorum does no harm: its log is behind, so nobody grants it even a pre-vote.
+   * The election deadline of a node that has never known a leader. It can be short, because a new cluster has no leader
+   * to wait for. A new node in an existing quorum causes no disruption: its log is behind, so its pre-votes are
+   * rejected.
    */
   firstElectionDeadline(): number {
     if (!this.isVoter) return Infinity;
@@ -351,13 +377,16 @@ export class QuorumCore {
     return this.nowMs + electionTimeoutMs + this.randomBelow(electionTimeoutMs);
   }
 
-  /** A resigned node waits for its successor, but not for ever; also one that was voted out. */
+  /** How long a resigned leader waits for a successor. The deadline is finite even if the node is no longer a voter. */
   newResignedDeadline(): number {
     const { electionTimeoutMs } = this.timeouts;
     return this.nowMs + electionTimeoutMs + this.randomBelow(electionTimeoutMs);
   }
 
-  /** Directory of the node that this one voted for in its epoch; null: no vote, or not known. */
+  /**
+   * Directory id of the candidate that this node voted for in the current epoch. Null if it has not voted or the id is
+   * unknown.
+   */
   get votedDirectory(): string | null {
     const { votedFor, epoch } = this.role;
     if (votedFor === null) return null;
@@ -365,14 +394,17 @@ export class QuorumCore {
     return this.vote?.epoch === epoch ? this.vote.directory : null;
   }
 
-  /** With some scatter: a leader answers its followers in the same moment, so they would all stand in the same moment. */
+  /**
+   * Adds jitter to the fetch timeout. A leader responds to all followers at the same time, so without jitter they would
+   * all start an election at the same time.
+   */
   newFetchTimeout(): () => number {
     const { timeouts } = this;
     const scatterMs = this.randomBelow(Math.max(1, Math.floor(timeouts.electionTimeoutMs / 5)));
     return () => timeouts.fetchTimeoutMs + scatterMs;
   }
 
-  /** The pause after a lost election grows with how many were lost in a row. */
+  /** A random backoff after a lost election. Its upper bound doubles with each consecutive loss. */
   lossBackoffMs(): number {
     const { retryBackoffMs, electionBackoffMaxMs } = this.timeouts;
     const doublings = Math.min(++this.lostElections, maxBackoffDoublings);
@@ -384,7 +416,10 @@ export class QuorumCore {
     this.emit({ type: 'journal', entry });
   }
 
-  /** Whatever anybody can see of this node stands behind the state that it follows from: so that is persisted first. */
+  /**
+   * Queues an effect, preceded by `persist` if the epoch, leader or vote has changed. No other node may observe a state
+   * that this node could forget in a crash. Journal entries are exempt, because they are only diagnostic.
+   */
   emit(effect: Effect): void {
     if (effect.type !== 'persist' && effect.type !== 'journal') this.persist();
     this.effects.push(effect);
@@ -394,7 +429,10 @@ export class QuorumCore {
     if (!this.isFlushing && this.syncedEndOffset < this.log.endOffset) this.startFlush();
   }
 
-  /** The log's end is not what it was: flushes under way don't count, and what is left is synced anew. */
+  /**
+   * Starts a new flush after a truncation or a snapshot install. It supersedes any flush in progress, whose end offset
+   * is no longer valid.
+   */
   restartFlush(endOffset: number): void {
     this.syncedEndOffset = Math.min(this.syncedEndOffset, endOffset);
     this.startFlush();
@@ -407,14 +445,14 @@ export class QuorumCore {
   }
 
   onFailed(id: number): void {
-    // Who knows no leader either may know one a little later.
+    // Back off longer while searching for a leader, to give the other node time to learn of one.
     const pauseMs = this.role.name === 'unattached' ? this.askAgainMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);
   }
 
   noteUnreachable(id: number): void {
-    // A leader on its way out does not wait for those that are gone.
+    // A leader that is shutting down does not wait for unreachable voters to acknowledge EndQuorumEpoch.
     if (this.isShuttingDown && this.role.name === 'resigned') this.role.unconfirmed.delete(id);
   }
 }

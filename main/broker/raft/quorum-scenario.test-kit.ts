@@ -1,5 +1,5 @@
-// For tests: plays a scenario text file against one pure Quorum and prints what it does. A file holds commands (lines
-// that begin with a word of `commands`) and, indented below each, the effects that it must have.
+// Runs a scenario file against a single Quorum and prints the resulting effects. A file consists of commands (see
+// `Scenario.play`), each followed by its expected effects on indented lines.
 
 import { assert, present } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
@@ -9,7 +9,7 @@ import { Quorum } from './quorum.ts';
 import { VoterHistory } from './voter-history.ts';
 import { VoterSet } from './voter-set.ts';
 
-/** A log that is only the epochs of its records. */
+/** A fake log that stores only the epoch of each record. */
 class EpochLog implements LogView {
   startOffset = 0;
   epochs: number[] = [];
@@ -46,7 +46,7 @@ export class Scenario {
   #nowMs = 0;
   #lastToken = 0;
   #dice = 0;
-  /** False: flushes wait for the command `flushed`. */
+  /** When false, a flush completes only on the `flushed` command. */
   #isDiskQuick = true;
   #pendingFlush: { flush: number; endOffset: number } | null = null;
   #persisted: ElectionState | null = null;
@@ -54,7 +54,7 @@ export class Scenario {
   #voters: number[] = [];
   readonly #correlations = new Map<string, number>();
 
-  /** The lines that this command leads to. */
+  /** Runs one command and returns its effects as lines of text. */
   play(line: string): string[] {
     const [command = '', ...words] = line.trim().split(/\s+/);
     const args: Arguments = new Map(words.map((word) => [word.split('=')[0] ?? '', word.split('=')[1] ?? 'yes']));

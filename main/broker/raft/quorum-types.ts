@@ -1,11 +1,12 @@
-// Input and output of the pure quorum's `step`. Plain data, no promises.
+// The inputs and effects of `Quorum.step`, all plain data. The requests and responses here are the quorum's internal,
+// version-independent form. wire-messages.ts and voter-messages.ts convert them to and from Kafka's messages.
 
 import type { JournalEntry } from '../../core/journal.ts';
 import type { OffsetAndEpoch, Voter } from './contract.ts';
 import type { VoterHistory } from './voter-history.ts';
 import type { ReplicaKey, VoterSet } from './voter-set.ts';
 
-/** Error codes that raft requests are answered with, by Kafka's names. */
+/** The errors of raft responses, under Kafka's names. */
 export type RaftError =
   | 'NONE'
   | 'BROKER_NOT_AVAILABLE'
@@ -20,16 +21,16 @@ export type RaftError =
   | 'UNSUPPORTED_VERSION'
   | 'DUPLICATE_VOTER'
   | 'VOTER_NOT_FOUND'
-  /** Anything else a peer may say; it carries no meaning for the quorum beyond "failed". */
+  /** Any other error code from a peer. The quorum treats it as a failed request. */
   | 'OTHER';
 
 export type VoteAsk = {
   readonly api: 'vote';
   readonly epoch: number;
   readonly candidate: number;
-  /** Directory ids are null where they are not known: kraft.version 0, old versions of requests. */
+  /** Null if unknown, which is the case at kraft.version 0 and in old request versions. */
   readonly candidateDirectory: string | null;
-  /** Whom the candidate believes to ask; −1 when it does not say (old versions). */
+  /** The intended recipient, or -1 in old request versions. */
   readonly voter: number;
   readonly voterDirectory: string | null;
   readonly lastEpoch: number;
@@ -49,19 +50,22 @@ export type EndEpochAsk = {
   readonly api: 'endQuorumEpoch';
   readonly epoch: number;
   readonly leader: number;
-  /** Best log first. */
+  /** Ordered by log end offset, highest first. */
   readonly preferredCandidates: readonly number[];
 };
 
 export type FetchAsk = {
   readonly api: 'fetch';
   readonly epoch: number;
-  /** −1 for a reader that is no replica. */
+  /** -1 if the fetcher is not a replica. */
   readonly replica: number;
   readonly replicaDirectory: string | null;
   readonly fetchOffset: number;
   readonly lastFetchedEpoch: number;
-  /** What the replica knows; −1 nothing; infinite when it can't say (Fetch before version 18). */
+  /**
+   * The high watermark known to the replica: -1 if none, and effectively infinite before Fetch version 18, which lacks
+   * the field.
+   */
   readonly highWatermark: number;
   readonly maxWaitMs: number;
 };
@@ -75,18 +79,18 @@ export type FetchSnapshotAsk = {
   readonly position: number;
 };
 
-/** KIP-853: a replica wants to vote, or somebody wants that it does. */
+/** A request to add a voter (KIP-853), from an admin client or from the joining replica itself. */
 export type AddVoterAsk = {
   readonly api: 'addVoter';
-  /** With directory and endpoints; which kraft.versions it supports the leader asks itself. */
+  /** Includes the directory id and endpoints. The leader queries the supported kraft.version range separately. */
   readonly voter: Voter;
-  /** Whether the answer waits until the new voters are committed. */
+  /** Whether to delay the response until the new voter set is committed. */
   readonly ackWhenCommitted: boolean;
 };
 export type RemoveVoterAsk = { readonly api: 'removeVoter'; readonly voter: ReplicaKey };
-/** A voter tells its endpoints and the kraft.versions that it supports. */
+/** A voter reports its endpoints and its supported kraft.version range to the leader. */
 export type UpdateVoterAsk = { readonly api: 'updateVoter'; readonly epoch: number; readonly voter: Voter };
-/** The leader asks a node that wants to vote which kraft.versions it supports. */
+/** The leader queries the supported kraft.version range of a node that is being added as a voter. */
 export type VersionsAsk = { readonly api: 'apiVersions'; readonly voter: Voter };
 
 export type RaftAsk =
@@ -100,7 +104,7 @@ export type RaftAsk =
   | UpdateVoterAsk
   | VersionsAsk;
 
-/** Every answer tells the answerer's epoch and leader: that is how news of elections travels. */
+/** Responses carry the responder's epoch and leader, which is how election results spread through the quorum. */
 type AnswerHead = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
 export type VoteAnswer = AnswerHead & { readonly api: 'vote'; readonly granted: boolean };
@@ -108,7 +112,7 @@ export type EpochAnswer = AnswerHead & { readonly api: 'beginQuorumEpoch' | 'end
 export type FetchAnswer = AnswerHead & {
   readonly api: 'fetch';
   readonly highWatermark: number;
-  /** Whole batches from the fetch offset on; `baseOffset` is where the first says that it begins. Null: none. */
+  /** Whole batches from the fetch offset on, with the base offset of the first batch. Null if there are none. */
   readonly records: { readonly bytes: Buffer; readonly baseOffset: number } | null;
   readonly divergingEpoch: OffsetAndEpoch | null;
   readonly snapshotId: OffsetAndEpoch | null;
@@ -120,57 +124,60 @@ export type FetchSnapshotAnswer = AnswerHead & {
   readonly position: number;
   readonly chunk: Buffer;
 };
-/** `message` as Kafka words it; null: the error's own text. */
+/** `message` is Kafka's error message, or null to use the error code's default text. */
 export type ChangeVotersAnswer = AnswerHead & {
   readonly api: 'addVoter' | 'removeVoter' | 'updateVoter';
   readonly message: string | null;
 };
 export type VersionsAnswer = AnswerHead & {
   readonly api: 'apiVersions';
-  /** Null: the node does not know the feature. */
+  /** Null if the node does not list the kraft.version feature. */
   readonly kraftVersions: { readonly min: number; readonly max: number } | null;
 };
 export type RaftAnswer =
   VoteAnswer | EpochAnswer | FetchAnswer | FetchSnapshotAnswer | ChangeVotersAnswer | VersionsAnswer;
 
-/** Names a request that waits for its reply. */
+/** Identifies an inbound request until its reply is sent. */
 export type ReplyToken = number;
 
 export type QuorumInput =
-  /** The deadline came, or anything else that may have made work due. */
+  /** A deadline has passed, or work may have become due for another reason. */
   | { readonly type: 'tick' }
   | { readonly type: 'ask'; readonly token: ReplyToken; readonly ask: RaftAsk }
-  /** `correlation` as in the send effect; an answer to a request that was given up is ignored. */
+  /** `correlation` comes from the `send` effect. A response to an abandoned request is ignored. */
   | { readonly type: 'answer'; readonly from: number; readonly correlation: number; readonly answer: RaftAnswer }
   | { readonly type: 'failed'; readonly to: number; readonly correlation: number }
-  /** The leader's own log has grown (written, not yet synced). */
+  /** The leader appended to its log. The records are written but not yet synced. */
   | { readonly type: 'appended' }
-  /** A flush effect is done: everything before `endOffset` is safe from power loss. */
+  /** A `flush` effect has completed: all records before `endOffset` survive a power loss. */
   | { readonly type: 'flushed'; readonly flush: number; readonly endOffset: number }
-  /** A local snapshot was made, or old ones were removed. */
+  /** A local snapshot was created, and older snapshots and segments may have been deleted. */
   | { readonly type: 'logStartChanged' }
   | { readonly type: 'resign'; readonly epoch: number; readonly reason: string }
   | { readonly type: 'shutdown' };
 
-/** What survives a restart: the file `quorum-state`. */
+/** The election state that is persisted in `quorum-state` and survives a restart. */
 export type ElectionState = {
   readonly epoch: number;
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** Of the node that the vote went to; null when not known. */
+  /** Directory id of the `votedFor` candidate, or null if unknown. */
   readonly votedDirectory: string | null;
 };
 
 /**
- * What a step wants done. THE ORDER IS THE DURABILITY CONTRACT: effects are carried out one after another exactly as
- * listed, each finished before the next begins, and a step's effects before the next step. `persist` is on the disk
- * (synced) before anything behind it happens, so no vote is sent that a crash could make this node forget; log
- * effects are written before a `reply` or `send` behind them. Only `flush` finishes later: its end comes back as the
- * input `flushed`, and until then the quorum neither counts nor acknowledges those records.
+ * An action that the driver (RaftNode) must perform for the quorum.
+ *
+ * The order of effects is the durability contract. The driver performs them one at a time, exactly as listed, and
+ * finishes all effects of a step before the next step. `persist` is synced before any later effect runs, so the node
+ * never sends a vote that it could forget in a crash. Log changes are written before any later `reply` or `send`.
+ *
+ * Only `flush` is asynchronous. Its completion returns as the `flushed` input, and until then the quorum neither counts
+ * those records towards a majority nor acknowledges them to the leader.
  */
 export type Effect =
   | { readonly type: 'persist'; readonly election: ElectionState }
-  /** Drops the log from `endOffset` on. */
+  /** Discards all records at or after `endOffset`. */
   | { readonly type: 'truncate'; readonly endOffset: number }
   | {
       readonly type: 'appendLeaderChange';
@@ -179,29 +186,29 @@ export type Effect =
       readonly voters: readonly number[];
       readonly grantingVoters: readonly number[];
     }
-  /** The leader changes the voters. They count from here on. */
+  /** Appends a voters record. The new voter set takes effect in the next step, without waiting for the commit. */
   | {
       readonly type: 'appendVoters';
       readonly epoch: number;
       readonly voters: VoterSet;
     }
-  /** Batches as the leader wrote them. */
+  /** Appends fetched batches unchanged. */
   | { readonly type: 'appendAsFollower'; readonly records: Buffer }
   | { readonly type: 'flush'; readonly flush: number }
-  /** Keeps a piece of a snapshot that is being fetched; position 0 begins anew. */
+  /** Stores a chunk of the snapshot that is being downloaded. Position 0 restarts the download. */
   | {
       readonly type: 'storeSnapshotChunk';
       readonly snapshotId: OffsetAndEpoch;
       readonly position: number;
       readonly chunk: Buffer;
     }
-  /** The snapshot is whole: make it the latest, and the log empty from its end offset on. Synced when done. */
+  /** Syncs the downloaded snapshot, makes it the latest one, and restarts the log at its end offset. */
   | { readonly type: 'installSnapshot'; readonly snapshotId: OffsetAndEpoch }
   /** Everything before `offset` is committed. */
   | { readonly type: 'commit'; readonly offset: number }
   | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly ask: RaftAsk }
   | { readonly type: 'reply'; readonly token: ReplyToken; readonly answer: RaftAnswer }
-  /** Answer a fetch with what the log holds from `fetchOffset` on (perhaps nothing). */
+  /** Responds to a fetch with the records from `fetchOffset` on, if there are any. */
   | {
       readonly type: 'replyRecords';
       readonly token: ReplyToken;
@@ -210,7 +217,7 @@ export type Effect =
       readonly leader: number;
       readonly highWatermark: number;
     }
-  /** Answer with a piece of a snapshot, or why it can't be had. */
+  /** Responds with a chunk of a snapshot, or with an error if the snapshot or position does not exist. */
   | {
       readonly type: 'replySnapshot';
       readonly token: ReplyToken;
@@ -219,17 +226,20 @@ export type Effect =
       readonly epoch: number;
       readonly leader: number;
     }
-  /** Leader or epoch are not what they were. */
+  /** The leader or the epoch has changed. */
   | { readonly type: 'leaderChanged'; readonly leader: number | null; readonly epoch: number }
   | { readonly type: 'journal'; readonly entry: JournalEntry };
 
-/** The log as the quorum sees it; true between steps, since effects are carried out before the next one. */
+/**
+ * The quorum's read-only view of the log. It reflects the effects of all earlier steps, but not those queued in the
+ * current step.
+ */
 export type LogView = {
   readonly startOffset: number;
   readonly endOffset: number;
-  /** Epoch of the last record (or of the snapshot that the log begins with); 0 when there is nothing. */
+  /** Epoch of the last record, or of the latest snapshot if no record follows it. 0 for a new log. */
   readonly lastEpoch: number;
-  /** The largest epoch ≤ `epoch` in the log, and where its records end. */
+  /** The largest epoch in the log that is at most `epoch`, and its end offset. */
   endOffsetForEpoch(epoch: number): OffsetAndEpoch;
   readonly latestSnapshotId: OffsetAndEpoch | null;
   readonly earliestSnapshotId: OffsetAndEpoch | null;
@@ -244,5 +254,5 @@ export type QuorumTimeouts = {
   readonly retryBackoffMs: number;
 };
 
-/** Who votes, as the log says; true between steps, like LogView. */
+/** The quorum's read-only view of the voter history. Like LogView, it reflects the effects of all earlier steps. */
 export type VotersView = Pick<VoterHistory, 'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeOpenChange'>;

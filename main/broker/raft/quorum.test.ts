@@ -1,5 +1,5 @@
-// Plays testdata/*.txt against the pure quorum. With UPDATE_SCENARIOS=1 the expected lines are written anew: do that
-// only when you can explain every line that changes.
+// Runs the scenarios in testdata/*.txt against the Quorum. UPDATE_SCENARIOS=1 rewrites the expected lines. Use it only
+// if you can explain every line that changes.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,10 @@ import { Scenario } from './quorum-scenario.test-kit.ts';
 
 const directory = new URL('./testdata/', import.meta.url);
 
-/** The file with the effects as they really are. A heading (`== …`) begins a new node. */
+/**
+ * Returns the scenario text with the actual effects in place of the expected ones. A heading (`== …`) starts a new
+ * node.
+ */
 function replay(text: string): string {
   let scenario = new Scenario();
   const lines: string[] = [];

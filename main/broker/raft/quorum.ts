@@ -1,6 +1,14 @@
-// The pure heart of KRaft: `step(input, nowMs)` → effects in the order in which they must happen, and `deadlineMs`,
-// when it wants the next tick. No I/O, no clock, no promises; randomness is handed in. Roles keep their own state
-// (roles/); elections, leading and following decide; here everything is dispatched.
+// The KRaft state machine. `step(input, nowMs)` returns the effects to perform, in order, and `deadlineMs` is the time
+// of the next tick. It has no I/O, clock or promises, and randomness is injected, so the same inputs always produce the
+// same effects.
+//
+// The protocol guarantees that:
+// - an epoch has at most one leader, and that leader holds every committed record (elections.ts);
+// - a record is committed only once a majority of the voters has synced it (leading.ts, roles/leader.ts);
+// - a committed record is never truncated (following.ts).
+//
+// This class dispatches inputs and timeouts. Each role keeps its own state (roles/), and QuorumCore holds the shared
+// state and the transitions.
 
 import { unreachable } from '../../core/assert.ts';
 import { ChangingVoters } from './changing-voters.ts';
@@ -46,7 +54,7 @@ export class Quorum {
     return this.#core.epoch;
   }
 
-  /** Null while none is known, and once this node resigned. */
+  /** Null if no leader is known or this node has resigned. */
   get leader(): number | null {
     return this.#core.leader;
   }
@@ -59,15 +67,16 @@ export class Quorum {
     return this.#core.highWatermark;
   }
 
-  /** When the next tick is wanted; Infinity: not before something else happens. */
+  /** The time of the next tick, or Infinity if none is needed before the next input. */
   get deadlineMs(): number {
     const { role, peers, wakeMs, isShuttingDown, isFlushing } = this.#core;
-    // A node on its way out holds no elections, and a follower that syncs can't tell whether its leader is silent.
+    // Ignore the role's deadline during shutdown, when no election starts, and while a follower is syncing, when it has
+    // no fetch in flight that could time out.
     const isIdle = isShuttingDown || (role.name === 'follower' && isFlushing);
     return Math.min(isIdle ? Infinity : role.deadlineMs, peers.deadlineMs, wakeMs);
   }
 
-  /** Leadership was handed on, or there is none. */
+  /** True if this node is not the leader and, after resigning, has no voter left to notify. */
   get isShutdownComplete(): boolean {
     const { role } = this.#core;
     return role.name === 'resigned' ? role.unconfirmed.size === 0 : role.name !== 'leader';
@@ -117,7 +126,7 @@ export class Quorum {
     }
   }
 
-  // ── time ───────────────────────────────────────────────────────────────────────────────────────────────────
+  // Handles expired request deadlines and the current role's timeout.
 
   #expire(): void {
     const core = this.#core;
@@ -135,7 +144,7 @@ export class Quorum {
         return;
       case 'follower':
         if (core.nowMs < role.fetchDeadlineMs || core.isFlushing) return;
-        // An observer has no election to call; it asks the others who leads.
+        // An observer cannot start an election, so it queries the other nodes for the leader.
         if (!core.mayStand) return role.leaderFellSilent();
         return this.#stand(
           role.hasLeaderResigned
@@ -153,7 +162,7 @@ export class Quorum {
         return;
       case 'resigned':
         if (core.isShuttingDown || (core.nowMs < role.electionDeadlineMs && !core.isSoleVoter)) return;
-        // Kafka moves on by an epoch here: in the old one this node can't vote for anybody.
+        // Move to the next epoch, as Kafka does. This node cannot vote in the epoch that it led.
         core.becomeUnattached(role.epoch + 1, null);
         if (core.isSoleVoter) this.#stand('it is the only voter');
         return;
@@ -174,8 +183,6 @@ export class Quorum {
     else core.becomeUnattached(role.epoch, role.leader);
   }
 
-  // ── requests ───────────────────────────────────────────────────────────────────────────────────────────────
-
   #onAsk(token: ReplyToken, ask: RaftAsk): void {
     switch (ask.api) {
       case 'vote':
@@ -195,7 +202,7 @@ export class Quorum {
       case 'updateVoter':
         return this.#changes.onUpdateVoter(token, ask);
       case 'apiVersions':
-        // Every node answers that one without the quorum.
+        // The broker handles ApiVersions without involving the quorum.
         return;
       default:
         unreachable(ask);
@@ -225,7 +232,8 @@ export class Quorum {
     core.beginFlush();
   }
 
-  // ── answers ────────────────────────────────────────────────────────────────────────────────────────────────
+  // Handles a response. Stale and implausible responses are dropped first. If the response's epoch or leader changes
+  // this node's role, the rest of it belongs to the old role and is ignored.
 
   #onAnswer(from: number, correlation: number, answer: RaftAnswer): void {
     const core = this.#core;
@@ -249,13 +257,14 @@ export class Quorum {
       case 'fetchSnapshot':
         return this.#following.onFetchSnapshotAnswer(from, answer);
       case 'updateVoter':
-        // As Kafka: it is heard like a fetch.
+        // As in Kafka, this response resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
         core.role.hasUpdatedLeader = true;
         return core.role.heardFromLeader(core.nowMs);
       case 'addVoter':
       case 'removeVoter':
-        // Done, or asked again after the next fetch timeout: what counts is the voters record in the log.
+        // Only the voters record in the log confirms the change. Without it, the request is repeated after a fetch
+        // timeout.
         return;
       default:
         unreachable(answer);
@@ -270,7 +279,7 @@ export class Quorum {
     if (ask.api === 'apiVersions') this.#changes.onVersions(to, null);
   }
 
-  // ── what to send ───────────────────────────────────────────────────────────────────────────────────────────
+  // Sends the requests that the current role needs. It runs after every input, so retries need no separate path.
 
   #sendWhatIsDue(): void {
     const { role } = this.#core;

@@ -1,6 +1,6 @@
-// Many seeds of trouble: messages late and lost, links cut one way and both, nodes killed and powered off (with
-// torn writes), slow disks, appends all the while. The group's invariants (raft-group.test-kit.ts) hold throughout,
-// and once it is quiet the quorum agrees and has lost nothing that it had committed.
+// Seeded runs with continuous appends under random faults: delayed and lost messages, one-way and two-way network
+// partitions, kills, power losses with torn writes, and slow disks. The invariants in raft-group.test-kit.ts must hold
+// throughout. Once the faults stop, the quorum must converge without losing a committed record.
 
 import { describe, expect, it } from 'vitest';
 import { RaftGroup, type GroupOptions, type Member } from './raft-group.test-kit.ts';
@@ -14,7 +14,8 @@ async function trouble(options: GroupOptions, rounds: number): Promise<RaftGroup
   group.startAll();
   let appended = 0;
   let sparkRate = 0;
-  // A crash in the very moment of an election or an acknowledgement, and back at once: what was promised must be known.
+  // Crashes a node just after a message is sent and restarts it at once, to check that votes and acknowledgements are
+  // durable.
   group.beforeSend = (from, to) => {
     if (random.next() >= sparkRate) return;
     const victim = random.below(2) === 0 ? from : to;
@@ -94,7 +95,7 @@ function snapshot(member: Member): void {
 
 const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
 
-describe('committed records survive trouble', () => {
+describe('committed records survive random faults', () => {
   it.each(seeds)('three nodes, seed %i', async (seed) => {
     const group = await trouble({ seed: `three-${seed}`, voterCount: 3 }, 30);
     expect(group.committed.size).toBeGreaterThan(0);
@@ -106,8 +107,8 @@ describe('committed records survive trouble', () => {
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
-  // Timeouts as short as the messages take: elections all the time, and several candidates in the same epoch.
-  it.each(seeds)('hasty nodes, seed %i', async (seed) => {
+  // Timeouts close to the message delay cause constant elections, with several candidates in the same epoch.
+  it.each(seeds)('very short timeouts, seed %i', async (seed) => {
     const config = { electionTimeoutMs: 30, fetchTimeoutMs: 90, electionBackoffMaxMs: 20, requestTimeoutMs: 200 };
     const group = await trouble({ seed: `hasty-${seed}`, voterCount: seed % 2 === 0 ? 3 : 5, config }, 30);
     expect(group.committed.size).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
-// For tests: a group of RaftNodes in a simulated world, over a transport that delays, loses and cuts, with the
-// invariants of consensus checked all along: one leader an epoch, one vote an epoch, committed never lost or changed.
+// Runs a group of RaftNodes in a simulated world, over a transport that delays and drops messages and can be
+// partitioned. It continuously checks the consensus invariants: one leader per epoch, one vote per voter and epoch, and
+// no committed record lost or changed.
 
 import { assert } from '../../core/assert.ts';
 import { toBrokerId, type BrokerId } from '../../core/ids.ts';
@@ -54,35 +55,37 @@ export type GroupOptions = {
   readonly seed: number | string;
   readonly voterCount: number;
   readonly observerCount?: number;
-  /** The group starts at kraft.version 1 (KIP-853), its voters formatted with each other's directories. */
+  /**
+   * Starts the group at kraft.version 1 (KIP-853), with the voters and their directory ids in the bootstrap checkpoint.
+   */
   readonly dynamic?: {
     readonly autoJoins?: boolean;
-    /** Not yet: the voters are those of the configuration until kraft.version is raised. */
+    /** Starts at kraft.version 0 instead, with configured voters until the test upgrades. */
     readonly startsStatic?: boolean;
   };
   readonly config?: Partial<RaftConfig>;
   readonly delayMaxMs?: number;
   /** Fills a node's disk before its first start. */
   readonly prepareDisk?: (disk: Disk, nodeId: number) => void;
-  /** A node that ended itself; without this it fails the test. */
+  /** Called when a node stops on a fatal error. If unset, such an error fails the test. */
   readonly onFailure?: (nodeId: number, error: unknown) => void;
-  /** The disks hold records that this test did not write: what came before the first start is not checked. */
+  /** Set if the disks hold records from an earlier run. Records in the initial snapshot are then not checked. */
   readonly isContinued?: boolean;
 };
 
-/** No byte of a record reads as this. */
+/** Outside Latin-1, so it cannot occur in a decoded record. */
 const separator = '\u2502';
 
-/** Records as text, one character a byte: fit for any bytes. */
+/** Maps each byte to one character, so that any bytes round-trip as a string. */
 export const latinCodec: RecordCodec<string> = {
   encode: (record) => Buffer.from(record, 'latin1'),
   decode: (frame) => frame.toString('latin1'),
 };
 
-/** What a listener has been given: its state is the list of all committed records. */
+/** A listener whose state is the list of all committed records that it has received. */
 export class Witness implements RaftListener<string> {
   readonly records = new Map<number, string>();
-  /** End of the snapshot that it began with. */
+  /** End offset of the last snapshot that was loaded. */
   startOffset = 0;
   nextOffset = 0;
   lastEpoch = 0;
@@ -133,7 +136,7 @@ export class Witness implements RaftListener<string> {
     this.isShutDown = true;
   }
 
-  /** The records as a snapshot's, each with its offset in front. */
+  /** The state as snapshot records, each prefixed with its original offset. */
   snapshotRecords(): string[] {
     return [...this.records].map(([offset, record]) => `${offset} ${record}`);
   }
@@ -148,11 +151,11 @@ export class RaftGroup {
   readonly nodeIds: number[];
   readonly members = new Map<number, Member>();
   readonly journal: { readonly nodeId: number; readonly atMs: number; readonly entry: JournalEntry }[] = [];
-  /** Share of messages that get lost, each way. */
+  /** The probability that a request or a response is dropped. */
   lossRate = 0;
   delayMaxMs: number;
   sentCount = 0;
-  /** Called before a message leaves: a test may crash the sender here. */
+  /** Called before a request is sent. A test may crash the sender here. */
   beforeSend: ((from: number, to: number, api: RaftApiName, request: unknown) => void) | null = null;
   readonly #options: GroupOptions;
   readonly #prepared = new Set<number>();
@@ -162,7 +165,7 @@ export class RaftGroup {
   readonly #leaderOfEpoch = new Map<number, number>();
   readonly #votes = new Map<string, number>();
   #committedEnd = 0;
-  /** What the group has committed, by offset: `epoch:records`. */
+  /** Every committed batch as `epoch:records`, keyed by base offset. */
   readonly committed = new Map<number, string>();
 
   constructor(options: GroupOptions) {
@@ -243,13 +246,13 @@ export class RaftGroup {
     return member;
   }
 
-  /** Of the disk that the node has now. */
+  /** The directory id of the node's current disk. */
   directoryIdOf(nodeId: number): string {
     const disk = this.#replacedDisks.get(nodeId) ?? 0;
     return uuidFromBytes(Buffer.from(`disk ${disk} node ${nodeId}`.padEnd(16, '.')));
   }
 
-  /** The node, which does not run, comes back with another, empty disk. */
+  /** Gives a stopped node a new, empty disk for its next start. */
   replaceDisk(nodeId: number): void {
     this.#replacedDisks.set(nodeId, (this.#replacedDisks.get(nodeId) ?? 0) + 1);
     this.#directories.set(nodeId, `/disk-${this.#replacedDisks.get(nodeId)}`);
@@ -268,7 +271,10 @@ export class RaftGroup {
     };
   }
 
-  /** As `kafka-storage format --initial-controllers`: the first voters know each other, all others nobody. */
+  /**
+   * Writes a bootstrap checkpoint for each initial voter, like `kafka-storage format --initial-controllers`. Other
+   * nodes start without one.
+   */
   #format(disk: Disk, nodeId: number): void {
     const directory = `${this.#directories.get(nodeId) ?? '/data'}/__cluster_metadata-0`;
     if (disk.exists(directory) || nodeId > this.#options.voterCount || this.#replacedDisks.has(nodeId)) return;
@@ -311,7 +317,7 @@ export class RaftGroup {
     return member;
   }
 
-  /** The leader that the newest epoch has, if its node is running and knows it. */
+  /** The running leader with the highest epoch, or null if there is none. */
   get leader(): Member | null {
     let best: Member | null = null;
     for (const member of this.members.values()) {
@@ -321,7 +327,7 @@ export class RaftGroup {
     return best;
   }
 
-  /** A leader whose listener took office and that everyone alive follows. */
+  /** Waits for a leader whose listener has been notified and which every running node follows. */
   async waitForLeader(timeoutMs = 30_000): Promise<Member> {
     await this.world.runUntil(() => this.#settledLeader() !== null, timeoutMs);
     const leader = this.#settledLeader();
@@ -340,10 +346,13 @@ export class RaftGroup {
     return offset;
   }
 
-  /** Every running node has given its listener all that is committed, and all logs are equal up to there. */
+  /**
+   * Waits until every running node has delivered the leader's whole log to its listener, then checks each listener's
+   * state.
+   */
   async converge(timeoutMs = 60_000): Promise<void> {
     await this.world.runUntil(() => {
-      // Looked up anew each time: the leader may change meanwhile.
+      // Look up the leader on every check, because it may change during the wait.
       const end = this.#settledLeader()?.node.logEndOffset;
       return end !== undefined && [...this.members.values()].every(({ witness }) => witness.nextOffset === end);
     }, timeoutMs);
@@ -361,7 +370,7 @@ export class RaftGroup {
     this.#committedEnd = Math.max(this.#committedEnd, batch.lastOffset + 1);
   }
 
-  /** The witness holds all records that were committed before its position, and no others. */
+  /** Asserts that the listener holds every committed record before its position. */
   checkState(nodeId: number, witness: Witness): void {
     for (const [baseOffset, text] of this.committed) {
       if (baseOffset >= witness.nextOffset) continue;

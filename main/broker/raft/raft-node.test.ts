@@ -8,7 +8,7 @@ import { parseElection } from './election-state-file.ts';
 import { RaftGroup } from './raft-group.test-kit.ts';
 
 describe('a quorum of one', () => {
-  it('elects itself at once and commits what it has synced', async () => {
+  it('elects itself immediately and commits appended records', async () => {
     const group = new RaftGroup({ seed: 1, voterCount: 1 });
     group.startAll();
     const leader = await group.waitForLeader(100);
@@ -18,7 +18,7 @@ describe('a quorum of one', () => {
     expect([...leader.witness.records.values()]).toEqual(['a', 'b']);
   });
 
-  it('takes the next epochs after a restart and keeps everything', async () => {
+  it('moves to a higher epoch after a restart and keeps all records', async () => {
     const group = new RaftGroup({ seed: 2, voterCount: 1 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -33,7 +33,7 @@ describe('a quorum of one', () => {
 });
 
 describe('a quorum of three', () => {
-  it('elects one leader, whom the others follow', async () => {
+  it('elects one leader and two followers', async () => {
     const group = new RaftGroup({ seed: 3, voterCount: 3 });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -53,7 +53,7 @@ describe('a quorum of three', () => {
     expect(group.world.nowMs - startMs).toBeLessThan(12);
   });
 
-  it('reports when its leader would resign, not when it answers the next fetch', async () => {
+  it("reports the leader's check-quorum deadline, not the deadline of a parked fetch", async () => {
     const group = new RaftGroup({ seed: 5, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -66,7 +66,7 @@ describe('a quorum of three', () => {
     expect(Math.min(...left)).toBeGreaterThan(defaultRaftConfig.fetchTimeoutMs / 2);
   });
 
-  it('sends little while nothing happens', async () => {
+  it('sends only long polls while idle', async () => {
     const group = new RaftGroup({ seed: 5, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -74,12 +74,12 @@ describe('a quorum of three', () => {
     const before = group.sentCount;
     const events = group.world.eventCount;
     await group.world.runFor(10_000);
-    // Two followers, a long poll of 500 ms each.
+    // Two followers, each with one long poll per 500 ms.
     expect(group.sentCount - before).toBeLessThanOrEqual(42);
     expect(group.world.eventCount - events).toBeLessThan(600);
   });
 
-  it('replaces a leader that died, and loses nothing', async () => {
+  it('replaces a crashed leader without losing records', async () => {
     const group = new RaftGroup({ seed: 6, voterCount: 3 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -93,7 +93,7 @@ describe('a quorum of three', () => {
     for (const { witness } of group.members.values()) expect([...witness.records.values()]).toEqual(['a', 'b']);
   });
 
-  it('refuses appends at a node that does not lead, and at a stale epoch', async () => {
+  it('rejects appends on a follower and on a deposed leader', async () => {
     const group = new RaftGroup({ seed: 7, voterCount: 3 });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -105,7 +105,7 @@ describe('a quorum of three', () => {
     expect(() => leader.node.append(epoch, ['x'])).toThrow(NotLeaderError);
   });
 
-  it('a cut-off leader resigns, and what only it had written is dropped', async () => {
+  it('makes an isolated leader resign and truncates its uncommitted records', async () => {
     const group = new RaftGroup({ seed: 8, voterCount: 3 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -122,7 +122,7 @@ describe('a quorum of three', () => {
     for (const { witness } of group.members.values()) expect([...witness.records.values()]).toEqual(['a', 'b']);
   });
 
-  it('a node that was cut off and comes back does not disturb the leader', async () => {
+  it('keeps its leader and epoch when an isolated follower rejoins', async () => {
     const group = new RaftGroup({ seed: 9, voterCount: 3 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -137,7 +137,7 @@ describe('a quorum of three', () => {
     expect(leader.node.report()).toMatchObject({ role: 'leader', epoch });
   });
 
-  it('an orderly shutdown hands leadership on within a few messages', async () => {
+  it('elects a new leader within a few message delays of a graceful shutdown', async () => {
     const group = new RaftGroup({ seed: 10, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -150,7 +150,7 @@ describe('a quorum of three', () => {
     expect(group.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  it('followers find a leader again that resigned on request', async () => {
+  it('elects a leader in the next epoch soon after the leader resigns', async () => {
     const group = new RaftGroup({ seed: 11, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -162,7 +162,7 @@ describe('a quorum of three', () => {
     expect(group.world.nowMs - startMs).toBeLessThan(200);
   });
 
-  it('the new leader takes office only after its listener has seen all earlier batches', async () => {
+  it("notifies the new leader's listener only after delivering all earlier batches", async () => {
     const group = new RaftGroup({ seed: 12, voterCount: 3 });
     group.startAll();
     for (let index = 0; index < 20; index++) await group.appendAndCommit(`r${index}`);
@@ -174,7 +174,7 @@ describe('a quorum of three', () => {
 });
 
 describe('observers', () => {
-  it('follow without voting and survive a change of leader', async () => {
+  it('replicate the log without voting, across a leader change', async () => {
     const group = new RaftGroup({ seed: 13, voterCount: 3, observerCount: 2 });
     group.startAll();
     await group.appendAndCommit('a');
@@ -190,7 +190,7 @@ describe('observers', () => {
 describe('snapshots', () => {
   const config = { fetchSnapshotBytesMax: 100, retentionBytes: 1000 };
 
-  it('stand for the log that was let go: a new follower fetches them piece by piece', async () => {
+  it('are fetched in chunks by a replica that is behind the log start offset', async () => {
     const group = new RaftGroup({ seed: 14, voterCount: 3, observerCount: 1, config });
     for (const id of [1, 2, 3]) group.start(id);
     for (let index = 0; index < 30; index++) {
@@ -211,7 +211,7 @@ describe('snapshots', () => {
     expect(group.member(4).witness.records.size).toBe(30);
   });
 
-  it('are what a restarted node begins with', async () => {
+  it('are loaded first when a node restarts', async () => {
     const group = new RaftGroup({ seed: 15, voterCount: 1 });
     group.startAll();
     for (const record of ['a', 'b', 'c']) await group.appendAndCommit(record);
@@ -226,14 +226,14 @@ describe('snapshots', () => {
   });
 });
 
-describe('a crash between the vote on the disk and the vote on its way', () => {
-  it('leaves a node that knows whom it voted for', async () => {
+describe('a crash after persisting a vote and before sending it', () => {
+  it('does not make the node forget its vote', async () => {
     const group = new RaftGroup({ seed: 16, voterCount: 3, delayMaxMs: 1 });
     let crashed = 0;
     group.beforeSend = (from, _to, api, request) => {
       const isVote = api === 'vote' && JSON.stringify(request).includes('"preVote":false');
       if (!isVote || crashed !== 0) return;
-      // The candidate has written its vote for itself, and the power goes before anybody is asked.
+      // The candidate has persisted its own vote and loses power before any vote request is sent.
       crashed = from;
       group.crash(from);
       throw new NodeStopped('power loss');
@@ -251,7 +251,7 @@ describe('a crash between the vote on the disk and the vote on its way', () => {
 });
 
 describe('appends', () => {
-  it('of one turn share a flush and reach followers in one fetch', async () => {
+  it('in one event-loop iteration are replicated together', async () => {
     const group = new RaftGroup({ seed: 17, voterCount: 3, delayMaxMs: 1 });
     group.startAll();
     await group.appendAndCommit('warm');
@@ -263,7 +263,7 @@ describe('appends', () => {
     expect(group.sentCount - before).toBeLessThan(10);
   });
 
-  it('that do not fit one batch are refused whole', async () => {
+  it('that exceed one batch are rejected without writing anything', async () => {
     const group = new RaftGroup({ seed: 18, voterCount: 1, config: { batchBytesMax: 1000 } });
     group.startAll();
     const leader = await group.waitForLeader();
@@ -274,7 +274,7 @@ describe('appends', () => {
 });
 
 describe('a directory at kraft.version 1', () => {
-  it('brings its own voters, says its own endpoint of them, and keeps quorum-state at data version 1 and the voters in its snapshots', async () => {
+  it('overrides the configured voters, updates its own endpoint, and keeps the version in quorum-state and snapshots', async () => {
     const place = { baseOffset: 0, epoch: 0, timestampMs: 1 };
     const directory = '/data/__cluster_metadata-0';
     const group: RaftGroup = new RaftGroup({
@@ -309,7 +309,7 @@ describe('a directory at kraft.version 1', () => {
 });
 
 describe('the journal', () => {
-  it('tells a vote that nobody answers once, however often it is asked for', async () => {
+  it('records an unanswered vote request once per voter and election, despite retries', async () => {
     const group = new RaftGroup({ seed: 21, voterCount: 3 });
     group.startAll();
     await group.world.runUntil(() => group.leader !== null);
@@ -324,8 +324,8 @@ describe('the journal', () => {
   });
 });
 
-describe('a disk that fails', () => {
-  it('ends the node before it promises a vote that it could not keep', async () => {
+describe('a failing disk', () => {
+  it('stops the node before it casts a vote that it cannot persist', async () => {
     const failed: number[] = [];
     const group = new RaftGroup({ seed: 20, voterCount: 3, onFailure: (nodeId) => failed.push(nodeId) });
     group.startAll();

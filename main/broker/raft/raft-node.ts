@@ -1,5 +1,10 @@
-// One node of the metadata quorum, and the entry point of raft. Feeds the pure Quorum with events of the disk, the
-// network and the clock, carries out its effects in order, and passes committed records to the listeners.
+// One node of the metadata quorum, and the entry point of raft. It feeds disk, network and clock events to the Quorum
+// state machine, performs the resulting effects and delivers committed records to the listeners.
+//
+// The Quorum's safety depends on two rules that this class keeps. First, steps never overlap: an input that arises
+// while effects are being performed is queued until they are done, so every step sees the results of all earlier steps.
+// Second, a disk error or failed assertion stops the node. After a failed write, the Quorum's state no longer matches
+// the disk, and the node could acknowledge records or votes that it does not have.
 
 import { assert, present, unreachable } from '../../core/assert.ts';
 import { toBrokerId, toLeaderEpoch, toOffset, type BrokerId, type LeaderEpoch, type Offset } from '../../core/ids.ts';
@@ -32,13 +37,13 @@ import { VoterHistory } from './voter-history.ts';
 import { isSameVoter, toVotersRecord, VoterSet } from './voter-set.ts';
 import type { WireContext } from './wire-messages.ts';
 
-/** Requests that wait for their reply at a time: parked fetches above all. One more is turned away. */
+/** The maximum number of requests awaiting a reply, mostly parked fetches. Further requests are rejected. */
 const waitingRepliesMax = 2000;
 
 export class RaftNode<R> {
   readonly nodeId: BrokerId;
   readonly clusterId: string;
-  /** Answers to what other nodes and clients ask of the quorum. */
+  /** Handlers for the raft requests of other nodes and clients. */
   readonly requests: RaftRequests;
   readonly #options: RaftNodeOptions<R>;
   readonly #log: MetadataLog;
@@ -58,10 +63,12 @@ export class RaftNode<R> {
   #isAppendedDue = false;
   #isClosed = false;
   #hasFailed = false;
-  /** Told when leadership has been handed on, at shutdown. */
+  /** Set during shutdown. Called once the leadership handover is complete. */
   #onHandedOn: (() => void) | null = null;
 
-  /** Opens log, snapshots and vote; takes part in the quorum from the scheduler's next turn on. */
+  /**
+   * Opens the log, the snapshots and the election state. The node joins the quorum in the next event-loop iteration.
+   */
   static open<R>(options: RaftNodeOptions<R>): RaftNode<R> {
     return new RaftNode(options);
   }
@@ -112,12 +119,12 @@ export class RaftNode<R> {
     clock.soon(() => this.#take({ type: 'tick' }));
   }
 
-  /** Those that count now, as the configuration or the log has them. */
+  /** The current voters, from the configuration or the latest voters record. */
   get voters(): readonly Voter[] {
     return this.#voterHistory.last.voters;
   }
 
-  /** Where a voter listens, or another node that was heard of as leader; null: nobody said. */
+  /** The address of a voter or of a node that was reported as leader. Null if unknown. */
   addressOf(id: number): Voter | null {
     return this.#addresses.of(id);
   }
@@ -131,7 +138,7 @@ export class RaftNode<R> {
     return { leaderId: leader === null ? null : toBrokerId(leader), epoch: toLeaderEpoch(epoch) };
   }
 
-  /** Exclusive; null as long as it is not known. */
+  /** The offset after the last committed record, or null if not yet known. */
   get highWatermark(): Offset | null {
     const { highWatermark } = this.#quorum;
     return highWatermark === null ? null : toOffset(highWatermark);
@@ -141,14 +148,14 @@ export class RaftNode<R> {
     return toOffset(this.#log.endOffset);
   }
 
-  /** 0 as long as voters come from the configuration. */
+  /** 0 while the voters come from the configuration. */
   get kraftVersion(): number {
     return this.#voterHistory.kraftVersion;
   }
 
   report(): QuorumReport {
     const { role, highWatermark, isVoter } = this.#quorum;
-    // A leader wakes for fetches that wait, too; it resigns only when a majority is silent.
+    // A leader's `deadlineMs` includes parked fetches. Report only the time at which it would resign.
     const deadlineMs = role.name === 'leader' ? role.checkQuorumDeadlineMs : role.deadlineMs;
     return {
       role: isVoter ? role.name : 'observer',
@@ -161,15 +168,19 @@ export class RaftNode<R> {
     };
   }
 
-  /** The listener is given everything from the latest snapshot (or the log's start) on. */
+  /** Adds a listener, which receives the latest snapshot, if any, and then every committed batch after it. */
   register(listener: RaftListener<R>): void {
     this.#listeners.add(listener);
     this.#deliverSoon();
   }
 
   /**
-   * Writes the records as one batch, all or nothing, and returns the last one's offset. They are committed when
-   * `onCommit` shows them. Throws NotLeaderError (also when `epoch` is not this leader's) or BatchTooLargeError.
+   * Appends the records atomically as one batch and returns the offset of the last record.
+   *
+   * The records are not committed until `onCommit` delivers them, and a leader change before then may discard them. The
+   * caller passes the epoch in which it made its decision, so that records based on stale state cannot be written in a
+   * later epoch. Throws NotLeaderError if this node is not the leader in `epoch`, and BatchTooLargeError if the records
+   * do not fit into one batch.
    */
   append(epoch: LeaderEpoch, records: readonly R[]): Offset {
     this.#leading(epoch);
@@ -188,15 +199,18 @@ export class RaftNode<R> {
     return toOffset(lastOffset);
   }
 
-  /** Why kraft.version can't be raised to `version`, in Kafka's words; null: it can, or is that already. */
+  /**
+   * Returns Kafka's error message if kraft.version cannot be upgraded to `version`. Returns null if it can, or if it
+   * already has that value.
+   */
   kraftUpgradeRefusal(epoch: LeaderEpoch, version: number): string | null {
     const upgrade = kraftUpgrade(this.#leading(epoch), this.#voterHistory, version);
     return upgrade.kind === 'refused' ? upgrade.message : null;
   }
 
   /**
-   * Raises kraft.version: from here on the voters are those of the log. Which they are is written beside it. Throws
-   * NotLeaderError; what `kraftUpgradeRefusal` refuses is not to be asked.
+   * Upgrades kraft.version and writes the voter set in the same batch. From then on the log defines the voters. Check
+   * `kraftUpgradeRefusal` first, because a rejected upgrade fails an assertion. Throws NotLeaderError.
    */
   upgradeKraftVersion(epoch: LeaderEpoch, kraftVersion: number): void {
     const upgrade = kraftUpgrade(this.#leading(epoch), this.#voterHistory, kraftVersion);
@@ -216,12 +230,15 @@ export class RaftNode<R> {
     return this.#log.latestSnapshotId;
   }
 
-  /** Why a snapshot should be made now, by bytes or time since the last one; null when none is due. */
+  /** Returns the reason why a snapshot is due (bytes or time since the last one), or null if none is due. */
   snapshotDue(): string | null {
     return this.#snapshotPolicy.dueReason(this.#options.runtime.clock.wallMs());
   }
 
-  /** Writes the snapshot of all before `id.offset`, which must be committed, then lets go of what it makes needless. */
+  /**
+   * Writes a snapshot of the state before `id.offset`, then applies retention to older snapshots and segments. The
+   * offset must be committed, because a snapshot cannot be truncated.
+   */
   createSnapshot(id: OffsetAndEpoch, lastContainedLogTimestampMs: number, records: Iterable<R>): void {
     const { runtime, codec, config } = this.#options;
     const { highWatermark } = this.#quorum;
@@ -241,12 +258,12 @@ export class RaftNode<R> {
     this.#take({ type: 'logStartChanged' });
   }
 
-  /** Gives up leadership of `epoch`, if this node holds it, and asks the best follower to take over. */
+  /** Resigns if this node is the leader in `epoch`, and asks the most up-to-date follower to start an election. */
   resign(epoch: LeaderEpoch, reason: string): void {
     this.#take({ type: 'resign', epoch, reason });
   }
 
-  /** Hands leadership on (waiting no longer than `timeoutMs`), turns away what waits, closes the log. */
+  /** Hands over leadership, waiting at most `timeoutMs`, then fails the pending requests and closes the log. */
   async shutdown(timeoutMs: number): Promise<void> {
     if (this.#isClosed) return;
     const { clock } = this.#options.runtime;
@@ -273,7 +290,8 @@ export class RaftNode<R> {
     this.#log.close();
   }
 
-  // ── the loop ───────────────────────────────────────────────────────────────────────────────────────────────
+  // Queues an input and, unless a step is already running, processes the queue. Effects may produce further inputs,
+  // which must wait until the current step's effects are done.
 
   #take(input: QuorumInput): void {
     this.#inputs.push(input);
@@ -291,7 +309,9 @@ export class RaftNode<R> {
     this.#armTimer();
   }
 
-  /** A node whose disk fails or whose invariants don't hold must not go on talking to the quorum. */
+  /**
+   * Stops the node if `action` throws. After a disk error or a failed assertion, it must not take part in the quorum.
+   */
   #guard<T>(action: () => T): T {
     try {
       return action();
@@ -306,18 +326,20 @@ export class RaftNode<R> {
     return this.#options.runtime.fatal(error);
   }
 
-  /** For the end of a promise chain: what ended the node has been reported. */
+  /** Ends a promise chain. After a fatal error, which has already been reported, rejections are ignored. */
   readonly #ignoreAfterFailure = (error: unknown): void => {
     if (!this.#hasFailed) throw error;
   };
 
   #armTimer(): void {
     const { deadlineMs } = this.#quorum;
-    // An earlier timer stays: it finds nothing due and arms anew. Most deadlines only ever move away.
+    // Keep an earlier timer: it finds nothing due and is set again. That is cheaper, because most deadlines only move
+    // later.
     if (deadlineMs === Infinity || (this.#timer !== null && this.#timer.atMs <= deadlineMs)) return;
     this.#timer?.timer.cancel();
     const { clock } = this.#options.runtime;
-    // Once what has arrived is read: a process that was busy would blame others for the silence.
+    // Defer the tick until pending network input is read. Otherwise a busy process would time out peers whose messages
+    // have already arrived.
     const timer = clock.at(deadlineMs, () => {
       clock.soon(() => {
         this.#timer = null;
@@ -329,7 +351,10 @@ export class RaftNode<R> {
     this.#timer = { timer, atMs: deadlineMs };
   }
 
-  /** Appends of one turn share a flush and an answer to the waiting followers. */
+  /**
+   * Batches the appends of one event-loop iteration, so that they share one flush and one response to each parked
+   * fetch.
+   */
   #appendedSoon(): void {
     if (this.#isAppendedDue) return;
     this.#isAppendedDue = true;
@@ -412,8 +437,9 @@ export class RaftNode<R> {
   }
 
   /**
-   * The first leader puts what the bootstrap checkpoint says of the voters into the log, and any leader the voters
-   * anew whose own endpoints or versions are not what they say.
+   * The voters that a new leader must write with its leader-change record, or null if none. The first leader copies the
+   * bootstrap checkpoint's voters into the log. Any leader rewrites the set if its own endpoints or versions are
+   * outdated.
    */
   #votersToWrite(): DynamicVoters | null {
     const { kraftVersion, last, lastEntry } = this.#voterHistory;
@@ -479,7 +505,7 @@ export class RaftNode<R> {
     const { clock } = this.#options.runtime;
     const dueMs = clock.monotonicMs() + (ask.api === 'fetch' ? ask.maxWaitMs : 0);
     sendAsk(this.#options.transport, this.#wire, voter, ask)
-      // Unreachable, late, or undecodable: all the same to the quorum, which tries again.
+      // Connection failures, timeouts and malformed responses all become a `failed` input, and the quorum retries.
       .catch(() => null)
       .then((answer) => {
         if (this.#isClosed) return;
@@ -489,8 +515,6 @@ export class RaftNode<R> {
       })
       .catch(this.#ignoreAfterFailure);
   }
-
-  // ── requests ───────────────────────────────────────────────────────────────────────────────────────────────
 
   #requestsHost(): RequestsHost {
     return {
@@ -502,7 +526,10 @@ export class RaftNode<R> {
     };
   }
 
-  /** Answers at once, without a promise, where the quorum does. Null: this node takes no requests (any more). */
+  /**
+   * Passes a request to the quorum. Returns a promise only if the reply is deferred. The result is null if the node is
+   * closed or has too many pending requests.
+   */
   #ask(ask: RaftAsk): RaftAnswer | null | Promise<RaftAnswer | null> {
     if (this.#isClosed || this.#waiting.size >= waitingRepliesMax) return null;
     const token = ++this.#lastToken;

@@ -1,4 +1,4 @@
-// What raft answers to others, in Kafka's messages: refusals, DescribeQuorum, voter changes.
+// The raft request handlers, tested with Kafka's messages: error responses, DescribeQuorum and voter changes.
 
 import { describe, expect, it } from 'vitest';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
@@ -13,7 +13,7 @@ import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { RaftGroup, type Member } from './raft-group.test-kit.ts';
 
-/** A request as it arrives: with every field that the writer left out. */
+/** Encodes and decodes a request, which fills in the defaults of omitted fields. */
 function request<Q, P>(api: Api<Q, P>, body: Writable<Q>, version = api.versions.max): Q {
   return api.request.decodeFrom(api.request.encodeToBuffer(version, body), version);
 }
@@ -43,8 +43,8 @@ const fetchBody = (topicId: string, epoch: number, fetchOffset: number) => ({
   ],
 });
 
-describe('requests are refused with their error', () => {
-  it('of another cluster, of several partitions, of another topic', async () => {
+describe('requests are rejected', () => {
+  it('with a wrong cluster id, no partition or another topic', async () => {
     const { leader, epoch } = await settled();
     const vote = (body: Writable<Parameters<typeof leader.node.requests.vote>[0]>) =>
       leader.node.requests.vote(request(voteApi, body));
@@ -58,7 +58,7 @@ describe('requests are refused with their error', () => {
     });
   });
 
-  it('of an older epoch, naming the leader and where it listens', async () => {
+  it('with an older epoch, and the response names the leader and its endpoint', async () => {
     const { leader, follower } = await settled();
     const response = await follower.node.requests.vote(request(voteApi, voteBody(null, metadataTopicName, 0)));
     expect(response).toMatchObject({
@@ -67,7 +67,7 @@ describe('requests are refused with their error', () => {
     });
   });
 
-  it('when they fetch from a follower, or an unknown topic id', async () => {
+  it('when they fetch from a follower or use an unknown topic id', async () => {
     const { leader, follower, epoch } = await settled();
     const atFollower = await follower.node.requests.fetch(request(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     expect(atFollower).toMatchObject({
@@ -94,7 +94,7 @@ describe('requests are refused with their error', () => {
     expect(response).toMatchObject({ topics: [{ partitions: [{ errorCode: ErrorCode.BROKER_NOT_AVAILABLE }] }] });
   });
 
-  it('when they ask for a snapshot that is not there', async () => {
+  it('when they fetch a snapshot that does not exist', async () => {
     const { leader, follower, epoch } = await settled();
     const partition = { currentLeaderEpoch: epoch, snapshotId: { endOffset: 7, epoch: 1 } };
     const body = { replicaId: follower.node.nodeId, topics: [{ name: metadataTopicName, partitions: [partition] }] };
@@ -103,8 +103,8 @@ describe('requests are refused with their error', () => {
   });
 });
 
-describe('a reader that is no replica', () => {
-  it('gets the metadata log too', async () => {
+describe('a fetcher that is not a replica', () => {
+  it('can read the metadata log', async () => {
     const { leader, epoch } = await settled();
     const response = await leader.node.requests.fetch(request(fetchApi, fetchBody(metadataTopicId, epoch, 0)));
     const bytes = fetchApi.response.encodeToBuffer(18, response);
@@ -118,7 +118,7 @@ describe('a reader that is no replica', () => {
 describe('DescribeQuorum', () => {
   const body = { topics: [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }] };
 
-  it('tells voters, observers and how far each is', async () => {
+  it('returns the voters and observers with their replication progress', async () => {
     const { group, leader } = await settled();
     const response = leader.node.requests.describeQuorum(request(describeQuorumApi, body), 2);
     const partition = response.topics?.[0]?.partitions?.[0];
@@ -136,7 +136,7 @@ describe('DescribeQuorum', () => {
     expect(response.nodes?.map((node) => node.nodeId)).toEqual([1, 2, 3]);
   });
 
-  it('is the leader to answer', async () => {
+  it('returns NOT_LEADER_OR_FOLLOWER on a follower', async () => {
     const { leader, follower } = await settled();
     const response = follower.node.requests.describeQuorum(request(describeQuorumApi, body), 2);
     expect(response.topics?.[0]?.partitions?.[0]).toMatchObject({
@@ -145,7 +145,7 @@ describe('DescribeQuorum', () => {
     });
   });
 
-  it('knows no other topic', async () => {
+  it('returns UNKNOWN_TOPIC_OR_PARTITION for any other topic', async () => {
     const { leader } = await settled();
     const other = { topics: [{ topicName: 'other', partitions: [{ partitionIndex: 0 }] }] };
     const response = leader.node.requests.describeQuorum(request(describeQuorumApi, other), 2);
@@ -164,7 +164,7 @@ describe('voter changes', () => {
       kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
     });
 
-  it('UpdateRaftVoter is taken note of for voters only, with the right listener', async () => {
+  it('the leader accepts UpdateRaftVoter only from a voter, in the current epoch and with the controller listener', async () => {
     const { leader, follower, epoch } = await settled();
     const { requests } = leader.node;
     expect(requests.updateRaftVoter(update(epoch, 2))).toMatchObject({ errorCode: ErrorCode.NONE });
@@ -176,7 +176,7 @@ describe('voter changes', () => {
     });
   });
 
-  it('adding and removing is unsupported where voters are configured', async () => {
+  it('AddRaftVoter and RemoveRaftVoter are unsupported at kraft.version 0', async () => {
     const { leader } = await settled();
     const { requests } = leader.node;
     const unsupported = (what: string) => ({

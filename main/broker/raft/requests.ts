@@ -1,5 +1,6 @@
-// Answers what other nodes and clients ask of the quorum, in Kafka's messages: the bodies of the raft handlers.
-// Voters at kraft.version 0 are fixed by configuration: adding and removing them is UNSUPPORTED_VERSION, as in Kafka.
+// Implements the raft APIs: validates each Kafka request, passes it to the quorum and builds the Kafka response. At
+// kraft.version 0 the configuration fixes the voters, so adding or removing one fails with UNSUPPORTED_VERSION, as in
+// Kafka.
 
 import { metadataTopicName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -46,13 +47,13 @@ import {
 
 export type Answer<T> = Writable<T> | Promise<Writable<T>>;
 
-/** What the handlers need of the node. */
+/** The parts of the RaftNode that the handlers use. */
 export type RequestsHost = {
   readonly quorum: Quorum;
   readonly log: MetadataLog;
   readonly clock: Clock;
   readonly isClosed: () => boolean;
-  /** Null: the node takes no requests (any more). */
+  /** Passes a request to the quorum. The result is null if the node is closed or has too many pending requests. */
   readonly ask: (ask: RaftAsk) => RaftAnswer | null | Promise<RaftAnswer | null>;
 };
 
@@ -68,7 +69,7 @@ type ReplicaState = {
   readonly lastCaughtUpTimestamp: number;
 };
 
-/** From this version on DescribeQuorum has room for directories and for the nodes' endpoints. */
+/** The first DescribeQuorum version with directory ids and node endpoints. */
 const directoriesFrom = 2;
 
 export class RaftRequests {
@@ -171,7 +172,10 @@ export class RaftRequests {
     });
   }
 
-  /** A voter tells its endpoints and versions (sent even at kraft.version 0, where they come from the configuration). */
+  /**
+   * Handles a voter's report of its endpoints and supported versions. Voters also send it at kraft.version 0, to
+   * prepare for an upgrade.
+   */
   updateRaftVoter(request: UpdateRaftVoterRequest): Answer<UpdateRaftVoterResponse> {
     const answer = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
       errorCode,
@@ -186,7 +190,7 @@ export class RaftRequests {
     );
   }
 
-  /** KIP-853. May wait until the new voters are committed. */
+  /** Adds a voter (KIP-853). The response may be delayed until the new voter set is committed. */
   addRaftVoter(request: AddRaftVoterRequest): Answer<AddRaftVoterResponse> {
     const parsed = parseAddVoter(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.ask);
@@ -217,7 +221,7 @@ export class RaftRequests {
     return answer instanceof Promise ? answer.then(finish) : finish(answer);
   }
 
-  /** Which epoch, and whether this node leads, is asked before what the request says. */
+  /** Cluster id, epoch and leadership errors take precedence over errors in the request body. */
   #leaderErrorCode({ clusterId, currentLeaderEpoch }: UpdateRaftVoterRequest): number | null {
     const { role } = this.#host.quorum;
     if (clusterId !== null && clusterId !== this.#wire.clusterId) return ErrorCode.INCONSISTENT_CLUSTER_ID;
@@ -226,7 +230,7 @@ export class RaftRequests {
     return role.name === 'leader' ? null : ErrorCode.NOT_LEADER_OR_FOLLOWER;
   }
 
-  /** The sender leads, or did; where it listens stands in the request. */
+  /** Remembers the endpoint that a new or resigning leader included in its request. */
   #noteLeader({ clusterId, topics, leaderEndpoints }: BeginQuorumEpochRequest | EndQuorumEpochRequest): void {
     const wire = this.#wire;
     const nodeId = topics[0]?.partitions[0]?.leaderId;
@@ -276,7 +280,7 @@ export class RaftRequests {
       lastCaughtUpTimestamp: nowMs,
     };
     const others = [...role.otherVoters].map((progress) => {
-      // At kraft.version 0 the voters have no directory, as far as Kafka tells.
+      // At kraft.version 0, Kafka reports the zero UUID as every voter's directory id.
       return this.#replicaState(progress, this.#wire.voterOf(progress.id)?.directoryId ?? zeroUuid);
     });
     return [...(role.isVoter ? [self] : []), ...others].sort((a, b) => a.replicaId - b.replicaId);
@@ -284,7 +288,7 @@ export class RaftRequests {
 
   #replicaState(progress: ReplicaProgress, replicaDirectoryId: string): ReplicaState {
     const { clock } = this.#host;
-    // Kept on the monotonic clock, told on the wall clock; −1: never.
+    // Converts a monotonic time to a wall-clock timestamp, or to -1 if the event never happened.
     const wall = (monotonicMs: number): number =>
       Number.isFinite(monotonicMs) ? Math.round(clock.wallMs() - (clock.monotonicMs() - monotonicMs)) : -1;
     return {

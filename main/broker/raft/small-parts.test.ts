@@ -1,4 +1,4 @@
-// Facts about raft's small parts: majorities, voter lists, the election file, when a snapshot is due.
+// Unit tests of majority arithmetic, voter list parsing, the election state file and the snapshot policy.
 
 import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
@@ -9,11 +9,11 @@ import { SnapshotPolicy } from './snapshot-policy.ts';
 import { parseQuorumVoters, VoterSet } from './voter-set.ts';
 
 describe('majority', () => {
-  it('two majorities of the same voters always share one', () => {
+  it('two majorities of the same voter set always overlap', () => {
     for (let voters = 1; voters <= 9; voters++) expect(2 * majorityOf(voters)).toBeGreaterThan(voters);
   });
 
-  it('an election is lost exactly when the refusals leave no majority', () => {
+  it('an election is lost exactly when the remaining voters cannot form a majority', () => {
     for (let voters = 1; voters <= 9; voters++) {
       for (let refusals = 0; refusals <= voters; refusals++) {
         expect(isLost(voters, refusals)).toBe(voters - refusals < majorityOf(voters));
@@ -21,7 +21,7 @@ describe('majority', () => {
     }
   });
 
-  it('the end offset of a majority is the largest that enough voters have reached, for all of up to five voters', () => {
+  it('majorityEndOffset returns the largest offset that a majority has reached, for one to five voters', () => {
     const check = (ends: number[]): void => {
       const reached = majorityEndOffset(ends);
       expect(ends.filter((end) => end >= reached).length).toBeGreaterThanOrEqual(majorityOf(ends.length));
@@ -37,23 +37,23 @@ describe('majority', () => {
 describe('voters', () => {
   const toVoter = (id: number, host: string, port: number) => ({ id: toBrokerId(id), host, port });
 
-  it('are read from controller.quorum.voters, with IPv6 in brackets', () => {
+  it('are parsed from controller.quorum.voters, including bracketed IPv6 addresses', () => {
     expect(parseQuorumVoters('1@localhost:9093, 2@[::1]:9094', toVoter)).toEqual([
       { id: 1, host: 'localhost', port: 9093 },
       { id: 2, host: '::1', port: 9094 },
     ]);
   });
 
-  it('that are not id@host:port are refused by name', () => {
+  it('that do not match id@host:port are rejected, and the error quotes the entry', () => {
     expect(() => parseQuorumVoters('1@a:1,b:2', toVoter)).toThrow('"b:2"');
   });
 
-  it('may not stand twice', () => {
+  it('must have unique ids', () => {
     expect(() => new VoterSet([toVoter(1, 'a', 1), toVoter(1, 'b', 2)])).toThrow('twice');
   });
 });
 
-describe('the election file', () => {
+describe('the quorum-state file', () => {
   it('keeps the directory id of the vote at data version 1', () => {
     const election = { epoch: 7, leader: null, votedFor: 2, votedDirectory: '6PA8LtVONMDIGoxaW_Y9TQ' };
     const text = formatElection(election, 1, [1, 2, 3]);
@@ -71,7 +71,7 @@ describe('the election file', () => {
     '[]',
     '{"data_version":2}',
     '{"data_version":0,"leaderEpoch":-1,"leaderId":-1,"votedId":-1}',
-  ])('that reads %j is refused: a forgotten vote could be given twice', (text) => {
+  ])('is rejected if it contains %j, because a forgotten vote could be granted twice', (text) => {
     const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
     disk.makeDirectory('/d');
     disk.writeFileAtomic('/d/quorum-state', Buffer.from(text));
@@ -79,10 +79,10 @@ describe('the election file', () => {
   });
 });
 
-describe('the snapshot policy', () => {
+describe('SnapshotPolicy', () => {
   const limits = { recordBytesBetweenSnapshotsMax: 100, snapshotIntervalMaxMs: 1000 };
 
-  it('asks for one by bytes or by time, never without new records', () => {
+  it('requests a snapshot by bytes or by time, but never without new records', () => {
     const policy = new SnapshotPolicy(limits, 0);
     expect(policy.dueReason(5000)).toBeNull();
     policy.committed(99);

@@ -1,8 +1,9 @@
-// When a new snapshot is due: by bytes of records since the last one, or by time (Kafka's SnapshotGenerator). Pure.
+// Decides when a snapshot is due, from the bytes committed and the time elapsed since the last one, like Kafka's
+// SnapshotGenerator. No I/O.
 
 export type SnapshotLimits = {
   readonly recordBytesBetweenSnapshotsMax: number;
-  /** 0: no limit. */
+  /** 0 disables time-based snapshots. */
   readonly snapshotIntervalMaxMs: number;
 };
 
@@ -25,7 +26,9 @@ export class SnapshotPolicy {
     this.#sinceMs = nowMs;
   }
 
-  /** Why one is due, or null. Nothing new, no snapshot. */
+  /**
+   * Returns the reason why a snapshot is due, or null. None is due unless records were committed since the last one.
+   */
   dueReason(nowMs: number): string | null {
     if (this.#bytes === 0) return null;
     const { recordBytesBetweenSnapshotsMax, snapshotIntervalMaxMs } = this.#limits;

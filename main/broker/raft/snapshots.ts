@@ -1,6 +1,10 @@
-// Snapshots of the metadata: files `NNN-EEE.checkpoint` beside the log. Written under another name and renamed when
-// whole and synced, so a file with that name is always complete. Form: Kafka's, batches from offset 0, all at epoch
-// EEE, header control batch first, footer control batch last.
+// Metadata snapshots (KIP-630), stored beside the log as `<end offset>-<epoch>.checkpoint`. The format is Kafka's: a
+// header control batch, the record batches and a footer control batch, numbered from offset 0 and all in the snapshot's
+// epoch.
+//
+// A snapshot is written under a temporary name, synced and then renamed, so a crash never leaves a partial file under
+// the final name. It is also validated on every load. Segments are deleted once a snapshot covers them, so loading a
+// partial snapshot would silently drop part of the cluster state.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { assert } from '../../core/assert.ts';
@@ -16,7 +20,7 @@ import { readControlBatch, snapshotFooterBatch, snapshotHeaderBatch, type Dynami
 const suffix = '.checkpoint';
 const partSuffix = '.checkpoint.part';
 const pattern = /^(\d{20})-(\d{10})\.checkpoint$/;
-/** What Kafka leaves behind when it was stopped while writing or deleting one. */
+/** Files left behind by a crash while a snapshot was being written or, in Kafka, deleted. */
 const leftoverPattern = /\.checkpoint\.(part|deleted)$/;
 
 export function snapshotName(id: OffsetAndEpoch): string {
@@ -31,7 +35,7 @@ export type SnapshotContents<R> = {
   readonly batchBytesMax: number;
 };
 
-/** All bytes of a snapshot file (`bootstrap.checkpoint` too). */
+/** Encodes a complete snapshot file. `bootstrap.checkpoint` has the same format. */
 export function encodeSnapshot<R>(epoch: number, contents: SnapshotContents<R>, codec: RecordCodec<R>): Buffer {
   const { timestampMs, batchBytesMax } = contents;
   const place = (baseOffset: number): { baseOffset: number; epoch: number; timestampMs: number } => ({
@@ -67,7 +71,7 @@ function sizeWith(builder: BatchBuilder, row: NewRecord): number {
 export class Snapshots {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** By rising offset. */
+  /** Sorted by offset, ascending. */
   #ids: OffsetAndEpoch[];
 
   constructor(disk: Disk, directory: string) {
@@ -111,7 +115,7 @@ export class Snapshots {
     this.#add(id);
   }
 
-  /** A piece of a snapshot that comes from the leader; position 0 throws away what came before. */
+  /** Appends a chunk from the leader to the partial file. Position 0 discards any earlier chunks. */
   storeChunk(id: OffsetAndEpoch, position: number, chunk: Buffer): void {
     const file = this.#disk.open(this.#partPath(id), 'create');
     try {
@@ -123,7 +127,10 @@ export class Snapshots {
     }
   }
 
-  /** All pieces are there: checks them and gives the file its name. Throws LogDirectoryError when they are no snapshot. */
+  /**
+   * Validates and syncs a fully downloaded snapshot, then renames it into place. Throws LogDirectoryError if it is
+   * damaged.
+   */
   finishFetched(id: OffsetAndEpoch): void {
     const part = this.#partPath(id);
     ensureWhole(Buffer.from(this.#disk.readFile(part)), part);
@@ -143,7 +150,7 @@ export class Snapshots {
     this.#ids = this.#ids.filter(({ offset }) => offset >= id.offset);
   }
 
-  /** A piece of the file for FetchSnapshot; the piece may end inside a batch. */
+  /** Reads a chunk for FetchSnapshot. The chunk may end in the middle of a batch. */
   readChunk(id: OffsetAndEpoch, position: number, bytesMax: number): Buffer {
     const file = this.#disk.open(this.#path(id), 'read');
     try {
@@ -165,7 +172,10 @@ export class Snapshots {
     };
   }
 
-  /** Throws LogDirectoryError when the file is not what was written: half of it would be another state of the cluster. */
+  /**
+   * Reads and validates the whole file. Throws LogDirectoryError if it is damaged, because a partial snapshot would
+   * describe a wrong cluster state.
+   */
   readAll(id: OffsetAndEpoch): Buffer {
     const path = this.#path(id);
     const bytes = Buffer.from(this.#disk.readFile(path));
@@ -186,14 +196,17 @@ export class Snapshots {
   }
 }
 
-/** Of `bootstrap.checkpoint`, which lies outside the directory of the metadata log. Throws LogDirectoryError. */
+/**
+ * Reads the records of `bootstrap.checkpoint`, which is outside the metadata log's directory. Throws LogDirectoryError
+ * if it is damaged.
+ */
 export function readCheckpoint<R>(disk: Disk, path: string, codec: Pick<RecordCodec<R>, 'decode'>): R[] {
   const bytes = Buffer.from(disk.readFile(path));
   ensureWhole(bytes, path);
   return [...decodedBatches(bytes, codec)].flat();
 }
 
-/** From the header; −1 when there is none. */
+/** The last contained log timestamp from the snapshot's header, or -1 if there is no header. */
 export function snapshotTimestampMs(bytes: Buffer): number {
   for (const batch of batchesIn(bytes)) {
     return batch.isControl ? (readControlBatch(batch).lastContainedLogTimestampMs ?? -1) : -1;
@@ -201,7 +214,7 @@ export function snapshotTimestampMs(bytes: Buffer): number {
   return -1;
 }
 
-/** Every batch as its checksum says, header first, footer last, nothing behind it. */
+/** Throws unless every checksum matches, the first batch is the header and the file ends exactly after the footer. */
 function ensureWhole(bytes: Buffer, path: string): void {
   const way =
     'With other controllers running, delete this node\u2019s log directory of the metadata: it is fetched anew.';

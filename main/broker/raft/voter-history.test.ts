@@ -1,4 +1,4 @@
-// The voters by offset: what the newest record says counts at once; what the log loses never was.
+// VoterHistory and VoterSet: a voters record takes effect as soon as it is appended, and truncation undoes it.
 
 import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
@@ -9,8 +9,8 @@ import { VoterSet } from './voter-set.ts';
 const setOf = (...ids: number[]) =>
   new VoterSet(ids.map((id) => ({ id: toBrokerId(id), host: `node-${id}`, port: 9093 })));
 
-describe('the history of voters', () => {
-  it('tells the configured voters until the log says more, and again when the log is cut before that', () => {
+describe('VoterHistory', () => {
+  it('falls back to the configured voters when the log has no voters record, also after truncation', () => {
     const configured = setOf(1, 2, 3);
     const history = new VoterHistory(configured);
     expect(history.last).toBe(configured);
@@ -27,7 +27,7 @@ describe('the history of voters', () => {
     expect(history.kraftVersion).toBe(0);
   });
 
-  it('tells what held before an offset, for the snapshot that ends there', () => {
+  it("returns the voters in effect before a snapshot's end offset", () => {
     const history = new VoterHistory(setOf());
     history.addKraftVersion(-1, 1);
     history.addVoters(-1, setOf(1));
@@ -41,17 +41,17 @@ describe('the history of voters', () => {
     expect(history.kraftVersion).toBe(1);
   });
 
-  it('says nothing for snapshots at kraft.version 0', () => {
+  it('returns no voters for a snapshot at kraft.version 0', () => {
     expect(new VoterHistory(setOf(1)).dynamicVotersBefore(100)).toBeNull();
   });
 
-  it('takes no record at an offset that it has already', () => {
+  it('rejects a second record at the same offset', () => {
     const history = new VoterHistory(setOf());
     history.addVoters(5, setOf(1));
     expect(() => history.addVoters(5, setOf(2))).toThrow();
   });
 
-  it('agrees with a plain list of records, whatever is appended, cut and forgotten', () => {
+  it('matches a plain list of records under random appends, truncations and prefix deletions', () => {
     for (let seed = 1; seed <= 200; seed++) {
       const random = seededRandom(`voters-${seed}`);
       const history = new VoterHistory(setOf(99));
@@ -78,12 +78,12 @@ describe('the history of voters', () => {
   });
 });
 
-describe('a set of voters', () => {
+describe('VoterSet', () => {
   const directoryId = '6PA8LtVONMDIGoxaW_Y9TQ';
   const other = 'mBqxs8cdQJCZ9Yk5Gq6f2w';
   const voter = { id: toBrokerId(1), host: 'h', port: 1, directoryId };
 
-  it('knows a voter by its directory, or by its id alone as long as no directory is known', () => {
+  it('matches a voter by id and directory id, or by id alone if the set has no directory id', () => {
     const set = new VoterSet([voter]);
     expect(set.isVoter({ id: 1, directoryId })).toBe(true);
     expect(set.isVoter({ id: 1, directoryId: other })).toBe(false);
@@ -91,7 +91,7 @@ describe('a set of voters', () => {
     expect(setOf(1).isVoter({ id: 1, directoryId: other })).toBe(true);
   });
 
-  it('grows, shrinks and changes one voter at a time, never to nobody', () => {
+  it('adds, removes and updates one voter at a time and never becomes empty', () => {
     const set = new VoterSet([voter]);
     expect(set.withVoter(voter)).toBeNull();
     expect(set.withoutVoter({ id: 1, directoryId })).toBeNull();

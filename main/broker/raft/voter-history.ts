@@ -1,6 +1,9 @@
-// Which voters and which kraft.version hold from which offset on: the last snapshot's, and every change in the log
-// after it, committed or not (Raft counts with a new set as soon as it is in the log). Kafka's
-// KRaftControlRecordStateMachine and VoterSetHistory. Pure.
+// The voter set and kraft.version by log offset: the values of the latest snapshot and every later change, like Kafka's
+// KRaftControlRecordStateMachine and VoterSetHistory. No I/O.
+//
+// A voter set takes effect as soon as its record is in the log, committed or not. A node cannot always know whether a
+// change is committed, and if it kept using an older set, its majority might not overlap the current one. Because an
+// uncommitted record can be truncated, earlier sets are kept so that they can be restored.
 
 import { assert } from '../../core/assert.ts';
 import { toVotersRecord, type VoterSet } from './voter-set.ts';
@@ -12,26 +15,26 @@ export type VotersEntry = Entry<VoterSet>;
 
 export class VoterHistory {
   readonly #staticVoters: VoterSet;
-  /** By rising offset; −1 for what the bootstrap checkpoint (a snapshot of nothing) says. */
+  /** Sorted by offset, ascending. The bootstrap checkpoint's entry has offset -1. */
   #voters: readonly Entry<VoterSet>[] = [];
   #versions: readonly Entry<number>[] = [];
 
-  /** `staticVoters`: those of the configuration; they hold as long as the log says nothing. */
+  /** `staticVoters` are the configured voters, which apply while the log has no voters record. */
   constructor(staticVoters: VoterSet) {
     this.#staticVoters = staticVoters;
   }
 
-  /** The voters that count now. The same object until they change. */
+  /** The current voter set. The same object is returned until the set changes, so callers may compare by identity. */
   get last(): VoterSet {
     return this.#voters.at(-1)?.value ?? this.#staticVoters;
   }
 
-  /** Null as long as the voters come from the configuration. */
+  /** The latest voters record and its offset, or null while the voters come from the configuration. */
   get lastEntry(): VotersEntry | null {
     return this.#voters.at(-1) ?? null;
   }
 
-  /** Who voted before the last change, as long as that may still be undone; null once it is committed. */
+  /** The voter set before the latest change, while that change is not known to be committed. Null otherwise. */
   votersBeforeOpenChange(highWatermark: number | null): VoterSet | null {
     const isOpen = (this.#voters.at(-1)?.offset ?? -1) >= (highWatermark ?? 0);
     return isOpen ? (this.#voters.at(-2)?.value ?? null) : null;
@@ -41,7 +44,7 @@ export class VoterHistory {
     return this.#versions.at(-1)?.value ?? 0;
   }
 
-  /** Offsets only rise; the record at one offset says one thing. */
+  /** Records a voter set. `offset` must be greater than that of every earlier set. */
   addVoters(offset: number, voters: VoterSet): void {
     this.#voters = appended(this.#voters, offset, voters);
   }
@@ -50,15 +53,15 @@ export class VoterHistory {
     this.#versions = appended(this.#versions, offset, version);
   }
 
-  /** The log was cut: what stood at `endOffset` or behind never was. */
+  /** Undoes the changes at or after `endOffset` when the log is truncated. */
   truncateTo(endOffset: number): void {
     if ((this.#voters.at(-1)?.offset ?? -1) >= endOffset) this.#voters = before(this.#voters, endOffset);
     if ((this.#versions.at(-1)?.offset ?? -1) >= endOffset) this.#versions = before(this.#versions, endOffset);
   }
 
   /**
-   * Nobody asks any more for what held before the records before `startOffset`, which are committed. One that stands
-   * at `startOffset` may still be cut off: so what held just before it stays.
+   * Drops the entries before `startOffset` except the last one. That entry is still needed, because a record at
+   * `startOffset` or later may be truncated.
    */
   forgetBefore(startOffset: number): void {
     this.#voters = from(this.#voters, startOffset);
@@ -70,7 +73,7 @@ export class VoterHistory {
     this.#versions = [];
   }
 
-  /** What the header of a snapshot of all before `endOffset` says; null at kraft.version 0. */
+  /** The kraft.version and voters for the header of a snapshot that ends at `endOffset`. Null at kraft.version 0. */
   dynamicVotersBefore(endOffset: number): DynamicVoters | null {
     const kraftVersion = before(this.#versions, endOffset).at(-1)?.value ?? 0;
     const voters = before(this.#voters, endOffset).at(-1)?.value ?? null;

@@ -1,4 +1,4 @@
-// Kafka's requests that change the voters (KIP-853) and the quorum's own messages, both ways. Pure.
+// Converts between Kafka's voter change messages (KIP-853) and the quorum's internal messages. No I/O.
 
 import { toBrokerId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -24,11 +24,11 @@ import type {
 } from './quorum-types.ts';
 import { directoryOrNull, fromCode, leaderOf, type WireContext } from './wire-messages.ts';
 
-/** A request, or how it is refused before the quorum sees it. */
+/** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedChange<A> =
   { readonly ask: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
-/** What these requests take for granted of whom they are sent to, in Kafka's order: this cluster, and its leader. */
+/** The inputs for the first two checks of a voter change, in Kafka's order: the cluster id, then leadership. */
 export type ChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
 
 function refusal(
@@ -96,8 +96,6 @@ function endpointsText(listeners: readonly Endpoint[]): string {
   return `Endpoints(endpoints={${texts.join(', ')}})`;
 }
 
-// ── requests that this node sends, and what comes back ─────────────────────────────────────────────────────────
-
 export function addVoterRequest(wire: WireContext, ask: AddVoterAsk, timeoutMs: number): Writable<AddRaftVoterRequest> {
   const { clusterId } = wire;
   return { clusterId, timeoutMs, ...voterFields(ask.voter), ackWhenCommitted: ask.ackWhenCommitted };
@@ -126,7 +124,7 @@ export function versionsRequest(): Writable<ApiVersionsRequest> {
   return { clientSoftwareName: 'highwater', clientSoftwareVersion: '1' };
 }
 
-/** These answers say nothing of epochs and leaders. */
+/** AddRaftVoter and RemoveRaftVoter responses carry no epoch or leader. */
 export function parseChangeResponse(
   api: 'addVoter' | 'removeVoter',
   response: AddRaftVoterResponse | RemoveRaftVoterResponse,

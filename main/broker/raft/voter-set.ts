@@ -1,5 +1,9 @@
-// Who votes: fixed by configuration at kraft.version 0, or by the last voters record of the log from 1 on (KIP-853).
-// A voter is named by its id and its directory's: the same id on another disk is another replica. Pure.
+// An immutable set of voters, defined by the configuration at kraft.version 0 and by the latest voters record from
+// version 1 on (KIP-853). No I/O.
+//
+// From version 1 on, a voter is identified by its node id and its directory id. A node that returns with a new disk has
+// lost its votes and its acknowledged records. It must count as a different replica, or it could vote twice in an epoch
+// or help elect a leader that lacks committed records.
 
 import { assert } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
@@ -7,7 +11,7 @@ import type { VotersRecord } from '../../wire/protocol/messages/control-records.
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Voter } from './contract.ts';
 
-/** Names a replica; the directory is null where it is not known (kraft.version 0, old requests). */
+/** Identifies a replica. The directory id is null if unknown, as at kraft.version 0 and in old request versions. */
 export type ReplicaKey = { readonly id: number; readonly directoryId: string | null };
 
 export class VoterSet {
@@ -32,39 +36,39 @@ export class VoterSet {
     return this.#byId.get(id) ?? null;
   }
 
-  /** Without a directory in the set the id alone decides; with one, the replica must name it. */
+  /** Matches by id and directory id, or by id alone if the set has no directory id for that voter. */
   isVoter({ id, directoryId }: ReplicaKey): boolean {
     const voter = this.#byId.get(id);
     if (voter === undefined) return false;
     return isUnknown(voter.directoryId) || voter.directoryId === directoryId;
   }
 
-  /** Null when the id is taken. */
+  /** Returns the set with the voter added, or null if its id is already in use. */
   withVoter(voter: Voter): VoterSet | null {
     return this.has(voter.id) ? null : new VoterSet([...this.voters, voter]);
   }
 
-  /** Null when there is no such voter, or it is the last one. */
+  /** Returns the set without the voter, or null if it is not a member or is the only one. */
   withoutVoter({ id, directoryId }: ReplicaKey): VoterSet | null {
     const voter = this.#byId.get(id);
     if (voter === undefined || (voter.directoryId ?? null) !== directoryId || this.voters.length === 1) return null;
     return new VoterSet(this.voters.filter((other) => other.id !== id));
   }
 
-  /** Null when there is no voter of this id and directory. */
+  /** Returns the set with the voter's entry replaced, or null if no voter has its id and directory id. */
   withUpdatedVoter(voter: Voter): VoterSet | null {
     const { id, directoryId = null } = voter;
     if (!this.isVoter({ id, directoryId })) return null;
     return new VoterSet(this.voters.map((other) => (other.id === id ? voter : other)));
   }
 
-  /** The same, whatever directory the voter of this id had: at kraft.version 0 nobody has said which. */
+  /** Like `withUpdatedVoter`, but matches by id alone. Used at kraft.version 0, where directory ids are not fixed. */
   withUpdatedVoterOfId(voter: Voter): VoterSet | null {
     if (!this.has(voter.id)) return null;
     return new VoterSet(this.voters.map((other) => (other.id === voter.id ? voter : other)));
   }
 
-  /** As Kafka prints voter keys in its messages. */
+  /** Formats the voter keys as Kafka does in error messages. */
   keysText(): string {
     return `[${this.voters.map(({ id, directoryId }) => replicaKeyText({ id, directoryId: directoryId ?? null })).join(', ')}]`;
   }
@@ -74,7 +78,7 @@ function isUnknown(directoryId: string | null | undefined): boolean {
   return directoryId === undefined || directoryId === null || directoryId === zeroUuid;
 }
 
-/** The zero uuid stands for "not known" on the wire. */
+/** Builds a key from wire fields, where the zero UUID means that the directory id is unknown. */
 export function replicaKeyOf(id: number, directoryId: string): ReplicaKey {
   return { id, directoryId: isUnknown(directoryId) ? null : directoryId };
 }
@@ -83,7 +87,7 @@ export function replicaKeyText({ id, directoryId }: ReplicaKey): string {
   return `ReplicaKey(id=${id}, directoryId=${directoryId ?? '<undefined>'})`;
 }
 
-/** Whether what the log says of a voter is what the voter says of itself. */
+/** Whether two entries have the same id, directory id, endpoints and kraft.version range. */
 export function isSameVoter(a: Voter, b: Voter): boolean {
   const endpointsText = ({ endpoints = [] }: Voter): string =>
     endpoints
@@ -114,7 +118,9 @@ export function toVotersRecord(voters: VoterSet): VotersRecord {
   };
 }
 
-/** Voters are reached at the endpoint of `listenerName`, or at their first. */
+/**
+ * Builds a voter set from a record. Each voter's address is its `listenerName` endpoint, or else its first endpoint.
+ */
 export function fromVotersRecord(record: VotersRecord, listenerName: string): VoterSet {
   return new VoterSet(
     record.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => {

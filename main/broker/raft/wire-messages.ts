@@ -1,5 +1,6 @@
-// Between the quorum's own plain messages and Kafka's requests and responses, both ways. Pure. Requests that don't
-// name exactly the metadata partition of this cluster are refused here, with Kafka's error, before the quorum sees them.
+// Converts between Kafka's raft requests and responses and the quorum's internal messages. A request that does not name
+// exactly the metadata partition of this cluster is rejected here with Kafka's error, before it reaches the quorum. No
+// I/O.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -31,20 +32,20 @@ import type {
 
 export type NodeAddress = { readonly nodeId: number; readonly host: string; readonly port: number };
 
-/** What every message carries of this node and its cluster. */
+/** The node and cluster information needed to build and validate messages. */
 export type WireContext = {
   readonly clusterId: string;
   readonly directoryId: string;
   readonly listenerName: string;
-  /** This node’s own entry; null when it does not know its endpoint. */
+  /** This node's own entry, or null if its endpoint is unknown. */
   readonly self: Voter | null;
   readonly voterOf: (id: number) => Voter | null;
-  /** Told where leaders listen that other nodes speak of. */
+  /** Receives the leader endpoints that other nodes report. */
   readonly noteAddresses: (nodes: readonly NodeAddress[]) => void;
   readonly config: RaftConfig;
 };
 
-/** A request, or the error code that answers it as a whole or for its partition. */
+/** A parsed request, or the top-level or partition-level error code that rejects it. */
 export type Parsed<A> = { readonly ask: A } | { readonly topLevelError: number } | { readonly partitionError: number };
 
 const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
@@ -83,7 +84,7 @@ export function directoryOrNull(directoryId: string): string | null {
 type Named = { readonly topicName: string };
 type Indexed = { readonly partitionIndex: number };
 
-/** The one partition of a request, or the code that refuses it. */
+/** Returns the request's single metadata partition, or the error code that rejects the request. */
 function onlyPartition<P extends Indexed>(
   context: WireContext,
   clusterId: string | null,
@@ -169,7 +170,7 @@ export function parseFetchSnapshot(context: WireContext, request: FetchSnapshotR
   return { ask: { api: 'fetchSnapshot', epoch, replica, replicaDirectory, snapshotId: id, position } };
 }
 
-// ── responses that this node gives ─────────────────────────────────────────────────────────────────────────────
+// The `nodeEndpoints` field of a response: the leader's address, if known.
 
 function endpointsOf(context: WireContext, leader: number | null): { nodeId: number; host: string; port: number }[] {
   const voter = leader === null ? null : context.voterOf(leader);
@@ -221,7 +222,7 @@ export function fetchResponse(
   };
   return {
     errorCode: ErrorCode.NONE,
-    // Both names: which one is written depends on the version.
+    // Set both the name and the id. The response version decides which one is encoded.
     responses: [{ topic: metadataTopicName, topicId: metadataTopicId, partitions: [partition] }],
     nodeEndpoints: endpointsOf(context, leader),
   } satisfies Writable<FetchResponse>;
@@ -247,8 +248,6 @@ export function fetchSnapshotResponse(
     nodeEndpoints: endpointsOf(context, leader),
   } satisfies Writable<FetchSnapshotResponse>;
 }
-
-// ── requests that this node sends, and what comes back ─────────────────────────────────────────────────────────
 
 export function voteRequest(context: WireContext, ask: VoteAsk): Writable<VoteRequest> {
   const partition = {
@@ -365,7 +364,10 @@ export function parseFetchResponse(response: FetchResponse): FetchAnswer | null 
   };
 }
 
-/** Cuts off a last batch that did not fit. Throws RecordsError on bytes that are no batches or don't match their checksum. */
+/**
+ * Validates the fetched batches and drops a trailing partial batch. Throws RecordsError on malformed bytes or a
+ * checksum mismatch.
+ */
 function wholeBatches(bytes: Buffer | null): FetchAnswer['records'] {
   if (bytes === null || bytes.length === 0) return null;
   let end = 0;

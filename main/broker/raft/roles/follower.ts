@@ -1,5 +1,5 @@
-// Follower: fetches from the leader of its epoch. A voter starts an election if the leader is silent for too long.
-// Pure.
+// The follower role: fetches from the leader of its epoch. When the fetch timeout expires, a voter starts an election
+// and an observer searches for the leader. No I/O.
 
 import type { OffsetAndEpoch } from '../contract.ts';
 import type { VoteAsk } from '../quorum-types.ts';
@@ -11,18 +11,24 @@ export class Follower {
   readonly votedFor: number | null;
   fetchDeadlineMs: number;
   hasLeaderResigned = false;
-  /** Observers only: the leader may be gone, so any voter is asked who leads. */
+  /** Set when an observer's fetch timeout expires. The observer then queries other nodes for the current leader. */
   isLeaderSilent = false;
   readonly #fetchTimeoutMs: () => number;
-  /** Pre-votes are refused once the leader has answered a fetch: who hears the leader needs no election. */
+  /**
+   * Set once the leader has responded to a fetch. The follower then rejects pre-votes, so that a node with a bad
+   * connection cannot depose a working leader.
+   */
   hasFetchedFromLeader = false;
-  /** The snapshot being fetched, and how much of it is here. */
+  /** The snapshot being downloaded, and the number of bytes received so far. */
   fetchingSnapshot: { readonly id: OffsetAndEpoch; readonly position: number } | null = null;
-  /** High watermark that came with records which are not synced yet. */
+  /** The leader's high watermark from the last fetch response, applied once that response's records are synced. */
   pendingHighWatermark: number | null = null;
   /** When this node next checks whether its entry in the voter set is outdated (KIP-853). */
   updateVoterAtMs: number;
-  /** At kraft.version 0 every leader is told anew: it keeps what it hears in memory only. */
+  /**
+   * Whether this leader has accepted an UpdateRaftVoter request from this node. At kraft.version 0 a leader keeps the
+   * update only in memory, so each new leader needs its own.
+   */
   hasUpdatedLeader = false;
 
   constructor(epoch: number, leader: number, votedFor: number | null, nowMs: number, fetchTimeoutMs: () => number) {
@@ -49,7 +55,10 @@ export class Follower {
     this.fetchDeadlineMs = nowMs + this.#fetchTimeoutMs();
   }
 
-  /** It could not ask for so long, having to sync first: that was not the leader's silence. */
+  /**
+   * Extends the fetch deadline by the time spent syncing. No fetch was in flight then, so that time must not count
+   * against the leader.
+   */
   couldNotAsk(forMs: number): void {
     this.fetchDeadlineMs += forMs;
   }
@@ -59,7 +68,7 @@ export class Follower {
     this.fetchDeadlineMs = Infinity;
   }
 
-  /** The leader said that it ends its epoch: stop waiting for it at `deadlineMs`, and let others stand at once. */
+  /** Handles EndQuorumEpoch: moves the fetch deadline up to `deadlineMs` and starts granting pre-votes immediately. */
   leaderResigned(deadlineMs: number): void {
     this.hasLeaderResigned = true;
     this.hasFetchedFromLeader = false;

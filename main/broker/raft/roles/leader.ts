@@ -1,4 +1,9 @@
-// Leader: knows how far every replica is, what is committed, who still fetches, and which fetches wait. Pure.
+// The leader role: tracks each replica's progress, the high watermark, the check-quorum deadline and parked fetches. No
+// I/O.
+//
+// A leader that is cut off from the other voters receives no message about a newer epoch. It therefore resigns when no
+// majority has fetched for 1.5 fetch timeouts (check quorum). Without that check it would keep acting as the active
+// controller, unable to commit anything, and its remaining followers would keep rejecting pre-votes.
 
 import { assert } from '../../../core/assert.ts';
 import type { Voter } from '../contract.ts';
@@ -6,22 +11,25 @@ import { majorityEndOffset, majorityOf } from '../majority.ts';
 import type { FetchAsk, QuorumTimeouts, ReplyToken, VoteAsk } from '../quorum-types.ts';
 import type { ReplicaKey, VoterSet } from '../voter-set.ts';
 
-/** Observers that don't fetch for so long are forgotten, as in Kafka. */
+/** Observers that have not fetched for this long are forgotten, as in Kafka. */
 const observerSessionMs = 5 * 60 * 1000;
 const observersMax = 1000;
 
 export type ReplicaProgress = {
   readonly id: number;
-  /** Null where it is not known: kraft.version 0, old versions of Fetch. */
+  /** Null if unknown, which is the case at kraft.version 0 and in old Fetch versions. */
   directoryId: string | null;
-  /** Its log end as its last fetch told; −1: it has not fetched in this epoch. */
+  /** The replica's log end offset from its last valid fetch, or -1 if there was none in this epoch. */
   endOffset: number;
-  /** Monotonic; −Infinity: never. */
+  /** Monotonic time of the last valid fetch, or -Infinity if there was none. */
   lastFetchMs: number;
   lastCaughtUpMs: number;
-  /** The leader's log end at the last fetch: reaching it later means having been caught up then. */
+  /**
+   * The leader's log end offset at the last fetch. A replica that later reaches it counts as caught up as of that
+   * fetch.
+   */
   leaderEndAtLastFetch: number;
-  /** When to tell this voter (again) who leads, if it does not fetch. */
+  /** When to send BeginQuorumEpoch to this voter, unless it fetches first. */
   beginEpochAtMs: number;
 };
 
@@ -39,17 +47,17 @@ function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaPro
   };
 }
 
-/** A change of the voters that is under way (KIP-853): one at a time. */
+/** The voter change in progress (KIP-853). There is at most one. */
 export type PendingChange = {
   readonly api: 'addVoter' | 'removeVoter';
-  /** Who waits for the answer; null once it was given. */
+  /** The request that awaits a response, or null once the response is sent. */
   token: ReplyToken | null;
   readonly deadlineMs: number;
-  /** To be added; null: a removal. */
+  /** The voter to add, or null for a removal. */
   readonly voter: Voter | null;
-  /** Whether the new voter was asked for its versions. */
+  /** Whether the ApiVersions request was sent to the new voter. */
   isAsked: boolean;
-  /** Of the voters record; null as long as it is not written. */
+  /** Offset of the voters record, or null until it is written. */
   lastOffset: number | null;
   readonly ackWhenCommitted: boolean;
 };
@@ -58,13 +66,13 @@ export type LeaderOptions = {
   readonly epoch: number;
   readonly selfKey: ReplicaKey;
   readonly voterSet: VoterSet;
-  /** The leader-change record's offset: nothing is committed before it is. */
+  /** Offset of the leader-change record. The high watermark does not advance until a majority has this record. */
   readonly epochStartOffset: number;
   readonly grantingVoters: readonly number[];
   readonly nowMs: number;
-  /** May change while it leads. */
+  /** Read on every use, because the timeouts adapt at run time. */
   readonly timeouts: Pick<QuorumTimeouts, 'fetchTimeoutMs'>;
-  /** This node as a voter; null when it can't tell. */
+  /** This node's voter entry, or null if it has no advertised address. */
   readonly ownVoter: Voter | null;
 };
 
@@ -77,19 +85,19 @@ export class Leader {
   readonly grantingVoters: readonly number[];
   readonly #timeouts: Pick<QuorumTimeouts, 'fetchTimeoutMs'>;
   readonly #otherVoters = new Map<number, ReplicaProgress>();
-  /** By id and directory. */
+  /** Keyed by node id and directory id. */
   readonly #observers = new Map<string, ReplicaProgress>();
   readonly #selfKey: ReplicaKey;
   #voterSet: VoterSet;
   /**
-   * At kraft.version 0: the voters of the configuration, with what each has told of its directory, endpoints and
-   * versions in this epoch. An upgrade to 1 writes them into the log.
+   * Used at kraft.version 0: the configured voters, with the directory id, endpoints and versions that each has
+   * reported in this epoch. An upgrade to kraft.version 1 writes this set to the log.
    */
   toldVoters: VoterSet;
   pendingChange: PendingChange | null = null;
-  /** What this node itself has synced; voters only. */
+  /** The leader's own synced end offset. It counts towards the majority only while the leader is a voter. */
   #ownEndOffset = -1;
-  /** Null until a record of this epoch is on a majority. Never falls. */
+  /** Null until a majority has a record of this epoch. Never decreases. */
   highWatermark: number | null = null;
   checkQuorumDeadlineMs: number;
   readonly #fetchedSinceCheck = new Set<number>();
@@ -126,7 +134,7 @@ export class Leader {
     return this.#observers.values();
   }
 
-  /** The other voters, the one with the longest log first; equals by id. */
+  /** The other voters, ordered by log end offset, highest first. Ties are ordered by id. */
   get successors(): number[] {
     const byLog = [...this.#otherVoters.values()].sort((a, b) => b.endOffset - a.endOffset || a.id - b.id);
     return byLog.map((progress) => progress.id);
@@ -136,12 +144,15 @@ export class Leader {
     return 'leads this epoch itself';
   }
 
-  /** Whether this node itself votes; one that is being removed leads on until that is committed. */
+  /**
+   * False for a leader that is being removed. It keeps leading until the removal is committed, but does not count
+   * towards a majority.
+   */
   get isVoter(): boolean {
     return this.#voterSet.isVoter(this.#selfKey);
   }
 
-  /** Progress is kept over the change: who was an observer a moment ago is as far as it was. */
+  /** Switches to a new voter set. A replica keeps its progress when it changes from observer to voter or back. */
   updateVoters(voterSet: VoterSet, nowMs: number): void {
     const before = new Map(this.#otherVoters);
     this.#otherVoters.clear();
@@ -169,11 +180,14 @@ export class Leader {
     return this.#observers.get(observerKey(key)) ?? null;
   }
 
-  /** A replica asked for records: it is alive, and holds everything before its fetch offset if that is valid here. */
+  /**
+   * Records a fetch. Every fetch proves that the replica is alive. `validEndOffset` is null if the replica's log does
+   * not match the leader's, and its progress then stays unchanged.
+   */
   noteFetch(key: ReplicaKey, validEndOffset: number | null, ownLogEnd: number, nowMs: number): void {
     const progress = this.#progressOf(key, nowMs);
     if (progress === null) return;
-    // It is told anew only when its next fetch, after a long poll, should have come.
+    // Resend BeginQuorumEpoch only if no further fetch arrives within the fetch timeout.
     progress.beginEpochAtMs = nowMs + this.#timeouts.fetchTimeoutMs;
     this.noteAlive(key, nowMs);
     if (validEndOffset === null) return;
@@ -183,22 +197,26 @@ export class Leader {
     }
     progress.lastFetchMs = nowMs;
     progress.leaderEndAtLastFetch = ownLogEnd;
-    // A late or repeated fetch may tell less than is known already, and a voter that lost its disk really has less.
+    // The offset may decrease, after a delayed fetch or because a voter lost its disk. The high watermark never follows
+    // it down.
     progress.endOffset = validEndOffset;
   }
 
-  /** Counts towards the majority that must be heard for this node to stay leader. */
+  /** Counts the voter towards check quorum, and resets the deadline once a majority has been heard from. */
   noteAlive(key: ReplicaKey, nowMs: number): void {
     if (!this.#otherVoters.has(key.id) || !this.#voterSet.isVoter(key)) return;
     this.#fetchedSinceCheck.add(key.id);
-    // Together with the leader itself, if it votes, these are a majority.
+    // The leader counts itself if it is a voter.
     const needed = majorityOf(this.#voterSet.voters.length) - (this.isVoter ? 1 : 0);
     if (this.#fetchedSinceCheck.size < needed) return;
     this.#fetchedSinceCheck.clear();
     this.checkQuorumDeadlineMs = this.#nextCheckMs(nowMs);
   }
 
-  /** It syncs, and so do the followers: they ask for more when they are done. */
+  /**
+   * Extends the check-quorum deadline while the leader is syncing. The followers are probably syncing the same records
+   * and cannot fetch until they finish.
+   */
   allowForSync(nowMs: number): void {
     this.checkQuorumDeadlineMs = nowMs + this.#timeouts.fetchTimeoutMs / 2;
   }
@@ -212,12 +230,16 @@ export class Leader {
     this.#ownEndOffset = Math.max(this.#ownEndOffset, endOffset);
   }
 
-  /** Moves the high watermark as far as a majority allows; true when it moved. */
+  /**
+   * Advances the high watermark to the largest offset that a majority of the voters has synced. Returns true if it
+   * moved.
+   */
   advanceHighWatermark(): boolean {
     const ends = this.isVoter ? [this.#ownEndOffset] : [];
     for (const progress of this.#otherVoters.values()) ends.push(progress.endOffset);
     const reached = majorityEndOffset(ends);
-    // Records of earlier epochs are committed only together with one of this epoch (Raft, §5.4.2).
+    // Records of earlier epochs commit only together with a record of this epoch (Raft, §5.4.2). Being on a majority is
+    // not enough for them: a node whose last record has a higher epoch could still be elected and overwrite them.
     if (reached <= this.epochStartOffset || reached <= (this.highWatermark ?? -1)) return false;
     this.highWatermark = reached;
     return true;
@@ -227,7 +249,7 @@ export class Leader {
     this.#parked.push(fetch);
   }
 
-  /** Takes out the fetches for which there is something to say now. */
+  /** Removes and returns the parked fetches that match `isDue`. */
   takeDue(isDue: (fetch: ParkedFetch) => boolean): ParkedFetch[] {
     if (this.#parked.length === 0) return [];
     const due = this.#parked.filter(isDue);

@@ -1,10 +1,13 @@
-// Prospective and candidate: both count votes. A prospective only asks whether it *would* win (KIP-996), without a
-// new epoch; so a node that was cut off does not disturb a quorum that works. Pure.
+// The prospective and candidate roles, which both count votes. No I/O.
+//
+// A prospective node requests pre-votes (KIP-996) without incrementing the epoch, and becomes a candidate only if a
+// majority would vote for it. Without this step, a partitioned node would keep incrementing its epoch and depose a
+// working leader when it reconnects. A candidate increments the epoch, votes for itself and requests binding votes.
 
 import { isLost, majorityOf } from '../majority.ts';
 import type { VoteAsk } from '../quorum-types.ts';
 
-/** Votes for this node in one election, its own among them if it has one. */
+/** The votes in one election, including this node's own if it is a voter. */
 export class Tally {
   readonly voterCount: number;
   readonly granted = new Set<number>();
@@ -36,12 +39,15 @@ export class Tally {
 export class Prospective {
   readonly name = 'prospective';
   readonly epoch: number;
-  /** The leader that fell silent; followed again if the others still hear it. */
+  /** The last known leader. The node follows it again if the pre-vote times out. */
   readonly leader: number | null;
   readonly votedFor: number | null;
   readonly electionDeadlineMs: number;
   readonly tally: Tally;
-  /** Refusals are asked again: a voter that still waits for the old leader may give it up a moment later. */
+  /**
+   * When to retry each voter that rejected the pre-vote. Its own fetch timeout may expire a moment later, and it will
+   * then grant the pre-vote.
+   */
   readonly askAgainAtMs = new Map<number, number>();
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number, tally: Tally) {
@@ -72,7 +78,7 @@ export class Candidate {
   readonly votedFor: number;
   readonly electionDeadlineMs: number;
   readonly tally: Tally;
-  /** Set once the election is lost: until then it waits before it tries again. */
+  /** Set when the election is lost. The node starts its next attempt at this time at the latest. */
   backoffDeadlineMs = Infinity;
 
   constructor(epoch: number, self: number, electionDeadlineMs: number, tally: Tally) {

@@ -1,5 +1,6 @@
-// Resigned: led this epoch and no longer does. Tells the other voters, best log first, and waits for the next epoch.
-// Pure.
+// The resigned role: this node was the leader of the epoch and has stepped down. It sends EndQuorumEpoch with its
+// preferred successors, so that the voters elect a new leader without waiting for their fetch timeouts. It accepts no
+// appends and grants no binding vote in this epoch. No I/O.
 
 import type { VoteAsk } from '../quorum-types.ts';
 
@@ -10,7 +11,7 @@ export class Resigned {
   readonly votedFor: number | null;
   readonly electionDeadlineMs: number;
   readonly preferredCandidates: readonly number[];
-  /** Voters that have not confirmed the end of the epoch. */
+  /** The voters that have not yet acknowledged EndQuorumEpoch. */
   readonly unconfirmed: Set<number>;
 
   constructor(

@@ -1,11 +1,15 @@
-// The roles a node can have in the quorum. Legal transitions:
-//   unattached  → prospective (election timeout), follower (leader heard of), unattached (newer epoch)
-//   prospective → candidate (a majority would vote), follower (leader heard of, or the old one is back), unattached
-//   candidate   → leader (majority), prospective (lost or timed out), follower, unattached (newer epoch)
-//   follower    → prospective (nothing from the leader), follower and unattached (newer epoch)
-//   leader      → resigned (no majority fetches, or asked to), follower and unattached (newer epoch)
-//   resigned    → unattached (election timeout, in the next epoch), follower and unattached (newer epoch)
-// Kafka's old state "voted" is unattached with a vote.
+// The roles of a quorum node, and their legal transitions:
+//
+// - unattached → prospective (election timeout), follower (leader discovered)
+// - prospective → candidate (pre-vote won), follower (leader discovered, or timeout with a known leader), unattached
+//   (timeout without one)
+// - candidate → leader (election won), prospective (election lost or timed out), follower (another node won)
+// - follower → prospective (fetch timeout, or the leader resigned)
+// - leader → resigned (check quorum failed, removal from the voters, shutdown or an explicit request)
+// - resigned → unattached in the next epoch (election timeout)
+//
+// On seeing a higher epoch, any role becomes follower if the leader is known and unattached otherwise. Kafka's former
+// "voted" state corresponds to unattached with a vote.
 
 import type { Follower } from './follower.ts';
 import type { Leader } from './leader.ts';

@@ -1,14 +1,14 @@
-// Unattached: knows an epoch, perhaps whom it voted for in it, but follows nobody. Pure.
+// The unattached role: the node knows the epoch and may have voted in it, but has no leader to follow. No I/O.
 
 import type { VoteAsk } from '../quorum-types.ts';
 
 export class Unattached {
   readonly name = 'unattached';
   readonly epoch: number;
-  /** Known only when it can't be followed, e.g. because it was this node before a restart. */
+  /** Set only if the epoch's leader is known but cannot be followed, for example because its address is unknown. */
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** Infinite for observers, which never stand for election. */
+  /** Infinity for observers, which never start an election. */
   readonly electionDeadlineMs: number;
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number) {
@@ -22,7 +22,10 @@ export class Unattached {
     return this.electionDeadlineMs;
   }
 
-  /** Why the vote is refused, or null when it is granted. */
+  /**
+   * Returns the reason for rejecting the vote, or null to grant it. A repeated request from the candidate that already
+   * has this node's vote is granted again, because the first response may have been lost.
+   */
   refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
     if (!ask.preVote && this.votedFor !== null) {
       return this.votedFor === ask.candidate ? null : `voted for ${this.votedFor} in this epoch`;
