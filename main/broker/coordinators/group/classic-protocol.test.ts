@@ -6,8 +6,8 @@ import {
 } from '../../../wire/protocol/messages/embedded-messages.ts';
 import { GroupHarness, subscription } from '../coordinators.test-kit.ts';
 
-describe('joining', () => {
-  it('a new member gets an id first, and joins with it', async () => {
+describe('JoinGroup', () => {
+  it('a new member gets MEMBER_ID_REQUIRED and then joins with the issued id', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join());
     expect(first.errorCode).toBe(ErrorCode.MEMBER_ID_REQUIRED);
@@ -17,13 +17,13 @@ describe('joining', () => {
     expect(joined.members).toHaveLength(1);
   });
 
-  it('before version 4 a member joins at once', async () => {
+  it('before version 4, a new member joins without first requesting an id', async () => {
     const harness = await GroupHarness.create();
     const joined = await harness.settle(harness.join({}, 3));
     expect(joined).toMatchObject({ errorCode: 0, generationId: 1 });
   });
 
-  it('a pending member that does not come back is forgotten', async () => {
+  it('an issued member id expires if it is not used within the session timeout', async () => {
     const harness = await GroupHarness.create();
     const { memberId = '' } = await harness.settle(harness.join());
     await harness.world.runFor(10_001);
@@ -31,7 +31,7 @@ describe('joining', () => {
     expect(late.errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('the first rebalance waits for more members, as long as they come, up to the rebalance timeout', async () => {
+  it('new members extend the initial rebalance delay, up to the rebalance timeout', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '3000' });
     const a = await harness.joinAsNew({ rebalanceTimeoutMs: 8000 });
     const startMs = harness.world.nowMs;
@@ -45,7 +45,7 @@ describe('joining', () => {
     expect(harness.world.nowMs - startMs).toBeLessThanOrEqual(8001);
   });
 
-  it('the protocol with the most votes among those all know wins', async () => {
+  it('selects the protocol with the most votes among those that all members support', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '100' });
     const metadata = subscription('orders');
     const named = (...names: string[]) => ({ protocols: names.map((name) => ({ name, metadata })) });
@@ -58,7 +58,7 @@ describe('joining', () => {
     expect(answers.map(({ protocolName }) => protocolName)).toEqual(['roundrobin', 'roundrobin', 'roundrobin']);
   });
 
-  it('a member without a common protocol is refused', async () => {
+  it('rejects a member with an incompatible protocol or protocol type', async () => {
     const harness = await GroupHarness.create();
     await harness.stableGroup();
     const protocols = [{ name: 'sticky', metadata: subscription('orders') }];
@@ -68,7 +68,7 @@ describe('joining', () => {
     expect(connect.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
   });
 
-  it('bad requests have their errors', async () => {
+  it('rejects an invalid group id, session timeout, member id or protocol list', async () => {
     const harness = await GroupHarness.create();
     const code = async (request: Parameters<GroupHarness['join']>[0]): Promise<number | undefined> =>
       (await harness.settle(harness.join(request))).errorCode;
@@ -79,7 +79,7 @@ describe('joining', () => {
     expect(await code({ protocols: [] })).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
   });
 
-  it('no more members than group.max.size are let in', async () => {
+  it('rejects members beyond group.max.size', async () => {
     const harness = await GroupHarness.create({ 'group.max.size': '2' });
     await harness.stableGroup();
     const third = await harness.settle(harness.join());
@@ -88,7 +88,7 @@ describe('joining', () => {
 });
 
 describe('rebalancing', () => {
-  it('assignments reach every member and are in the log', async () => {
+  it('SyncGroup returns the assignment and persists the group metadata', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.joinAsNew();
     const { generationId = -1 } = await harness.settle(first.joined);
@@ -105,7 +105,7 @@ describe('rebalancing', () => {
     });
   });
 
-  it('is eager: a second member makes the first rejoin', async () => {
+  it('a new member makes all existing members rejoin', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     expect(generationId).toBe(2);
@@ -118,7 +118,7 @@ describe('rebalancing', () => {
     expect(answers.map((answer) => answer.members?.length)).toEqual([3, 0, 0]);
   });
 
-  it('whoever does not rejoin in time is out, and another leads', async () => {
+  it('removes a leader that does not rejoin in time and elects another member', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     const rejoined = await harness.settle(
@@ -140,7 +140,7 @@ describe('rebalancing', () => {
     expect(generationId).toBe(3);
   });
 
-  it('a leader that joins a stable group makes it rebalance; a follower with nothing new does not', async () => {
+  it('in a stable group, a rejoining leader triggers a rebalance but an unchanged follower does not', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     const follower = await harness.settle(harness.join({ memberId: b }));
@@ -152,7 +152,7 @@ describe('rebalancing', () => {
     expect(answers[0]).toMatchObject({ generationId: generationId + 1 });
   });
 
-  it('a member without heartbeats is removed when its session is over', async () => {
+  it('removes a member whose session expires', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     await harness.world.runFor(6000);
@@ -162,7 +162,7 @@ describe('rebalancing', () => {
     expect(await harness.settle(harness.heartbeat(b, generationId))).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('members that leave are gone at once; the last one leaves an empty group', async () => {
+  it('LeaveGroup removes members immediately, and the group becomes Empty after the last one', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     expect(await harness.leave(b)).toBe(ErrorCode.NONE);
@@ -176,7 +176,7 @@ describe('rebalancing', () => {
     });
   });
 
-  it('heartbeats and syncs of another generation or member are refused', async () => {
+  it('rejects Heartbeat and SyncGroup with a wrong generation, member id or protocol', async () => {
     const harness = await GroupHarness.create();
     const { a, generationId } = await harness.stableGroup();
     expect(await harness.settle(harness.heartbeat(a, generationId - 1))).toBe(ErrorCode.ILLEGAL_GENERATION);
@@ -192,7 +192,7 @@ describe('rebalancing', () => {
     expect(await sync({ memberId: a, generationId })).toBe(ErrorCode.NONE);
   });
 
-  it('who waits for the assignment when someone joins has to rejoin', async () => {
+  it('a pending SyncGroup fails with REBALANCE_IN_PROGRESS when a new member joins', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     const [first] = await harness.settle(Promise.all([harness.join({ memberId: a }), harness.join({ memberId: b })]));
@@ -205,7 +205,7 @@ describe('rebalancing', () => {
 describe('static members', () => {
   const asStatic = { groupInstanceId: 'till-1' };
 
-  it('come back under a new id without a rebalance, and their old id is fenced', async () => {
+  it('rejoin with a new member id without a rebalance, and the old id is fenced', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic));
     const memberId = first.memberId ?? '';
@@ -224,7 +224,7 @@ describe('static members', () => {
     );
   });
 
-  it('before version 9 a returning leader hears its old id, so that it does not assign anew', async () => {
+  it('before version 9, a rejoining leader gets its old id as leader id so that it skips the assignment', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join(asStatic, 5));
     const memberId = first.memberId ?? '';
@@ -233,7 +233,7 @@ describe('static members', () => {
     expect(again).toMatchObject({ leader: memberId, members: [], skipAssignment: false });
   });
 
-  it('keep their place while they are away, until their session is over', async () => {
+  it('stay in the group without heartbeats until their session expires', async () => {
     const harness = await GroupHarness.create();
     const first = await harness.settle(harness.join({ ...asStatic, sessionTimeoutMs: 30_000 }));
     await harness.settle(harness.sync({ memberId: first.memberId ?? '', ...asStatic }));
@@ -252,7 +252,7 @@ describe('static members', () => {
     expect(await harness.state()).toBe('Empty');
   });
 
-  it('a duplicate instance fences the one that waits to join', async () => {
+  it('a second join with the same instance id fences the pending one', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '1000' });
     const first = harness.join(asStatic);
     const second = harness.join(asStatic);
@@ -261,8 +261,8 @@ describe('static members', () => {
   });
 });
 
-describe('the journal', () => {
-  it('tells each rebalance with its reason, and who was removed why', async () => {
+describe('group journal events', () => {
+  it('record joins, rebalances, and member removals with their reason', async () => {
     const harness = await GroupHarness.create();
     const { b } = await harness.stableGroup();
     await harness.leave(b);
@@ -281,7 +281,7 @@ describe('the journal', () => {
     expect(events[5]).toMatchObject({ memberId: b, reason: 'left the group: not provided' });
   });
 
-  it('tells what each member holds: assigned at SyncGroup, kept or given up at its next JoinGroup', async () => {
+  it('record each member’s partitions when assigned at SyncGroup and as reported in its next JoinGroup', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup((index) => assignmentOf('orders', index === 0 ? [0, 1] : [2]));
     void harness.join({ memberId: a, protocols: [{ name: 'range', metadata: owning('orders', [1]) }] });
@@ -296,7 +296,7 @@ describe('the journal', () => {
     ]);
   });
 
-  it('says that a group is empty, so that nobody waits for the end of its last rebalance', async () => {
+  it('end with group.empty when the last member leaves', async () => {
     const harness = await GroupHarness.create();
     const { a, b } = await harness.stableGroup();
     await harness.leave(a);
@@ -315,7 +315,7 @@ function assignmentOf(topic: string, partitions: readonly number[]): Buffer {
   return Buffer.concat([Buffer.alloc(2), consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions })]);
 }
 
-/** A subscription of version 1, which says what the member keeps (KIP-429). */
+/** Encodes a version 1 subscription, which includes the member's owned partitions (KIP-429). */
 function owning(topic: string, partitions: readonly number[]): Buffer {
   const ownedPartitions = [{ topic, partitions: [...partitions] }];
   const body = consumerProtocolSubscription.encodeToBuffer(1, { topics: [topic], ownedPartitions });

@@ -6,7 +6,7 @@ import { GroupHarness } from '../coordinators.test-kit.ts';
 const dayMs = 24 * 60 * 60_000;
 
 describe('committed offsets', () => {
-  it('are answered when they are committed, and shown from then on', async () => {
+  it('are acknowledged and become visible only after the high watermark passes them', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     let answered: number | null = null;
@@ -22,7 +22,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(7);
   });
 
-  it('of one event share one batch', async () => {
+  it('from the same event-loop iteration are written in one batch', async () => {
     const harness = await GroupHarness.create();
     const commits = [1, 2, 3].map((offset) => harness.commit(offset, { groupId: `group-${offset}` }));
     expect(await harness.settle(Promise.all(commits))).toEqual([0, 0, 0]);
@@ -30,7 +30,7 @@ describe('committed offsets', () => {
     expect(harness.log.records()).toHaveLength(3);
   });
 
-  it('that do not fit one batch go into several, in order', async () => {
+  it('are split into several batches, in order, if they exceed message.max.bytes', async () => {
     const harness = await GroupHarness.create({ 'message.max.bytes': '1000' });
     const commits = Array.from({ length: 50 }, (_, offset) => harness.commit(offset));
     expect(await harness.settle(Promise.all(commits))).toEqual(commits.map(() => ErrorCode.NONE));
@@ -39,7 +39,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(49);
   });
 
-  it('larger than the topic takes are refused, and leave nothing behind', async () => {
+  it('are rejected without side effects if a single request exceeds message.max.bytes', async () => {
     const harness = await GroupHarness.create({ 'message.max.bytes': '1000' });
     const partition = { committedOffset: 1, committedLeaderEpoch: -1, committedMetadata: 'x'.repeat(100) };
     const partitions = Array.from({ length: 20 }, (_, partitionIndex) => ({ ...partition, partitionIndex }));
@@ -51,7 +51,7 @@ describe('committed offsets', () => {
     expect(await harness.settle(harness.commit(2))).toBe(ErrorCode.NONE);
   });
 
-  it('stable ones are asked for with a wait for what is on its way', async () => {
+  it('fetched with requireStable include in-flight commits once those are replicated', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const commit = harness.commit(7);
@@ -62,7 +62,7 @@ describe('committed offsets', () => {
     expect((await harness.settle(stable)).topics[0]?.partitions[0]?.committedOffset).toBe(7);
   });
 
-  it('that find no commit in time are answered COORDINATOR_NOT_AVAILABLE, and may still come', async () => {
+  it('time out with COORDINATOR_NOT_AVAILABLE but may still be committed later', async () => {
     const harness = await GroupHarness.create();
     harness.log.commitsAtOnce = false;
     const startMs = harness.world.nowMs;
@@ -73,7 +73,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(7);
   });
 
-  it('that could not be appended leave nothing behind', async () => {
+  it('are rolled back if the append fails', async () => {
     const harness = await GroupHarness.create();
     expect(await harness.settle(harness.commit(7))).toBe(ErrorCode.NONE);
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
@@ -86,7 +86,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(9);
   });
 
-  it('with too much metadata are refused, the others taken', async () => {
+  it('with oversized metadata are rejected, while other partitions succeed', async () => {
     const harness = await GroupHarness.create();
     const partition = { committedOffset: 1, committedLeaderEpoch: -1 };
     const topics = [
@@ -108,7 +108,7 @@ describe('committed offsets', () => {
     ]);
   });
 
-  it('need membership and generation while the group has members', async () => {
+  it('require a valid member id and generation while the group has members', async () => {
     const harness = await GroupHarness.create();
     const { a, generationId } = await harness.stableGroup();
     const code = (request: Parameters<GroupHarness['commit']>[1], version = 9): Promise<number> =>
@@ -121,7 +121,7 @@ describe('committed offsets', () => {
     expect(await code({ groupId: 'none', generationIdOrMemberEpoch: 1 }, 8)).toBe(ErrorCode.ILLEGAL_GENERATION);
   });
 
-  it('are refused between JoinGroup and SyncGroup', async () => {
+  it('are rejected between JoinGroup and SyncGroup', async () => {
     const harness = await GroupHarness.create();
     const { memberId, joined } = await harness.joinAsNew();
     await harness.settle(joined);
@@ -129,7 +129,7 @@ describe('committed offsets', () => {
     expect(code).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('keep a session alive', async () => {
+  it('renew the member’s session', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     for (let round = 0; round < 5; round++) {
@@ -142,7 +142,7 @@ describe('committed offsets', () => {
     }
   });
 
-  it('can be deleted where nobody is subscribed', async () => {
+  it('can be deleted only if no member subscribes to the topic', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(7));
     const request = { groupId: 'group', topics: [{ name: 'orders', partitions: [{ partitionIndex: 0 }] }] };
@@ -157,7 +157,7 @@ describe('committed offsets', () => {
     expect(none.errorCode).toBe(ErrorCode.GROUP_ID_NOT_FOUND);
   });
 
-  it('go with their topic', async () => {
+  it('are removed when their topic is deleted', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });
     await harness.settle(harness.commit(7));
@@ -166,7 +166,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
-  it('say nothing of a topic that is made anew under the name at once', async () => {
+  it('do not carry over to a topic that is deleted and recreated in one metadata update', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });
     await harness.settle(harness.commit(7));
@@ -175,7 +175,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
-  it('go with a topic that is deleted while they are being loaded', async () => {
+  it('are removed if their topic is deleted while the coordinator is loading', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });
     await harness.settle(harness.commit(7));
@@ -186,7 +186,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
-  it('say nothing of a topic that was made anew under the name while nobody coordinated the group', async () => {
+  it('do not carry over to a topic that was recreated while the group had no coordinator', async () => {
     const harness = await GroupHarness.create();
     harness.createTopics({ orders: 1 });
     await harness.settle(harness.commit(7));
@@ -201,7 +201,7 @@ describe('committed offsets', () => {
     expect(await harness.committedOffset()).toBe(3);
   });
 
-  it('go with their topic also where they are more than one batch holds', async () => {
+  it('are removed with their topic even if the tombstones need several batches', async () => {
     const harness = await GroupHarness.create({ 'message.max.bytes': '1000' });
     harness.createTopics({ orders: 1 });
     const groups = Array.from({ length: 50 }, (_, index) => `group-${index}`);
@@ -213,10 +213,10 @@ describe('committed offsets', () => {
   });
 });
 
-describe('expiry', () => {
+describe('offset expiry', () => {
   const properties = { 'offsets.retention.minutes': '1440', 'offsets.retention.check.interval.ms': '60000' };
 
-  it('removes offsets of simple groups a retention after their commit, and then the group', async () => {
+  it('removes a simple group’s offsets one retention period after the commit, and then the group', async () => {
     const harness = await GroupHarness.create(properties);
     await harness.settle(harness.commit(7));
     await harness.world.runFor(dayMs - 120_000);
@@ -230,7 +230,7 @@ describe('expiry', () => {
     ]);
   });
 
-  it('removes more offsets of a group than one batch holds', async () => {
+  it('removes a group’s offsets even if the tombstones need several batches', async () => {
     const harness = await GroupHarness.create({ ...properties, 'message.max.bytes': '1000' });
     const partition = { committedOffset: 7, committedLeaderEpoch: -1, committedMetadata: '' };
     for (let partitionIndex = 0; partitionIndex < 50; partitionIndex++) {
@@ -241,7 +241,7 @@ describe('expiry', () => {
     expect(await harness.state()).toBe('Dead');
   });
 
-  it('counts from when the last member left, not from the commit', async () => {
+  it('counts the retention period from when the last member left, not from the commit', async () => {
     const harness = await GroupHarness.create(properties);
     const { a, b, generationId } = await harness.stableGroup();
     await harness.settle(harness.commit(7, { memberId: a, generationIdOrMemberEpoch: generationId }));
@@ -258,7 +258,7 @@ describe('expiry', () => {
     expect(await harness.committedOffset()).toBe(-1);
   });
 
-  it('follows the retention time of a commit that names one', async () => {
+  it('honors an explicit retention time in the commit request', async () => {
     const harness = await GroupHarness.create(properties);
     await harness.settle(harness.commit(7, { retentionTimeMs: 100_000 }, 4));
     expect(harness.log.records().at(-1)).toMatchObject({ valueVersion: 1 });

@@ -1,5 +1,5 @@
-// Consumer groups under random trouble: members come, beat, die and come back while appends fail and coordinators
-// move. What members hold at any time never overlaps, and when the trouble ends everything is assigned.
+// Randomized test of consumer groups: members join, heartbeat and leave while appends fail and the coordinator fails
+// over. No partition may ever be owned by two members, and all partitions must be assigned once the faults stop.
 
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -8,7 +8,7 @@ import { GroupHarness, topicIdOf } from '../coordinators.test-kit.ts';
 const partitionCount = 6;
 const topicId = topicIdOf('orders');
 
-/** A client as far as the protocol goes: what it was told to hold, and what it says it holds. */
+/** A minimal client: `told` is the assignment it last received, and `held` is what it reports as owned. */
 type Client = { readonly memberId: string; epoch: number; held: number[]; told: number[] };
 
 function owned(partitions: readonly number[]) {
@@ -31,7 +31,7 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
         const topic = answer.assignment.topicPartitions?.find((each) => each.topicId === topicId);
         client.told = [...(topic?.partitions ?? [])];
       }
-      // Gives up first; takes the rest with the next step, as clients do.
+      // Like a real client, revoke partitions first and take new ones in the next step.
       client.held = client.held.filter((partition) => client.told.includes(partition));
       return;
     case ErrorCode.FENCED_MEMBER_EPOCH:
@@ -47,7 +47,7 @@ function checkDisjoint(clients: readonly Client[]): void {
   expect(new Set(held).size).toBe(held.length);
 }
 
-it('two members never hold a partition at once, and none stays without', async () => {
+it('no partition is ever owned by two members, and all are assigned in the end', async () => {
   for (let seed = 1; seed <= 6; seed++) {
     const properties = { 'group.consumer.assignment.interval.ms': '0' };
     const harness = await GroupHarness.create(properties, seed);
@@ -74,7 +74,7 @@ it('two members never hold a partition at once, and none stays without', async (
       checkDisjoint(clients);
     }
     harness.log.appendError = null;
-    // Those that left while it could not be written down are out when their sessions are over.
+    // Run long enough for the sessions of members whose leave could not be written to expire.
     for (let round = 0; round < 60; round++) {
       for (const client of clients) {
         await beat(harness, client);

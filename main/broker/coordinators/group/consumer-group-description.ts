@@ -1,4 +1,4 @@
-// ConsumerGroupDescribe: a consumer group as administrators see it.
+// Builds the ConsumerGroupDescribe response for one group.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ConsumerGroupDescribeResponse } from '../../../wire/protocol/messages/consumer-group-describe.ts';
@@ -52,7 +52,7 @@ export function describeConsumerGroup(
   };
 }
 
-/** Also what it is to give up: until it has, the partition is its business. */
+/** Returns the member's partitions, including those pending revocation, which it still owns. */
 function heldBy({ assigned, pendingRevocation }: ConsumerGroupMember): Map<string, number[]> {
   const held = new Map<string, number[]>();
   for (const [topicId, epochs] of [...assigned, ...pendingRevocation]) {

@@ -1,19 +1,22 @@
-// One member of a consumer group (KIP-848): what it subscribed to, and how far it has come towards its target.
-// Immutable; records make the next one. Members that speak the classic protocol carry what that needs.
+// A member of a consumer group (KIP-848): its subscription and its progress towards the target assignment. Members are
+// immutable; replaying a record creates a new object. Members that use the classic protocol carry extra metadata.
 
 import type {
   ConsumerGroupCurrentMemberAssignmentValue,
   ConsumerGroupMemberMetadataValue,
 } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 
-/** Partitions by topic id. */
+/** Partition indexes keyed by topic id. */
 export type TopicPartitions = ReadonlyMap<string, ReadonlySet<number>>;
-/** Partitions by topic id, each with the member epoch at which it was given out. */
+/** Maps topic id and partition index to the member epoch at which the partition was assigned. */
 export type OwnedPartitions = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
 /**
- * stable: at the epoch of its target, nothing open · unrevoked: must give up partitions before it may go on ·
- * unreleased: waits for partitions that others still hold · unknown: written by a newer Kafka.
+ * The reconciliation state of a member:
+ * - `stable`: it has reached the target assignment of its epoch.
+ * - `unrevoked`: it must revoke partitions before it can move to the next epoch.
+ * - `unreleased`: it is waiting for partitions that other members still own.
+ * - `unknown`: the state was written by a newer Kafka version.
  */
 export type ConsumerMemberState = 'stable' | 'unrevoked' | 'unreleased' | 'unknown';
 
@@ -25,13 +28,13 @@ export type ConsumerGroupMember = {
   readonly rackId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
-  /** Sorted, each once. */
+  /** Sorted, without duplicates. */
   readonly subscribedTopicNames: readonly string[];
-  /** Empty: none. */
+  /** Empty if the member has no regex subscription. */
   readonly subscribedTopicRegex: string;
   readonly rebalanceTimeoutMs: number;
   readonly serverAssignor: string | null;
-  /** Null for a member of the new protocol. */
+  /** Null for a member that uses the consumer protocol. */
   readonly classic: ClassicMetadata | null;
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
@@ -40,7 +43,7 @@ export type ConsumerGroupMember = {
   readonly pendingRevocation: OwnedPartitions;
 };
 
-/** A member epoch with which a member leaves; a static member keeps its place with the second. */
+/** The member epochs that signal leaving. With `leaveStaticEpoch`, a static member keeps its slot and assignment. */
 export const leaveEpoch = -1;
 export const leaveStaticEpoch = -2;
 
@@ -82,12 +85,15 @@ export function isReconciledTo(member: ConsumerGroupMember, epoch: number): bool
   return member.state === 'stable' && member.memberEpoch === epoch;
 }
 
-/** The member at another epoch; the one it leaves is remembered, since the answer that tells it may be lost. */
+/**
+ * Returns the member at a new epoch. The previous epoch is kept, because the response that announces the new one may be
+ * lost.
+ */
 export function atEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
-/** Of what it told about itself: nothing changed. */
+/** Whether all metadata that the member reports about itself is unchanged, not only the subscribed topics. */
 export function isSameSubscription(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
     a.memberId === b.memberId &&
@@ -141,7 +147,7 @@ export function sameTarget(a: TopicPartitions, b: TopicPartitions): boolean {
   return true;
 }
 
-// ── as records have it ──
+// ── conversion from and to records ──
 
 type StoredPartitions = ConsumerGroupCurrentMemberAssignmentValue['assignedPartitions'];
 
@@ -163,7 +169,7 @@ export function withMetadata(
   };
 }
 
-/** Copies: members outlive the frames and chunks that their bytes came in. */
+/** Copies the protocol metadata, because a member outlives the request frame or log chunk that it was decoded from. */
 function kept({ sessionTimeoutMs, supportedProtocols }: ClassicMetadata): ClassicMetadata {
   return {
     sessionTimeoutMs,
@@ -186,7 +192,7 @@ export function withCurrentAssignment(
   };
 }
 
-/** Kafka before 4.2 wrote no epochs of partitions: the member's own stands for them. */
+/** Kafka before 4.2 did not store per-partition assignment epochs. The member epoch is used in that case. */
 function ownedFrom(stored: StoredPartitions, memberEpoch: number): OwnedPartitions {
   return new Map(
     stored.map(({ topicId, partitions, assignmentEpochs }) => [

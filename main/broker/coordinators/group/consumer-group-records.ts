@@ -12,9 +12,9 @@ const valueVersion = 0;
 const tombstone = { valueVersion: -1, value: null } as const;
 
 export type ResolvedRegex = {
-  /** Sorted. */
+  /** The matching topic names, sorted. */
   readonly topics: readonly string[];
-  /** Offset of the metadata that it was resolved against. */
+  /** The metadata log offset at which the regex was resolved. */
   readonly version: number;
   readonly timestampMs: number;
 };
@@ -115,7 +115,7 @@ export function subscriptionMetadataTombstone(groupId: string): GroupCoordinator
   return { name: 'ConsumerGroupPartitionMetadata', key: { groupId }, ...tombstone };
 }
 
-/** What the member holds, what it was meant to hold, who it is. */
+/** Returns the tombstones for a member's current assignment, target assignment and metadata. */
 export function memberTombstones(groupId: string, memberId: string): GroupCoordinatorRecord[] {
   const key = { groupId, memberId };
   return [
@@ -125,7 +125,10 @@ export function memberTombstones(groupId: string, memberId: string): GroupCoordi
   ];
 }
 
-/** Removes a group with these members: its own record last, since with it the group is gone. */
+/**
+ * Returns the tombstones for a whole group. The group's own tombstone comes last, because replaying it removes the
+ * group.
+ */
 export function consumerGroupTombstones(
   groupId: string,
   memberIds: readonly string[],

@@ -1,6 +1,9 @@
-// A consumer group (KIP-848) as its records describe it: members, target assignment, who owns which partition now.
-// Every change returns its undo, for records that could not be appended. Decides nothing: see consumer-heartbeat.ts.
-// State: Empty (no members) · Assigning (epoch beyond the target's) · Reconciling · Stable.
+// The state of a consumer group (KIP-848), built from its records: members, target assignment and current partition
+// owners. Every mutation returns an undo function, used if the record cannot be appended. The decisions are made in
+// consumer-heartbeat.ts.
+//
+// The group state is derived: Empty without members, Assigning while the group epoch is ahead of the assignment epoch,
+// Reconciling while any member has not reached its target, and otherwise Stable.
 
 import type { EventId } from '../../../core/journal.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -27,9 +30,9 @@ export type Undo = () => void;
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
-/** From here on a member of the new protocol may commit. */
+/** The first OffsetCommit version that consumer-protocol members may use. */
 const consumerCommitsFrom = 9;
-/** Kafka's groups begin here: the first member brings the second epoch. */
+/** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
 const firstEpoch = 1;
 
 export class ConsumerGroup {
@@ -38,24 +41,26 @@ export class ConsumerGroup {
   readonly groupId: string;
   epoch = firstEpoch;
   metadataHash = 0n;
-  /** The group epoch that the target assignment was made for. */
+  /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
-  /** Wall clock; 0: never, or before Kafka 4.3. */
+  /** Wall-clock time of the last target assignment. 0 if there was none, or if it was written before Kafka 4.3. */
   assignmentTimestampMs = 0;
-  /** Written by Kafka 4.0, to be removed with the next change. */
+  /**
+   * Whether the log has a subscription metadata record from Kafka 4.0. It is tombstoned at the next metadata refresh.
+   */
   hasSubscriptionMetadata = false;
-  /** Not in the log: when the topics are looked at anew; 0 at once. */
+  /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The last journal event about this group: cause of what comes next. */
+  /** The group's latest journal event, used as the cause of the next one. */
   lastEvent: EventId | null = null;
-  /** What was last told of its state. */
+  /** The state that was last seen when journaling, used to detect transitions. */
   reportedState: ConsumerGroupState = 'Empty';
   readonly #members = new Map<string, ConsumerGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
   readonly #regexes = new Map<string, ResolvedRegex>();
-  /** Member id by group instance id. */
+  /** Maps group instance ids to member ids. */
   readonly #staticMembers = new Map<string, string>();
-  /** By topic id and partition, the member that holds it now, be it to give it up. */
+  /** The current owner's member id, by topic id and partition. Includes partitions that are pending revocation. */
   readonly #owners = new Map<string, Map<number, string>>();
   #classicMemberCount = 0;
 
@@ -63,7 +68,7 @@ export class ConsumerGroup {
     this.groupId = groupId;
   }
 
-  // ── questions ──
+  // ── queries ──
 
   get members(): ReadonlyMap<string, ConsumerGroupMember> {
     return this.#members;
@@ -102,7 +107,7 @@ export class ConsumerGroup {
     return 'Stable';
   }
 
-  /** Throws UNKNOWN_MEMBER_ID. */
+  /** Returns the member, or throws UNKNOWN_MEMBER_ID. */
   member(memberId: string): ConsumerGroupMember {
     const member = this.#members.get(memberId);
     if (member === undefined) {
@@ -119,7 +124,7 @@ export class ConsumerGroup {
     return memberId === undefined ? null : (this.#members.get(memberId) ?? null);
   }
 
-  /** The target of a member, or of the static member in whose place it comes. */
+  /** Returns the target assignment of a member, or of the static member that it replaces. */
   targetFor({ memberId, instanceId }: ConsumerGroupMember): TopicPartitions {
     const holder = instanceId === null ? memberId : (this.#staticMembers.get(instanceId) ?? memberId);
     return this.#targets.get(holder) ?? emptyTarget;
@@ -129,7 +134,7 @@ export class ConsumerGroup {
     return this.#owners.get(topicId)?.has(partition) === true;
   }
 
-  /** Waits for a partition that another member still holds. */
+  /** Whether the member is waiting for a partition that another member still owns. */
   isWaitingForOthers(member: ConsumerGroupMember): boolean {
     if (member.state !== 'unreleased') return false;
     for (const [topicId, partitions] of this.targetFor(member)) {
@@ -162,9 +167,9 @@ export class ConsumerGroup {
 
   // ── offsets ──
 
-  /** Throws when a commit with this member epoch can't be taken. */
+  /** Throws if an offset commit from this member and epoch must be rejected. */
   validateOffsetCommit(memberId: string, memberEpoch: number, apiVersion: number, topics: CommitTopics): void {
-    // An admin client, or a consumer that assigns itself.
+    // The commit comes from an admin client or from a consumer with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
     if (member.classic === null && apiVersion < consumerCommitsFrom) {
@@ -174,8 +179,8 @@ export class ConsumerGroup {
   }
 
   /**
-   * An older epoch will do for partitions that the member has held since then (KIP-1251): its heartbeat may have
-   * moved it on while the commit was under way.
+   * An older epoch is accepted for partitions that the member has owned since that epoch (KIP-1251), because a
+   * heartbeat may have bumped the member epoch while the commit was in flight.
    */
   validateCommitEpoch(member: ConsumerGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
@@ -189,7 +194,10 @@ export class ConsumerGroup {
     }
   }
 
-  /** No member id and epoch: an admin client, or one that does not tell. */
+  /**
+   * A request without a member id and epoch is always allowed. It comes from an admin client, or from a client that
+   * does not send them.
+   */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
     const member = this.member(memberId ?? '');
@@ -200,9 +208,12 @@ export class ConsumerGroup {
     return consumerGroupTombstones(this.groupId, this.memberIds, this.#regexes.keys(), this.hasSubscriptionMetadata);
   }
 
-  // ── changes ──
+  // ── mutations ──
 
-  /** Everything but the group's own tombstone, with which the group as a whole goes. */
+  /**
+   * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
+   * the whole group.
+   */
   apply(record: ConsumerRecord): Undo {
     switch (record.name) {
       case 'ConsumerGroupMetadata': {
@@ -250,14 +261,14 @@ export class ConsumerGroup {
     if (value !== null) {
       return this.setMember(memberId, withCurrentAssignment(known ?? newConsumerGroupMember(memberId), value));
     }
-    // It holds nothing any more; that it is gone is its metadata's tombstone to say.
+    // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
     if (known === undefined) return () => {};
     const released = { memberEpoch: -1, previousMemberEpoch: -1, assigned: noPartitions };
     return this.setMember(memberId, { ...known, ...released, pendingRevocation: noPartitions });
   }
 
   setEpoch(epoch: number, metadataHash: bigint): Undo {
-    // Topics whose change did not get into the log are to be looked at again.
+    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
     const before = { epoch: this.epoch, metadataHash: this.metadataHash, metadataRefreshAtMs: 0 };
     Object.assign(this, { epoch, metadataHash });
     return () => void Object.assign(this, before);
@@ -303,7 +314,7 @@ export class ConsumerGroup {
     for (const owned of [member.assigned, member.pendingRevocation]) {
       for (const [topicId, partitions] of owned) {
         const owners = this.#owners.get(topicId);
-        // After compaction records of several members may overlap: the later one holds it.
+        // In a compacted log, the records of several members may claim the same partition. The later record wins.
         for (const partition of partitions.keys()) {
           if (owners?.get(partition) === memberId) owners.delete(partition);
         }

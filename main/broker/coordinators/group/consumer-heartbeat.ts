@@ -1,5 +1,5 @@
-// ConsumerGroupHeartbeat (KIP-848): stores the member's changes, starts a new group epoch if they matter, computes the
-// target assignment when it is due, and moves the member one step towards it. KIP-1263 (assignment interval).
+// Handles ConsumerGroupHeartbeat (KIP-848). It stores changes to the member, bumps the group epoch if they affect the
+// assignment, computes the target assignment when it is due (KIP-1263), and moves the member one step towards it.
 
 import { assert } from '../../../core/assert.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -43,7 +43,7 @@ import { computeTarget, preferredAssignor } from './target-assignment.ts';
 
 type Response = Writable<ConsumerGroupHeartbeatResponse>;
 
-/** Topics are looked at anew after this time even when nothing is known to have changed; Kafka's. */
+/** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
 const metadataRefreshIntervalMs = 2_147_483_647;
 
 type Target = { readonly epoch: number; readonly partitions: TopicPartitions };
@@ -71,7 +71,7 @@ export class ConsumerHeartbeat {
     this.#hashes = parts.hashes;
   }
 
-  /** Errors come as an answer: their messages belong to it. */
+  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
   heartbeat(client: ClientIdentity, request: ConsumerGroupHeartbeatRequest): GroupDecision<Response> {
     try {
       return request.memberEpoch < 0 ? this.#leave(request) : this.#beat(client, request);
@@ -87,7 +87,7 @@ export class ConsumerHeartbeat {
     return { ...decision, response: { memberId, memberEpoch } };
   }
 
-  /** Whoever beats and whoever leaves are told in different words. */
+  /** `what` selects the error text, which differs between a regular heartbeat and a leave. */
   #existing(groupId: string, what: 'Consumer group' | 'Group' = 'Consumer group'): ConsumerGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ConsumerGroup) return group;
@@ -95,7 +95,7 @@ export class ConsumerHeartbeat {
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, why);
   }
 
-  /** A group for a member that joins: it may have to be made, or made out of a classic one. */
+  /** Returns the group for a joining member, creating it or upgrading a classic group if necessary. */
   #forJoining(groupId: string, records: GroupCoordinatorRecord[]): ConsumerGroup {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new ConsumerGroup(groupId);
@@ -106,7 +106,7 @@ export class ConsumerHeartbeat {
     }
     const { group, records: upgrade } = this.#migration.upgrade(known);
     records.push(...upgrade);
-    // Without effect when the upgrade can't be written: then there is no such consumer group.
+    // Start the members' timers. If the upgrade cannot be written, they find no consumer group and do nothing.
     this.#membership.loaded(group);
     return group;
   }
@@ -146,16 +146,19 @@ export class ConsumerHeartbeat {
     };
   }
 
-  // ── the steps, shared with JoinGroup to a consumer group ──
+  // ── steps shared with a classic JoinGroup to a consumer group ──
 
-  /** Writes down what the member says of itself; true when it subscribes to other topics by name. */
+  /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topic names changed. */
   noteSubscription({ group, before, after, records }: Progress): boolean {
     if (group.members.has(after.memberId) && isSameSubscription(before, after)) return false;
     records.push(memberMetadataRecord(group.groupId, after));
     return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
   }
 
-  /** The group's epoch, raised when the member's subscription or the topics of the group have changed. */
+  /**
+   * Returns the group epoch, after bumping it if the member's subscription or the metadata of the subscribed topics has
+   * changed.
+   */
   newEpochIfDue({ group, before, after, records }: Progress, isDue: boolean): number {
     const { clock } = this.#context;
     if (!isDue && clock.wallMs() < group.metadataRefreshAtMs) return group.epoch;
@@ -166,13 +169,14 @@ export class ConsumerHeartbeat {
       const why = isDue ? `member ${after.memberId} joined or changed its subscription` : 'the topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
-    // On the group as it stands: a new one is made by replay, and looks again at its second heartbeat.
+    // This is set in memory only. A new group is recreated when its records are replayed, so it refreshes again at its
+    // second heartbeat.
     group.metadataRefreshAtMs = clock.wallMs() + metadataRefreshIntervalMs;
     if (group.hasSubscriptionMetadata) records.push(subscriptionMetadataTombstone(group.groupId));
     return hasNewEpoch ? group.epoch + 1 : group.epoch;
   }
 
-  /** `epoch` has no target yet, and the last one was made long enough ago. */
+  /** Whether `epoch` has no target assignment yet and the assignment interval has passed since the last one. */
   isTargetDue(group: ConsumerGroup, epoch: number): boolean {
     if (epoch <= group.assignmentEpoch) return false;
     const { config, clock, image } = this.#context;
@@ -181,7 +185,7 @@ export class ConsumerHeartbeat {
     return group.assignmentTimestampMs === 0 || !isTooSoon;
   }
 
-  /** What the member is to have: computed anew when the epoch has moved on and the last time is long enough ago. */
+  /** Returns the member's target assignment, after computing a new one for the group if it is due. */
   targetIfDue({ group, before, after, records }: Progress, epoch: number): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
     if (!this.isTargetDue(group, epoch)) return last;
@@ -198,7 +202,7 @@ export class ConsumerHeartbeat {
     return { epoch, partitions: computed.targets.get(after.memberId) ?? emptyTarget };
   }
 
-  /** The member after one more step towards its target. */
+  /** Moves the member one step towards its target assignment and returns the updated member. */
   reconciled(
     { group, after, records }: Progress,
     target: Target,

@@ -1,5 +1,5 @@
-// Who belongs to a consumer group (KIP-848): joining, static members in each other's place, leaving, being fenced,
-// and the deadlines of members. What a heartbeat does beyond that: consumer-heartbeat.ts.
+// Membership of consumer groups (KIP-848): joining, static member replacement, leaving, fencing and member timers. The
+// rest of heartbeat handling is in consumer-heartbeat.ts.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -27,7 +27,7 @@ import { type MemberChange, membersAfter, type MetadataHashes, subscriptionOf } 
 import type { GroupMigration } from './group-migration.ts';
 import type { ReportedPartitions } from './reconciliation.ts';
 
-/** After a member could not be taken out. */
+/** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
 
 export type Joining = {
@@ -50,7 +50,7 @@ export class ConsumerMembership {
     this.#migration = migration;
   }
 
-  // ── who may be in it ──
+  // ── admission ──
 
   refuseIfFull(group: ConsumerGroup, memberId: string): void {
     const { groupConsumerMaxSize } = this.#context.config;
@@ -61,7 +61,9 @@ export class ConsumerMembership {
     );
   }
 
-  /** The member as it is known, a new one, or a static one that takes its own place again. */
+  /**
+   * Returns the existing member, a new one, or a rejoining static member with the state of its previous incarnation.
+   */
   memberFor(group: ConsumerGroup, joining: Joining, records: GroupCoordinatorRecord[]): ConsumerGroupMember {
     const { memberId, memberEpoch, instanceId, reported, isNew, isClassic } = joining;
     if (instanceId === null) {
@@ -104,12 +106,15 @@ export class ConsumerMembership {
     const member = knownStatic(group.staticMember(instanceId), instanceId);
     refuseFencedInstance(member, memberId, instanceId);
     if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'it left');
-    // It will be back: its place and its target stay, for as long as its session lasts.
+    // A static member that leaves temporarily keeps its slot and target assignment until its session expires.
     const away = { ...member, memberEpoch: leaveStaticEpoch, pendingRevocation: noPartitions };
     return { records: [currentAssignmentRecord(group.groupId, away)], response: null };
   }
 
-  /** Takes members out. The group begins a new epoch, or becomes a classic group when only such members remain. */
+  /**
+   * Removes members. The group either starts a new epoch or, if only classic members remain, may be downgraded to a
+   * classic group.
+   */
   fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupDecision<null> {
     if (members.length === 0) return nothing;
     const { groupId } = group;
@@ -121,7 +126,10 @@ export class ConsumerMembership {
     return { records: this.removal(group, members, reason), response: null };
   }
 
-  /** The records that take members out and begin a new epoch. Their deadlines find nobody any more. */
+  /**
+   * Returns the records that remove members and bump the group epoch. The members' timers are left running and do
+   * nothing when they fire.
+   */
   removal(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupCoordinatorRecord[] {
     const { groupId } = group;
     const records = members.flatMap(({ memberId }) => memberTombstones(groupId, memberId));
@@ -137,7 +145,7 @@ export class ConsumerMembership {
     return records;
   }
 
-  /** Begins the next epoch; `reason` is for who watches. */
+  /** Returns the record that bumps the group epoch, and journals the rebalance with `reason`. */
   newEpoch(group: ConsumerGroup, metadataHash: bigint, reason: string): GroupCoordinatorRecord {
     const { groupId } = group;
     const epoch = group.epoch + 1;
@@ -146,13 +154,13 @@ export class ConsumerMembership {
     return groupEpochRecord(groupId, epoch, metadataHash);
   }
 
-  // ── deadlines ──
+  // ── timers ──
 
   get #timers() {
     return consumerTimers(this.#context.timers);
   }
 
-  /** The member lives. */
+  /** Restarts the member's session timer. */
   touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
       this.#fenceLater(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
@@ -163,7 +171,7 @@ export class ConsumerMembership {
     return consumerGroupSettings(this.#context.config, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
-  /** It has as long as this to give up partitions. */
+  /** Fences the member unless it revokes its partitions within its rebalance timeout. */
   awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const member = this.#context.groups.consumer(groupId)?.members.get(memberId);
@@ -176,7 +184,7 @@ export class ConsumerMembership {
     this.#timers.cancelRebalance(groupId, memberId);
   }
 
-  /** A member of the classic protocol has to rejoin. */
+  /** Fences a classic-protocol member unless it rejoins within its rebalance timeout. */
   awaitJoin(groupId: string, { memberId, rebalanceTimeoutMs }: ConsumerGroupMember): void {
     this.#timers.joinUnlessSet(groupId, memberId, rebalanceTimeoutMs, () =>
       this.#fenceLater(groupId, memberId, `did not rejoin within ${rebalanceTimeoutMs} ms`),
@@ -187,7 +195,7 @@ export class ConsumerMembership {
     this.#timers.cancelJoin(groupId, memberId);
   }
 
-  /** A member of the classic protocol has to fetch its assignment. */
+  /** Fences a classic-protocol member unless it sends SyncGroup within the timeout. */
   awaitSync(groupId: string, memberId: string, timeoutMs: number): void {
     this.#timers.sync(groupId, memberId, timeoutMs, () =>
       this.#fenceLater(groupId, memberId, `did not sync within ${timeoutMs} ms`),
@@ -208,14 +216,14 @@ export class ConsumerMembership {
         ...decision,
         onSettled: (errorCode) => {
           decision.onSettled?.(errorCode);
-          // It could not be written down: the member is still there, and must not stay for ever.
+          // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
       };
     });
   }
 
-  /** After a load: everyone gets a full session to find this coordinator. */
+  /** After a load, gives every member a full session timeout to find this coordinator. */
   loaded(group: ConsumerGroup): void {
     for (const member of group.members.values()) {
       this.touch(group.groupId, member.memberId, member.classic?.sessionTimeoutMs);
@@ -223,7 +231,7 @@ export class ConsumerMembership {
     }
   }
 
-  /** The group is no longer ours, or no longer this. */
+  /** Cancels the members' timers when the group is unloaded. */
   unloaded(group: ConsumerGroup): void {
     for (const memberId of group.memberIds) this.#timers.cancelAll(group.groupId, memberId);
   }
@@ -243,10 +251,11 @@ export function refuseFencedInstance(member: ConsumerGroupMember, memberId: stri
 }
 
 function refuseWrongEpoch(member: ConsumerGroupMember, memberEpoch: number, reported: ReportedPartitions): void {
-  // Whoever was fenced may join again under its id.
+  // A fenced member may rejoin with the same id and epoch 0.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isAhead = memberEpoch > member.memberEpoch;
-  // The answer that told the new epoch may have been lost: fine, if it holds nothing that is not its own.
+  // The response with the new epoch may have been lost. Accept the previous epoch if the member only reports partitions
+  // that are assigned to it.
   if (!isAhead && memberEpoch === member.previousMemberEpoch && holdsOnly(reported, member)) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_MEMBER_EPOCH,

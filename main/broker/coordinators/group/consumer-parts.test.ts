@@ -1,4 +1,5 @@
-// The pure parts of consumer groups: assignors, topic expressions, and the hash over topics that Kafka writes.
+// Tests the pure parts of consumer groups: assignors, topic regexes, and the topic metadata hash, which must match
+// Kafka's.
 
 import { describe, expect, it } from 'vitest';
 import { MetadataDelta } from '../../metadata/metadata-delta.ts';
@@ -33,8 +34,8 @@ function shown(targets: Map<string, TopicPartitions>): Record<string, string> {
   return Object.fromEntries([...targets].map(([memberId, target]) => [memberId, text(target)]));
 }
 
-describe('the uniform assignor', () => {
-  it('differs by one at most and keeps what it can', () => {
+describe('uniform assignor', () => {
+  it('keeps partition counts within one of each other and preserves existing assignments', () => {
     const first = assignUniform(spec({ t: 5 }, [member('a', 't'), member('b', 't')]));
     expect(shown(first)).toEqual({ a: 't012', b: 't34' });
     const third = assignUniform(
@@ -43,12 +44,12 @@ describe('the uniform assignor', () => {
     expect(shown(third)).toEqual({ a: 't01', b: 't34', c: 't2' });
   });
 
-  it('balances members of different subscriptions', () => {
+  it('balances members with different subscriptions', () => {
     const members = [member('a', 't', { t: [0, 1, 2, 3] }), member('b', 'tu', { u: [0, 1] }), member('c', 'u')];
     expect(shown(assignUniform(spec({ t: 4, u: 2 }, members)))).toEqual({ a: 't012', b: 't3 u0', c: 'u1' });
   });
 
-  it('leaves nothing out, whatever members come and go', () => {
+  it('assigns every partition exactly once as members join and leave', () => {
     let targets: Map<string, TopicPartitions> = new Map();
     const counts = { t: 7, u: 3, v: 11 };
     const subscriptions = ['t', 'tu', 'tuv', 'v', 'uv'];
@@ -70,8 +71,8 @@ describe('the uniform assignor', () => {
   });
 });
 
-describe('the range assignor', () => {
-  it('gives the same partitions of like topics to the same member', () => {
+describe('range assignor', () => {
+  it('co-partitions topics of equal size and orders static members by instance id', () => {
     const members = [member('b', 'tu'), member('a', 'tu')];
     expect(shown(assignRange(spec({ t: 3, u: 3 }, members)))).toEqual({ a: 't01 u01', b: 't2 u2' });
     const [b, a] = members.map((each, index) => ({ ...each, instanceId: index === 0 ? '1' : '2' }));
@@ -82,7 +83,7 @@ describe('the range assignor', () => {
   });
 });
 
-describe('an expression over topic names', () => {
+describe('compileTopicRegex', () => {
   it.each([
     ['orders', 'orders', true],
     ['orders', 'orders-2', false],
@@ -96,7 +97,7 @@ describe('an expression over topic names', () => {
     ['(x+x+)+y', 'x'.repeat(249), false],
     ['\\p{Lu}+', 'ABC', true],
     ['(?i:A)b', 'aB', false],
-  ])('%s on %s: %s', (regex, name, matches) => {
+  ])('matching %s against %s returns %s', (regex, name, matches) => {
     expect(compileTopicRegex(regex).matches(name)).toBe(matches);
   });
 
@@ -113,13 +114,13 @@ describe('an expression over topic names', () => {
     ['a\\', 'trailing backslash at end of expression'],
     ['[z-a]', 'invalid character class range'],
     ['a{1000}'.repeat(3), 'expression is too large'],
-  ])('%s is refused', (regex, message) => {
+  ])('rejects %s', (regex, message) => {
     expect(() => compileTopicRegex(regex)).toThrow(new InvalidRegex(message));
   });
 });
 
-describe('the hash over topics', () => {
-  // From `hash4j`, over bytes (31 n + 7).
+describe('topic metadata hash', () => {
+  // Expected values computed with `hash4j`, for inputs whose byte n is 31n + 7.
   it.each([
     [0, 3244421341483603138n],
     [3, 1582743943441612892n],
@@ -130,11 +131,11 @@ describe('the hash over topics', () => {
     [241, 809349449570470400n],
     [1024, 2575082683865311686n],
     [2500, 16315903990202143474n],
-  ])('is XXH3: %d bytes', (length, hash) => {
+  ])('xxh3 matches the reference value for %d bytes', (length, hash) => {
     expect(xxh3(Buffer.from(Array.from({ length }, (_, index) => (index * 31 + 7) & 0xff)))).toBe(hash);
   });
 
-  it('is what Kafka wrote for its group `analytics`', () => {
+  it('matches the hash that Kafka wrote for its group `analytics`', () => {
     const image = imageOf([
       ['codecs', 'fZOYrdsgQeS0sd3Y312nGQ', 1],
       ['txn', '7QwNJq3lQ2O3C-58vcco2g', 2],

@@ -1,5 +1,5 @@
-// Consumer groups of KIP-848 through the coordinator's door: members, epochs, reconciliation, static members,
-// fencing, expressions, migration, settings, and what the log and a new coordinator make of it.
+// Tests KIP-848 consumer groups through the coordinator's public interface: membership, epochs, reconciliation, static
+// members, fencing, regex subscriptions, migration, group configs, persistence and failover.
 
 import { describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -8,7 +8,7 @@ import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embe
 import { type Beaten, GroupHarness, subscription, topicIdOf } from '../coordinators.test-kit.ts';
 
 const orders = topicIdOf('orders');
-/** Members assigned at once, so that no test waits for the interval. */
+/** Disables the assignment interval, so that tests do not have to wait for it. */
 const atOnce = { 'group.consumer.assignment.interval.ms': '0' };
 
 async function withTopic(count: number, properties: Readonly<Record<string, string>> = {}): Promise<GroupHarness> {
@@ -30,7 +30,7 @@ async function stateOf(harness: GroupHarness): Promise<string | undefined> {
   return (await harness.settle(harness.coordinator.describeConsumerGroup('group'))).groupState;
 }
 
-/** `a` with all four partitions, `b` just arrived. */
+/** Creates a group in which `a` owns all four partitions and `b` has just joined. */
 async function twoMembers(): Promise<GroupHarness> {
   const harness = await withTopic(4);
   await harness.enter('a');
@@ -38,7 +38,7 @@ async function twoMembers(): Promise<GroupHarness> {
   return harness;
 }
 
-it('a topic that grew while nothing could be written is seen later', async () => {
+it('a partition count change is detected again after its records could not be written', async () => {
   const harness = await withTopic(2);
   await harness.enter('a');
   harness.createTopics({ orders: 5 });
@@ -48,8 +48,8 @@ it('a topic that grew while nothing could be written is seen later', async () =>
   expect(assigned(await harness.beat({ memberId: 'a', memberEpoch: 2 }))).toEqual([0, 1, 2, 3, 4]);
 });
 
-describe('a member that joins', () => {
-  it('begins the group at epoch 2 and gets all partitions at once', async () => {
+describe('a joining member', () => {
+  it('moves a new group to epoch 2 and immediately gets all partitions', async () => {
     const harness = await withTopic(4);
     const first = await harness.enter('a');
     expect(first).toMatchObject({ memberId: 'a', memberEpoch: 2, heartbeatIntervalMs: 5000 });
@@ -66,7 +66,7 @@ describe('a member that joins', () => {
     expect(harness.log.records()).toHaveLength(5);
   });
 
-  it('gets its share only when the others have given it up', async () => {
+  it('gets its partitions only after the previous owner has revoked them', async () => {
     const harness = await twoMembers();
     const waiting = await harness.beat({ memberId: 'b', memberEpoch: 3 });
     expect(waiting.memberEpoch).toBe(3);
@@ -75,7 +75,7 @@ describe('a member that joins', () => {
     expect(told.memberEpoch).toBe(2);
     expect(assigned(told)).toEqual([0, 1]);
     expect(await stateOf(harness)).toBe('Reconciling');
-    // Who describes the group sees what is still in its hands.
+    // ConsumerGroupDescribe still lists the partitions that are pending revocation.
     const { members } = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     expect(members?.map(({ assignment }) => assignment?.topicPartitions?.[0]?.partitions)).toEqual([
       [0, 1, 2, 3],
@@ -89,7 +89,7 @@ describe('a member that joins', () => {
     expect(harness.kinds().filter((kind) => kind === 'group.stable')).toHaveLength(2);
   });
 
-  it('shows in the journal: each partition is its owner’s until that one has given it up', async () => {
+  it('is journaled as a partition’s owner only after the previous owner has revoked it', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1, 2, 3]) });
     await harness.beat({ memberId: 'a', memberEpoch: 2, topicPartitions: owned([0, 1]) });
@@ -112,7 +112,7 @@ describe('a member that joins', () => {
     ]);
   });
 
-  it('is assigned no sooner than the interval after the last assignment', async () => {
+  it('gets no assignment until the assignment interval has passed', async () => {
     const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.enter('a');
     expect((await harness.enter('b')).memberEpoch).toBe(2);
@@ -121,7 +121,7 @@ describe('a member that joins', () => {
   });
 });
 
-describe('a member that is not what it says', () => {
+describe('heartbeat validation', () => {
   it.each([
     ['unknown', { memberId: 'x', memberEpoch: 2 }, ErrorCode.UNKNOWN_MEMBER_ID],
     ['ahead of its epoch', { memberId: 'a', memberEpoch: 9 }, ErrorCode.FENCED_MEMBER_EPOCH],
@@ -132,13 +132,13 @@ describe('a member that is not what it says', () => {
       { memberId: 'a', memberEpoch: 2, serverAssignor: 'mine' },
       ErrorCode.UNSUPPORTED_ASSIGNOR,
     ],
-  ])('%s is refused', async (_what, request, errorCode) => {
+  ])('rejects a member %s', async (_what, request, errorCode) => {
     const harness = await withTopic(2);
     await harness.enter('a');
     expect((await harness.beat(request)).errorCode).toBe(errorCode);
   });
 
-  it('may come with its last epoch when it holds only what it was given', async () => {
+  it('accepts the previous epoch if the member reports only partitions assigned to it', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
@@ -147,22 +147,22 @@ describe('a member that is not what it says', () => {
     expect((await harness.beat(late)).errorCode).toBe(ErrorCode.FENCED_MEMBER_EPOCH);
   });
 
-  it('finds a full group closed', async () => {
+  it('rejects a new member when the group is full', async () => {
     const harness = await withTopic(2, { 'group.consumer.max.size': '1' });
     await harness.enter('a');
     expect((await harness.enter('b')).errorCode).toBe(ErrorCode.GROUP_MAX_SIZE_REACHED);
   });
 });
 
-describe('a member that goes', () => {
-  it('leaves its partitions to the others', async () => {
+describe('a departing member', () => {
+  it('releases its partitions to the other members', async () => {
     const harness = await twoMembers();
     const left = await harness.beat({ memberId: 'a', memberEpoch: -1 });
     expect(left).toMatchObject({ memberId: 'a', memberEpoch: -1 });
     expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toEqual([0, 1, 2, 3]);
   });
 
-  it('is fenced when its session is over, by the setting of its group', async () => {
+  it('is fenced after the session timeout configured for its group', async () => {
     const harness = await withTopic(2, { 'group.consumer.min.session.timeout.ms': '1000' });
     const resource = { type: ConfigResourceType.GROUP, name: 'group' };
     const values = new Map([['consumer.session.timeout.ms', '2000']]);
@@ -176,7 +176,7 @@ describe('a member that goes', () => {
     expect(await stateOf(harness)).toBe('Empty');
   });
 
-  it('is fenced when it does not give up its partitions in time', async () => {
+  it('is fenced if it does not revoke its partitions within the rebalance timeout', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2, rebalanceTimeoutMs: 3000 });
     for (let second = 0; second < 4; second++) {
@@ -186,7 +186,7 @@ describe('a member that goes', () => {
     expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).errorCode).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('is fenced later when that could not be written down', async () => {
+  it('is fenced on a retry if the first attempt could not be written', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
@@ -199,7 +199,7 @@ describe('a member that goes', () => {
 });
 
 describe('a static member', () => {
-  it('keeps its place while it is away, and takes it again under a new id', async () => {
+  it('keeps its assignment while away and reclaims it with a new member id', async () => {
     const harness = await withTopic(2);
     await harness.enter('a', { instanceId: 'one' });
     expect((await harness.enter('b', { instanceId: 'one' })).errorCode).toBe(ErrorCode.UNRELEASED_INSTANCE_ID);
@@ -211,7 +211,7 @@ describe('a static member', () => {
     expect(late.errorCode).toBe(ErrorCode.FENCED_INSTANCE_ID);
   });
 
-  it('loses it with its session', async () => {
+  it('is removed when its session expires while it is away', async () => {
     const harness = await withTopic(2);
     await harness.enter('a', { instanceId: 'one' });
     await harness.beat({ memberId: 'a', memberEpoch: -2, instanceId: 'one' });
@@ -220,8 +220,8 @@ describe('a static member', () => {
   });
 });
 
-describe('topics', () => {
-  it('that grow are noticed at the next heartbeat', async () => {
+describe('subscribed topics', () => {
+  it('added partitions and deleted topics are detected at the next heartbeat', async () => {
     const harness = await withTopic(2);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2 });
@@ -235,7 +235,7 @@ describe('topics', () => {
     });
   });
 
-  it('that match an expression are found, also those that come later', async () => {
+  it('a regex matches existing topics and topics created later', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, orders: 1 });
     const first = await harness.enter('a', { subscribedTopicRegex: 'logs-(eu|us|asia)' });
@@ -258,10 +258,10 @@ describe('topics', () => {
     );
   });
 
-  it('that come while topics are still being matched are found, too', async () => {
+  it('a regex also matches a topic that is created while resolution is in progress', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1, 'logs-asia': 1 });
-    // So slow that each topic takes a turn of its own.
+    // Slow the clock down so that each topic is matched in a separate event-loop iteration.
     const { clock } = harness;
     const monotonicMs = clock.monotonicMs.bind(clock);
     let lostMs = 0;
@@ -278,7 +278,7 @@ describe('topics', () => {
     expect((await harness.beat({ memberId: 'a', memberEpoch: 2 })).assignment?.topicPartitions).toHaveLength(4);
   });
 
-  it('that match an expression are not found by a member that may not describe them', async () => {
+  it('a regex does not match topics that the member may not describe', async () => {
     const harness = await GroupHarness.create(atOnce);
     harness.mayDescribe = (topic) => topic !== 'logs-us';
     harness.createTopics({ 'logs-eu': 1, 'logs-us': 1 });
@@ -289,8 +289,8 @@ describe('topics', () => {
   });
 });
 
-describe('offsets', () => {
-  it('are taken at the epoch of the member, or since it holds the partition', async () => {
+describe('offset commits', () => {
+  it('accept any epoch from the partition’s assignment epoch up to the member epoch', async () => {
     const harness = await withTopic(1);
     await harness.enter('a');
     await harness.beat({ memberId: 'a', memberEpoch: 2, subscribedTopicNames: ['orders', 'other'] });
@@ -298,7 +298,7 @@ describe('offsets', () => {
       harness.settle(harness.commit(7, { memberId: 'a', generationIdOrMemberEpoch }, apiVersion));
     expect(await commit(3)).toBe(ErrorCode.NONE);
     expect(await commit(4)).toBe(ErrorCode.STALE_MEMBER_EPOCH);
-    // It holds the partition since its second epoch.
+    // The member has owned the partition since epoch 2.
     expect(await commit(2)).toBe(ErrorCode.NONE);
     expect(await commit(1)).toBe(ErrorCode.STALE_MEMBER_EPOCH);
     expect(await commit(3, 8)).toBe(ErrorCode.UNSUPPORTED_VERSION);
@@ -306,8 +306,8 @@ describe('offsets', () => {
   });
 });
 
-describe('a coordinator that takes over', () => {
-  it('knows members, epochs and who holds what', async () => {
+describe('persistence', () => {
+  it('a new coordinator restores members, epochs and partition ownership', async () => {
     const harness = await twoMembers();
     await harness.beat({ memberId: 'a', memberEpoch: 2 });
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
@@ -318,7 +318,7 @@ describe('a coordinator that takes over', () => {
     expect(assigned(await harness.beat({ memberId: 'b', memberEpoch: 3 }))).toEqual([2, 3]);
   });
 
-  it('takes back what could not be written', async () => {
+  it('changes that could not be written are rolled back', async () => {
     const harness = await twoMembers();
     const before = await harness.settle(harness.coordinator.describeConsumerGroup('group'));
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
@@ -332,7 +332,7 @@ describe('a coordinator that takes over', () => {
   });
 });
 
-describe('migration', () => {
+describe('protocol migration', () => {
   const assignment = (partitions: number[]): Buffer => {
     const assignedPartitions = [{ topic: 'orders', partitions }];
     return Buffer.concat([Buffer.alloc(2), consumerProtocolAssignment.encodeToBuffer(0, { assignedPartitions })]);
@@ -346,7 +346,7 @@ describe('migration', () => {
     return { harness, a, b };
   }
 
-  it('turns a classic group into a consumer group when such a member comes', async () => {
+  it('upgrades a classic group when a consumer-protocol member joins', async () => {
     const { harness, a } = await classicGroup();
     const joined = await harness.enter('new');
     expect(joined.errorCode ?? 0).toBe(0);
@@ -360,7 +360,7 @@ describe('migration', () => {
     expect(await harness.settle(harness.heartbeat(a, 3))).toBe(ErrorCode.NONE);
   });
 
-  it('does so while the classic members still wait for their first generation', async () => {
+  it('upgrades a classic group whose members are still waiting for their first generation', async () => {
     const harness = await withTopic(2, { 'group.initial.rebalance.delay.ms': '3000' });
     const { memberId, joined } = await harness.joinAsNew({ protocols });
     expect((await harness.enter('new')).errorCode ?? 0).toBe(ErrorCode.NONE);
@@ -370,7 +370,7 @@ describe('migration', () => {
     expect((await harness.settle(harness.sync({ memberId, generationId }))).errorCode ?? 0).toBe(ErrorCode.NONE);
   });
 
-  it('turns it back when the last of them goes, and its members rebalance', async () => {
+  it('downgrades and rebalances the group when the last consumer-protocol member leaves', async () => {
     const { harness, a, b } = await classicGroup();
     await harness.enter('new');
     await harness.beat({ memberId: 'new', memberEpoch: -1 });
@@ -382,7 +382,7 @@ describe('migration', () => {
     expect(harness.coordinator.listGroups({ statesFilter: [], typesFilter: ['classic'] }).groups).toHaveLength(1);
   });
 
-  it('a classic member that joins need not do so again before the next assignment is made', async () => {
+  it('a classic member is not asked to rejoin until the next assignment is computed', async () => {
     const harness = await withTopic(2, { 'group.consumer.assignment.interval.ms': '1000' });
     await harness.enter('new');
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
@@ -394,7 +394,7 @@ describe('migration', () => {
     expect(await harness.settle(harness.heartbeat(memberId, generationId))).toBe(ErrorCode.REBALANCE_IN_PROGRESS);
   });
 
-  it('classic members that are left alone take over what the last of the others had', async () => {
+  it('without a downgrade, classic members take over the partitions of the last consumer-protocol member', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'upgrade' });
     const { memberId = '' } = await harness.settle(harness.join({ protocols }));
     const rejoin = async () => {
@@ -404,7 +404,7 @@ describe('migration', () => {
     };
     await harness.enter('new');
     await rejoin();
-    // It gives one up, and holds the other.
+    // The consumer-protocol member revokes one partition and keeps the other.
     await harness.beat({ memberId: 'new', memberEpoch: 2 });
     await harness.beat({ memberId: 'new', memberEpoch: 2, topicPartitions: owned([0]) });
     const shared = await rejoin();
@@ -417,14 +417,14 @@ describe('migration', () => {
     expect(await alone.beat()).toBe(ErrorCode.NONE);
   });
 
-  it('members of the new protocol can be removed by LeaveGroup, as tools do', async () => {
+  it('LeaveGroup, as sent by admin tools, can remove consumer-protocol members', async () => {
     const harness = await withTopic(2);
     await harness.enter('new');
     expect(await harness.leave('new')).toBe(ErrorCode.NONE);
     expect(await harness.leave('new')).toBe(ErrorCode.UNKNOWN_MEMBER_ID);
   });
 
-  it('is refused by the policy, both ways', async () => {
+  it('the policy `disabled` rejects mixing protocols in both directions', async () => {
     const harness = await withTopic(2, { 'group.consumer.migration.policy': 'disabled' });
     await harness.stableGroup();
     const refused = await harness.enter('new');
@@ -435,7 +435,7 @@ describe('migration', () => {
     expect(classic.errorCode).toBe(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
   });
 
-  it('that can not be written leaves the classic group as it was', async () => {
+  it('an upgrade that cannot be written leaves the classic group unchanged', async () => {
     const { harness, a } = await classicGroup();
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     expect((await harness.enter('new')).errorCode).toBe(ErrorCode.COORDINATOR_NOT_AVAILABLE);

@@ -1,11 +1,11 @@
-// The deadlines of members of consumer groups, by their keys.
+// Per-member timers of consumer groups.
 
 import type { KeyedTimers } from '../runtime/keyed-timers.ts';
 
 type Act = () => void;
 
 export function consumerTimers(timers: KeyedTimers) {
-  // A group id may hold any character but not this one's place in a member id.
+  // NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
   const key = (kind: string, groupId: string, memberId: string): string => `${kind}\0${groupId}\0${memberId}`;
   return {
     session: (groupId: string, memberId: string, ms: number, act: Act): void =>

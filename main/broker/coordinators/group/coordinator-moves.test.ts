@@ -3,8 +3,8 @@ import { toLeaderEpoch } from '../../../core/ids.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { GroupHarness } from '../coordinators.test-kit.ts';
 
-describe('when the coordinator moves', () => {
-  it('members, assignments and offsets are kept', async () => {
+describe('coordinator failover', () => {
+  it('preserves members, assignments and offsets', async () => {
     const harness = await GroupHarness.create();
     const { a, b, generationId } = await harness.stableGroup();
     await harness.settle(harness.commit(7, { memberId: a, generationIdOrMemberEpoch: generationId }));
@@ -17,7 +17,7 @@ describe('when the coordinator moves', () => {
     expect(harness.kinds()).toContain('coordinator.loaded');
   });
 
-  it('members that do not find the new one are let go after a session', async () => {
+  it('removes members that do not contact the new coordinator within their session timeout', async () => {
     const harness = await GroupHarness.create();
     await harness.stableGroup();
     await harness.failOver();
@@ -25,7 +25,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.state()).toBe('Empty');
   });
 
-  it('whoever waits is sent away, and nobody is served until the log is read', async () => {
+  it('fails pending requests with NOT_COORDINATOR, and offset fetches while the log is loading', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '3000' });
     const { joined } = await harness.joinAsNew();
     harness.log.commitsAtOnce = false;
@@ -40,11 +40,11 @@ describe('when the coordinator moves', () => {
     expect(await harness.heartbeat('anyone', 1)).toBe(ErrorCode.NONE);
   });
 
-  it('an acknowledged commit never regresses, though the new high watermark trails', async () => {
+  it('never returns an offset older than an acknowledged commit while the high watermark lags', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     await harness.settle(harness.commit(7));
-    // The new leader has both records; it only hasn't heard yet that the second is committed.
+    // The new leader has both records but does not know yet that the second is committed.
     harness.log.highWatermark = 1;
     harness.log.commitsAtOnce = false;
     await harness.failOver();
@@ -59,7 +59,7 @@ describe('when the coordinator moves', () => {
     expect(shown).toBe(7);
   });
 
-  it('a read that waits too long for the high watermark is sent to look again', async () => {
+  it('returns NOT_COORDINATOR if a read times out waiting for the high watermark', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.log.highWatermark = 0;
@@ -68,7 +68,7 @@ describe('when the coordinator moves', () => {
     expect((await harness.settle(harness.fetch())).errorCode).toBe(ErrorCode.NOT_COORDINATOR);
   });
 
-  it('an unacknowledged commit that the new leader lacks is gone', async () => {
+  it('drops an unacknowledged commit that the new leader does not have', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.log.commitsAtOnce = false;
@@ -83,13 +83,13 @@ describe('when the coordinator moves', () => {
     expect(await harness.settle(harness.commit(6))).toBe(ErrorCode.NONE);
   });
 
-  it('a coordinator in doubt whether it still leads shows offsets only with the replicas behind it', async () => {
+  it('a coordinator unsure of its leadership returns offsets only after committing a write', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(5));
     harness.isLeadershipCertain = false;
     expect(await harness.committedOffset()).toBe(5);
     expect(harness.log.records().at(-1)).toMatchObject({ key: { topic: '' }, value: null });
-    // Nobody follows it any more.
+    // Simulate followers that no longer replicate from this broker.
     harness.log.commitsAtOnce = false;
     expect((await harness.settle(harness.fetch())).errorCode).toBe(ErrorCode.NOT_COORDINATOR);
     expect((await harness.settle(harness.fetch(true))).errorCode).toBe(ErrorCode.NOT_COORDINATOR);
@@ -101,7 +101,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.committedOffset()).toBe(5);
   });
 
-  it('staying leader in a later epoch keeps everything', async () => {
+  it('keeps all state if the same broker stays leader in a later epoch', async () => {
     const harness = await GroupHarness.create();
     const { a, generationId } = await harness.stableGroup();
     harness.elect();
@@ -109,7 +109,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.settle(harness.commit(1, { memberId: a, generationIdOrMemberEpoch: generationId }))).toBe(0);
   });
 
-  it('records that somebody else wrote there are read before it goes on', async () => {
+  it('reloads the partition if another writer appended records to it', async () => {
     const harness = await GroupHarness.create();
     expect(await harness.settle(harness.commit(7))).toBe(ErrorCode.NONE);
     const [written = Buffer.alloc(0)] = harness.log.batches;
@@ -121,7 +121,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.settle(harness.commit(10))).toBe(ErrorCode.NONE);
   });
 
-  it('there is one again when the offsets topic was deleted and made anew at once', async () => {
+  it('recovers when the offsets topic is deleted and recreated in one metadata update', async () => {
     const harness = new GroupHarness();
     harness.log.leaderEpoch = toLeaderEpoch(0);
     harness.createTopics({ __consumer_offsets: 1 });
@@ -132,7 +132,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.settle(harness.commit(8))).toBe(ErrorCode.NONE);
   });
 
-  it('a big partition is read in chunks', async () => {
+  it('loads a large partition in chunks', async () => {
     const harness = await GroupHarness.create({ 'offsets.load.buffer.size': '200' });
     for (let offset = 0; offset < 50; offset++) await harness.settle(harness.commit(offset));
     await harness.failOver();
@@ -140,7 +140,7 @@ describe('when the coordinator moves', () => {
     expect(await harness.committedOffset()).toBe(49);
   });
 
-  it('bytes that do not hold together fail the load and are reported', async () => {
+  it('fails the load and reports the error if a batch is corrupted', async () => {
     const harness = new GroupHarness();
     harness.elect();
     await harness.world.runFor(1);
@@ -152,8 +152,8 @@ describe('when the coordinator moves', () => {
   });
 });
 
-describe('when the log refuses', () => {
-  it('a new group is taken back', async () => {
+describe('when an append fails', () => {
+  it('a newly created group is rolled back', async () => {
     const harness = await GroupHarness.create({ 'group.initial.rebalance.delay.ms': '3000' });
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     const refused = await harness.settle(harness.join({ groupInstanceId: 'till-1' }));
@@ -161,7 +161,7 @@ describe('when the log refuses', () => {
     expect(await harness.state()).toBe('Dead');
   });
 
-  it('assignments that can not be stored make everyone rejoin', async () => {
+  it('SyncGroup fails and the group rebalances again', async () => {
     const harness = await GroupHarness.create();
     const { memberId, joined } = await harness.joinAsNew();
     await harness.settle(joined);
@@ -171,7 +171,7 @@ describe('when the log refuses', () => {
     expect(await harness.state()).toBe('PreparingRebalance');
   });
 
-  it('a static member keeps its old id', async () => {
+  it('a rejoining static member keeps its old member id', async () => {
     const harness = await GroupHarness.create();
     const { memberId = '' } = await harness.settle(harness.join({ groupInstanceId: 'till-1' }));
     await harness.settle(harness.sync({ memberId, groupInstanceId: 'till-1' }));
@@ -208,7 +208,7 @@ describe('administration', () => {
     expect(list([])).toEqual(['group']);
   });
 
-  it('reports changed groups once, and those that are gone', async () => {
+  it('reports each changed group once, and reports unloaded groups as removed', async () => {
     const harness = await GroupHarness.create();
     await harness.settle(harness.commit(7));
     const { changed } = harness.coordinator.takeReports();

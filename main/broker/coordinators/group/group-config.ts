@@ -1,4 +1,4 @@
-// The broker settings that group coordination reads, by Kafka's names with the dots taken out.
+// The broker settings that the group coordinator uses, named after Kafka's configs in camel case.
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -35,16 +35,19 @@ export type GroupCoordinatorConfig = {
   readonly groupConsumerMigrationPolicy: MigrationPolicy;
   readonly share: ShareGroupConfig;
   readonly streams: StreamsGroupConfig;
-  /** Largest batch that goes into the topic. */
+  /** The maximum size of a batch written to the offsets topic. */
   readonly messageMaxBytes: number;
 };
 
-/** Whether classic groups become consumer groups when such a member comes, and back when the last one goes. */
+/**
+ * Whether a classic group may be upgraded when a consumer-protocol member joins, and downgraded when the last one
+ * leaves.
+ */
 export type MigrationPolicy = { readonly upgrades: boolean; readonly downgrades: boolean };
 
 const compressionTypes: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-/** With `image`, including what was changed at run time. */
+/** Pass `image` to include dynamic config changes. */
 export function groupCoordinatorConfig(settings: BrokerSettings, image?: MetadataImage): GroupCoordinatorConfig {
   const number = (name: string): number => settings.number(name, image);
   return {
@@ -86,14 +89,14 @@ function migrationPolicy(name: string): MigrationPolicy {
   };
 }
 
-/** What one consumer group may set for itself. */
+/** The settings that an individual consumer group can override. */
 export type ConsumerGroupSettings = {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   readonly assignmentIntervalMs: number;
 };
 
-/** A group's own settings over the broker's, within the broker's limits. */
+/** Returns a group's effective settings: its overrides, clamped to the broker's limits, or else the broker's values. */
 export function consumerGroupSettings(
   config: GroupCoordinatorConfig,
   image: MetadataImage,

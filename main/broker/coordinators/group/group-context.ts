@@ -1,4 +1,4 @@
-// What the parts of group coordination share within one partition: settings, time, and the groups themselves.
+// The dependencies and state shared by all group logic within one `__consumer_offsets` partition.
 
 import type { Journal } from '../../../core/journal.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -18,19 +18,22 @@ export type GroupContext = {
   readonly timers: KeyedTimers;
   readonly groups: GroupRegistry;
   readonly ownership: GroupOwnership;
-  /** Runs a decision that no client asked for. */
+  /** Runs an operation that the coordinator initiates itself, such as a timeout. */
   readonly run: (operation: () => GroupDecision<null>) => void;
-  /** Offset of the next record: from when on a new group counts. */
+  /**
+   * Returns the offset of the next record, which is the offset that an in-memory change is registered under for
+   * rollback.
+   */
   readonly nextOffset: () => number;
-  /** The group looks different to someone who watches. */
+  /** Marks the group as changed for the next telemetry report. */
   readonly changed: (groupId: string) => void;
 };
 
-/** Who sent a request, as members remember it. */
+/** The sender of a request. Its client id and host are stored with the member. */
 export type ClientIdentity = {
   readonly clientId: string;
   readonly clientHost: string;
   readonly apiVersion: number;
-  /** Topics that a regular expression of it may find; null: all. */
+  /** Filters the topics that the client's regex subscription may match. Null allows all topics. */
   readonly mayDescribe: ((topic: string) => boolean) | null;
 };

@@ -1,5 +1,5 @@
-// The group coordinator of one broker: one method per request, for the groups whose partition of `__consumer_offsets`
-// this broker leads. Answers with Kafka's error codes and never throws for what a client did.
+// One broker's group coordinator, with one method per request type. It serves the groups whose `__consumer_offsets`
+// partition this broker leads. Client errors are returned as Kafka error codes and are never thrown.
 
 import type { LeaderEpoch } from '../../../core/ids.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -50,7 +50,10 @@ import { type GroupChanges, GroupReports } from './group-reports.ts';
 import type { Layer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
-/** Read and replayed in one event while loading: some 5 ms. Kafka's buffer size would hold up the broker for 100. */
+/**
+ * Bytes read and replayed per event-loop iteration while loading, which takes about 5 ms. Kafka's default buffer size
+ * would block the broker for about 100 ms.
+ */
 const loadChunkBytesMax = 256 * 1024;
 
 export type GroupCoordinatorOptions = {
@@ -62,9 +65,12 @@ export type GroupCoordinatorOptions = {
   readonly journal: Journal;
   readonly image: () => MetadataImage;
   readonly shares: Pick<ShareGroupsOptions, 'state' | 'endOffsets'>;
-  /** False when another broker may lead by now and this one not know: reads then prove that it still leads. */
+  /**
+   * Returns false if this broker may have lost leadership without knowing it. Offset fetches then verify leadership
+   * with a write.
+   */
   readonly isLeadershipCertain?: () => boolean;
-  /** A partition could not be loaded and has no coordinator until its next election. */
+  /** Called when a partition fails to load. It has no coordinator until its next leader election. */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
@@ -73,7 +79,7 @@ export type FetchedOffsets = { readonly errorCode: number; readonly topics: read
 export class GroupCoordinator {
   readonly #options: GroupCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
-  /** One object for all partitions, so that all see what is changed at run time. */
+  /** Shared by all partitions, so that dynamic config changes reach them all. */
   readonly #config: GroupCoordinatorConfig;
   readonly #reports = new GroupReports();
   readonly #shares: ShareGroups;
@@ -104,13 +110,13 @@ export class GroupCoordinator {
     this.#streams = new StreamsGroups({ runtime: this.#runtime, partitionFor });
   }
 
-  // ── which partitions are ours ──
+  // ── partition ownership ──
 
-  /** Call after replicas have taken over what the delta gives them. */
+  /** Must be called after the local replicas have applied the delta. */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // First: the topic may have been made anew since.
+    // Handle removals first, because the same delta may recreate the topic.
     for (const { topic, partition } of removed) if (topic === offsetsTopic) this.onResignation(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === offsetsTopic) this.onElection(partition, registration.leaderEpoch);
@@ -118,7 +124,8 @@ export class GroupCoordinator {
     for (const { topic, partition, registration } of following) {
       if (topic === offsetsTopic) this.onResignation(partition, registration.leaderEpoch);
     }
-    // Also where there is a new topic of that name by now: nobody can have committed offsets of it here yet.
+    // This includes topics that were recreated under the same name: no offsets can have been committed here for the new
+    // topic yet.
     const deleted = new Set([...delta.topics.deleted.values()].map(({ name }) => name));
     deleted.delete(offsetsTopic);
     this.#onTopicsChanged(delta.topics, image);
@@ -134,7 +141,7 @@ export class GroupCoordinator {
     }));
   }
 
-  /** Members' heartbeats look at the topics anew. */
+  /** Makes the affected groups refresh their topic metadata at the next heartbeat. */
   #onTopicsChanged({ changes, deleted }: NonNullable<MetadataDelta['topics']>, image: MetadataImage): void {
     const names = new Set<string>();
     let hasNewTopics = false;
@@ -148,7 +155,7 @@ export class GroupCoordinator {
     }
   }
 
-  /** Settings of the broker were changed at run time. */
+  /** Applies a dynamic change of the broker's config. */
   onConfigChange(config: GroupCoordinatorConfig): void {
     Object.assign(this.#config, config);
   }
@@ -161,7 +168,7 @@ export class GroupCoordinator {
     this.#runtime.onResignation(partition, leaderEpoch);
   }
 
-  /** Their committed offsets mean nothing any more. */
+  /** Deletes the committed offsets of deleted topics. */
   #forgetOffsetsOf(topics: ReadonlySet<string>): void {
     this.#runtime.writeEverywhere((machine) => ({
       records: machine.offsets.tombstonesOfTopics(topics),
@@ -180,12 +187,12 @@ export class GroupCoordinator {
     this.#runtime.close();
   }
 
-  /** What concerns share groups; null once this coordinator has shut down. */
+  /** The share group APIs, or null after shutdown. */
   get shares(): ShareGroups | null {
     return this.#isActive ? this.#shares : null;
   }
 
-  /** What concerns streams groups; null once this coordinator has shut down. */
+  /** The streams group APIs, or null after shutdown. */
   get streams(): StreamsGroups | null {
     return this.#isActive ? this.#streams : null;
   }
@@ -231,7 +238,7 @@ export class GroupCoordinator {
     return this.#write(
       this.partitionFor(request.groupId),
       (machine) => machine.membership.heartbeat(request),
-      // Nothing is known yet that could speak against this member.
+      // While the partition is loading, there is no reason yet to reject the member, so the heartbeat succeeds.
       (code) => ({ errorCode: code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ? ErrorCode.NONE : code }),
     );
   }
@@ -244,7 +251,7 @@ export class GroupCoordinator {
       (machine) => machine.membership.leave(groupId, members),
       (code) => {
         if (code !== ErrorCode.UNKNOWN_MEMBER_ID) return { errorCode: code, members: [] };
-        // There is no such group: no such members, then.
+        // The group does not exist. Report UNKNOWN_MEMBER_ID for each member rather than for the request.
         const unknown = members.map(({ memberId, groupInstanceId }) => ({
           memberId,
           groupInstanceId,
@@ -271,7 +278,7 @@ export class GroupCoordinator {
 
   // ── offsets ──
 
-  /** `topics`: those of the request that exist, with name and id. */
+  /** `topics` contains the request's topics that exist, with both name and id resolved. */
   commitOffsets(
     request: OffsetCommitRequest,
     topics: CommitTopics,
@@ -305,8 +312,9 @@ export class GroupCoordinator {
       const look = (machine: GroupMachine): FetchedOffsets => fetch(machine, 'committed');
       return answered<FetchedOffsets>((settle) => this.#runtime.read(partition, look, settle), failed);
     }
-    // Waits until what is on its way is committed, and shows that. In doubt a record goes along: only who still
-    // leads gets it committed. A coordinator that was frozen could otherwise show what others have overtaken.
+    // Use the write path, which waits for in-flight records to be committed and includes them in the result. If
+    // leadership is uncertain, also write a record, which only the real leader can commit. Otherwise a coordinator that
+    // was frozen could return offsets that its successor has already advanced.
     const operation = (machine: GroupMachine): GroupDecision<FetchedOffsets> => ({
       records: isCertain ? [] : [proofOfLeadership(query.groupId)],
       isReplayed: false,
@@ -315,7 +323,10 @@ export class GroupCoordinator {
     return answered<FetchedOffsets>((settle) => this.#runtime.write(partition, operation, settle), failed);
   }
 
-  /** `verificationGuard`: the transaction coordinator has confirmed the transaction; null when the log knows it. */
+  /**
+   * `verificationGuard` shows that the transaction coordinator has verified the transaction. It is null if the log
+   * already has the transaction open.
+   */
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,
     verificationGuard: VerificationGuard | null,
@@ -337,7 +348,7 @@ export class GroupCoordinator {
     );
   }
 
-  /** Ends a transaction in one partition of the offsets topic. Resolves to the log's error code. */
+  /** Writes a transaction marker to one partition of the offsets topic. Resolves to the error code of the append. */
   endTransaction(partition: number, marker: EndTransaction): Promise<number> {
     return new Promise((resolve) => this.#runtime.endTransaction(partition, marker, resolve));
   }
@@ -446,7 +457,10 @@ export function failedTxnOffsetCommit(
   };
 }
 
-/** Consumers before 3.9 know no "not available" here; and looking for the coordinator anew is what helps. */
+/**
+ * Consumers before 3.9 do not handle COORDINATOR_NOT_AVAILABLE in OffsetFetch. NOT_COORDINATOR makes them rediscover
+ * the coordinator and retry.
+ */
 function fetchErrorCode(code: number): number {
   switch (code) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:

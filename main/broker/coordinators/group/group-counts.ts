@@ -3,7 +3,7 @@
 import type { GroupMachine } from './group-machine.ts';
 
 export type GroupCounts = {
-  /** `consumer` → `Stable` → how many. */
+  /** Group counts by group type (such as `consumer`) and then by state (such as `Stable`). */
   readonly byTypeAndState: ReadonlyMap<string, ReadonlyMap<string, number>>;
   readonly offsetCount: number;
 };

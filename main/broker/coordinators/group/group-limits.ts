@@ -1,16 +1,19 @@
-// Settings that one group may set for itself, between the least and the most that the broker allows.
+// Settings that a group can override within the broker's minimum and maximum.
 
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 
 export type Limited = { readonly value: number; readonly least: number; readonly most: number };
 
-/** `name` → the broker's value with its limits, which stand under `min.` and `max.` of that name. */
+/** Returns a function that reads a broker setting together with its bounds, `min.<name>` and `max.<name>`. */
 export function limitedBy(number: (name: string) => number): (name: string) => Limited {
   return (name) => ({ value: number(name), least: number(`min.${name}`), most: number(`max.${name}`) });
 }
 
-/** What a group set under `prefix` and a name, kept within the limits; else the broker's value. */
+/**
+ * Returns a function that reads the group's override `<prefix>.<name>`, clamped to the bounds, or else the broker's
+ * value.
+ */
 export function withinLimits(
   image: MetadataImage,
   groupId: string,

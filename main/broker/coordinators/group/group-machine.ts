@@ -1,4 +1,4 @@
-// The state machine of one partition of `__consumer_offsets`: its groups and their committed offsets.
+// The state machine of one `__consumer_offsets` partition, which holds groups and their committed offsets.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { DescribeGroupsResponse } from '../../../wire/protocol/messages/describe-groups.ts';
@@ -52,7 +52,7 @@ export type ListedGroup = {
   readonly groupType: string;
 };
 
-/** With the tombstone of one of these its group is gone. */
+/** A tombstone for one of these record types removes the whole group. */
 const groupRecords: ReadonlySet<string> = new Set([
   'ConsumerGroupMetadata',
   'ShareGroupMetadata',
@@ -60,7 +60,7 @@ const groupRecords: ReadonlySet<string> = new Set([
 ]);
 
 const expiryKey = 'expiry';
-/** Without a group, DescribeGroups said "dead" before it had an error for it. */
+/** The first DescribeGroups version that returns GROUP_ID_NOT_FOUND. Older versions report a missing group as Dead. */
 const notFoundErrorFrom = 6;
 
 export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
@@ -170,7 +170,10 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     }
   }
 
-  /** The group that the record changes, made by the first one of it; null: there is nothing to change any more. */
+  /**
+   * Returns the group that the record applies to, creating it if necessary. Returns null if the record removed the
+   * group or is a tombstone for a group that does not exist.
+   */
   #changedBy<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
     record: ConsumerRecord | ShareRecord | StreamsRecord,
     offset: number,
@@ -190,12 +193,12 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     return group;
   }
 
-  /** What a record changed for those who watch; a load is no news. */
+  /** Journals the effects of a replayed record. Nothing is journaled while the partition is loading. */
   #tell(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;
     this.#context.ownership.applied(group, record);
     if (group instanceof ShareGroup) {
-      // Nothing is taken from anybody: with its target made, the group is done.
+      // Share groups have no revocation phase, so a rebalance is complete once the target assignment is written.
       if (record.name === 'ShareGroupTargetAssignmentMetadata') this.#settled(group, group.assignmentEpoch);
       else if (record.name === 'ShareGroupMetadata' && group.isEmpty) this.#settled(group, group.epoch);
       return;
@@ -215,13 +218,13 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
   }
 
-  /** Partitions of which a share group keeps state; of no other group any. */
+  /** Returns the partitions with initialized share state. The result is empty if the group is not a share group. */
   initializedSharePartitions(groupId: string): SharePartitions {
     const group = this.groups.get(groupId);
     return group instanceof ShareGroup ? toPartitions(group.topics.initialized) : new Map();
   }
 
-  /** Topics came, changed or went. */
+  /** Called when topics were created, changed or deleted. */
   onTopicsChanged(names: ReadonlySet<string>, hasNewTopics: boolean, version: number): void {
     if (hasNewTopics) this.#regexes.onNewTopics(version);
     for (const group of this.groups.values()) {
@@ -243,7 +246,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
       return;
     }
     if (this.groups.get(groupId) === null) {
-      // Offsets without a group: its consumers assign themselves.
+      // Offsets without a group come from consumers with manually assigned partitions. Create a simple group for them.
       this.groups.put(new ClassicGroup(groupId, null), offset);
     }
     const committed = {
@@ -298,7 +301,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     for (const group of this.groups.revertFrom(offset)) {
       if (group instanceof ClassicGroup) this.#rebalance.dissolve(group, ErrorCode.COORDINATOR_NOT_AVAILABLE);
       this.#context.changed(group.groupId);
-      // What was to take its place has had its members' deadlines.
+      // If a migration was rolled back, restart the timers of the restored group's members.
       const restored = this.groups.get(group.groupId);
       if (restored instanceof ClassicGroup) this.#rebalance.restored(restored);
       else if (restored instanceof ConsumerGroup) this.#consumerMembership.loaded(restored);
@@ -341,14 +344,15 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   #expire(group: Group): GroupDecision<null> {
-    // A share group stays until somebody deletes it: how far it has come is kept elsewhere.
+    // A share group never expires, because its progress is stored by the share coordinator rather than as committed
+    // offsets.
     if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return nothing;
     const { records, isAll } = this.offsets.expired(group);
     if (isAll && group.isEmpty) records.push(...this.#tombstonesOf(group));
     return { records, response: null, isAtomic: false };
   }
 
-  // ── groups as a whole ──
+  // ── group administration ──
 
   #tombstonesOf(group: Group): GroupCoordinatorRecord[] {
     return group instanceof ClassicGroup ? [groupTombstone(group.groupId)] : [...group.tombstones()];

@@ -1,6 +1,6 @@
-// Migration between group protocols without stopping members (KIP-848): a classic group becomes a consumer group when
-// the first such member joins, and a classic one again when the last of them leaves. Meanwhile classic members take
-// part in the consumer group: classic-in-consumer.ts.
+// Online migration between group protocols (KIP-848). A classic group is upgraded to a consumer group when the first
+// consumer-protocol member joins, and downgraded when the last one leaves. In between, classic members are served by
+// classic-in-consumer.ts.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -32,7 +32,7 @@ import type { GroupRebalance } from './group-rebalance.ts';
 import type { MetadataHashes } from './group-subscription.ts';
 import { subscriptionOf } from './group-subscription.ts';
 
-/** Version of a subscription or assignment, in front of it. */
+/** Size of the version prefix of a serialized subscription or assignment. */
 const versionBytes = 2;
 const assignmentVersionMax = 3;
 const rackIdFrom = 3;
@@ -57,7 +57,10 @@ export class GroupMigration {
 
   // ── classic → consumer ──
 
-  /** Makes the group that takes its place, with the records for both; throws when it has to stay as it is. */
+  /**
+   * Builds the consumer group that replaces a classic group, with the records that delete one and create the other.
+   * Throws if the group cannot be upgraded.
+   */
   upgrade(classic: ClassicGroup): { readonly group: ConsumerGroup; readonly records: GroupCoordinatorRecord[] } {
     const { groupId } = classic;
     const { groupConsumerMigrationPolicy, groupConsumerMaxSize } = this.#context.config;
@@ -99,7 +102,8 @@ export class GroupMigration {
     member: ClassicGroupMember,
     refuse: (why: string) => CoordinatorError,
   ): ConsumerGroupMember {
-    // Nobody has chosen a protocol before the first generation, and who has come since may not know the last one's.
+    // Fall back to the member's first protocol: none is selected before the first generation, and a member that joined
+    // since may not support the selected one.
     const metadata = member.metadata(classic.protocolName ?? '') ?? member.protocols[0]?.metadata ?? null;
     const assignment = readAssignment(member.assignment);
     const subscription = metadata === null ? null : readSubscription(metadata);
@@ -133,7 +137,10 @@ export class GroupMigration {
     };
   }
 
-  /** Whoever waits for the classic group's rebalance is told to come again: to the consumer group. */
+  /**
+   * Fails pending JoinGroup and SyncGroup requests with REBALANCE_IN_PROGRESS, so that the members rejoin the new
+   * consumer group.
+   */
   #release(classic: ClassicGroup): void {
     const errorCode = ErrorCode.REBALANCE_IN_PROGRESS;
     for (const member of [...classic.members.values()]) {
@@ -156,7 +163,7 @@ export class GroupMigration {
     );
   }
 
-  /** When a member of the classic protocol takes this static member's place. */
+  /** Whether the group can be downgraded when a classic-protocol member replaces the given static member. */
   mayDowngradeBy(group: ConsumerGroup, replaced: ConsumerGroupMember): boolean {
     const { groupConsumerMigrationPolicy, groupMaxSize } = this.#context.config;
     return (
@@ -167,7 +174,7 @@ export class GroupMigration {
     );
   }
 
-  /** Without the members that leave. The members that stay rebalance as in any classic group. */
+  /** Downgrades the group without the leaving members. The remaining members then go through a classic rebalance. */
   downgrade(group: ConsumerGroup, leaving: readonly ConsumerGroupMember[]): GroupDecision<null> {
     const { groupId } = group;
     const gone = new Set(leaving.map(({ memberId }) => memberId));
@@ -179,7 +186,7 @@ export class GroupMigration {
     return { ...decision, records: [...decision.records, ...records] };
   }
 
-  /** A static member of the classic protocol has taken the place of the last member of the new one. */
+  /** Downgrades the group after a static classic-protocol member has replaced the last consumer-protocol member. */
   downgradeFor(
     group: ConsumerGroup,
     replaced: ConsumerGroupMember,
@@ -189,7 +196,8 @@ export class GroupMigration {
   ): GroupDecision<null> & { readonly classic: ClassicGroup } {
     const members = [...group.members.values()].filter(({ memberId }) => memberId !== replaced.memberId);
     const classic = this.#classicGroup(group, [...members, joining]);
-    // What was decided until here is written too: the log tells the whole story, and ends with the classic group.
+    // The records in `before` move the replaced member's state to the joining member's id, so the tombstones must use
+    // that id too.
     const tombstones = group
       .tombstones()
       .map((record) =>
@@ -215,7 +223,8 @@ export class GroupMigration {
     groups.put(classic, nextOffset());
     for (const member of classic.members.values()) this.#rebalance.touch(classic, member);
     changed(group.groupId);
-    // The state is changed here, since the rebalance needs the group at once; failing takes it back.
+    // The in-memory state was updated directly, because the rebalance needs the classic group immediately. A failed
+    // write rolls it back.
     return { records: [...tombstones, record], response: null, isReplayed: false };
   }
 
@@ -251,7 +260,7 @@ export class GroupMigration {
     return classic;
   }
 
-  /** In the form of the embedded protocol of consumers, version in front. */
+  /** Serializes an assignment in the embedded consumer protocol, including the version prefix. */
   writeAssignment(target: Iterable<readonly [string, Iterable<number>]>, version: number): Buffer {
     const { byId } = this.#context.image().topics;
     const assignedPartitions: { topic: string; partitions: number[] }[] = [];
@@ -275,7 +284,7 @@ function targetOf({ assigned }: ConsumerGroupMember): TopicPartitions {
   return new Map([...assigned].map(([topicId, partitions]) => [topicId, new Set(partitions.keys())]));
 }
 
-/** Null when it can't be read. */
+/** Parses an embedded consumer protocol subscription. Returns null if it is malformed. */
 export function readSubscription(metadata: Buffer): ReadSubscription | null {
   try {
     const version = Math.min(versionOf(metadata), assignmentVersionMax);
@@ -292,7 +301,7 @@ export function readSubscription(metadata: Buffer): ReadSubscription | null {
 }
 
 function readAssignment(assignment: Buffer) {
-  // A member that has not been given anything yet.
+  // The member has not received an assignment yet.
   if (assignment.length === 0) return { assignedPartitions: [], userData: null };
   try {
     const version = Math.min(versionOf(assignment), assignmentVersionMax);
