@@ -42,7 +42,9 @@ export class Shell {
     const settings = new ShellSettings(join(app.getPath('userData'), 'shell.json'), homeId);
     this.#settings = settings;
     this.#windows = new AppWindows({
-      ...{ settings, homeId, preload: join(distDir, 'electron', 'preload.cjs') },
+      settings,
+      homeId,
+      preload: join(distDir, 'electron', 'preload.cjs'),
       onSessionEnd: () => this.#guard.quitUnattended(),
     });
     this.#watch = new ClusterWatch(engine.view());

@@ -55,7 +55,8 @@ test('without a network an update that fails leaves what was installed, and says
   const lockOf = (version: string, rest: object) =>
     JSON.stringify({
       ...about,
-      ...{ lockfileVersion: 3, requires: true },
+      lockfileVersion: 3,
+      requires: true,
       packages: {
         ...rest,
         'node_modules/a': { version, resolved: `${registry}a/-/a-${version}.tgz`, integrity: 'sha512-AAAA' },
@@ -73,7 +74,9 @@ test('without a network an update that fails leaves what was installed, and says
     encoding: 'utf8',
     env: {
       ...process.env,
-      ...{ npm_config_registry: registry, npm_config_fetch_retries: '0', npm_config_cache: join(root, 'cache') },
+      npm_config_registry: registry,
+      npm_config_fetch_retries: '0',
+      npm_config_cache: join(root, 'cache'),
     },
   });
   expect(status).not.toBe(0);

@@ -37,7 +37,9 @@ test('a file that fails outside of its tests is a failure, and one that passes i
 
 test('browser tests that failed, were flaky or were skipped are named, in nested suites too', () => {
   const spec = (title: string, status: string, ...results: object[]) => ({
-    ...{ file: 'a.spec.ts', line: 7, title },
+    file: 'a.spec.ts',
+    line: 7,
+    title,
     tests: [{ status, results }],
   });
   const inner = { specs: [spec('wavers', 'flaky', { error: { message: 'late' } }, {}), spec('rests', 'skipped')] };

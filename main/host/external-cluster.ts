@@ -210,7 +210,12 @@ export class ExternalCluster implements HostedCluster {
         ),
       'producers.presets': () => presetViews(),
       'producers.measurements': () => ({
-        ...{ isRunning: false, current: null, rounds: 0, waiting: [], results: [], problem: null },
+        isRunning: false,
+        current: null,
+        rounds: 0,
+        waiting: [],
+        results: [],
+        problem: null,
       }),
     };
   }

@@ -199,7 +199,9 @@ export class FixtureData {
         const candidate = one.replicas.find(({ brokerId }) => !this.#world.isOffline(brokerId));
         const lastEndOffset = Math.max(...one.replicas.map(({ leo }) => Math.floor(leo)));
         return {
-          ...{ partition: one.partition, lastEndOffset, brokerId: candidate?.brokerId ?? null },
+          partition: one.partition,
+          lastEndOffset,
+          brokerId: candidate?.brokerId ?? null,
           logEndOffset: candidate === undefined ? null : Math.floor(candidate.leo),
         };
       });

@@ -174,7 +174,9 @@ export class Actions {
       const others = answer.refused.length === 1 ? '' : ` and ${answer.refused.length - 1} more`;
       const { code, message } = first;
       this.#notices.refused(`Topic ${first.topic}${others} could not be deleted`, {
-        ...{ code, message: message ?? code, advice: null },
+        code,
+        message: message ?? code,
+        advice: null,
       });
     }
   }

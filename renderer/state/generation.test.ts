@@ -3,8 +3,11 @@ import type { Bridge } from '../../main/contract/contract.ts';
 import { Generations, type GenerationChoices } from './generation.svelte.ts';
 
 const plan: GenerationChoices['plan'] = {
-  ...{ value: { kind: 'template', template: 'x' }, key: { kind: 'none' } },
-  ...{ keyCount: 1, skew: 'even', seed: '1' },
+  value: { kind: 'template', template: 'x' },
+  key: { kind: 'none' },
+  keyCount: 1,
+  skew: 'even',
+  seed: '1',
 };
 type Input = { readonly from: number; readonly count: number; readonly atLeastMs: number };
 

@@ -5,7 +5,10 @@ import { inheritedOf } from './config-source.ts';
 const own = { name: 'retention.ms', value: '86400000', source: 'topic' } as const;
 const config: ConfigView = {
   ...own,
-  ...{ kind: 'long', readOnly: false, sensitive: false, documentation: null },
+  kind: 'long',
+  readOnly: false,
+  sensitive: false,
+  documentation: null,
   synonyms: [own, { name: 'log.retention.hours', value: '168', source: 'default' }],
 };
 

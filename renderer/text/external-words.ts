@@ -50,27 +50,32 @@ export const mechanismWords: Readonly<Record<ExternalSettings['mechanism'], Mech
   'SCRAM-SHA-512': {
     label: 'SCRAM-SHA-512',
     meaning: 'The password itself is never sent.',
-    ...{ user: 'User', secret: 'Password' },
+    user: 'User',
+    secret: 'Password',
   },
   'SCRAM-SHA-256': {
     label: 'SCRAM-SHA-256',
     meaning: 'The password itself is never sent.',
-    ...{ user: 'User', secret: 'Password' },
+    user: 'User',
+    secret: 'Password',
   },
   PLAIN: {
     label: 'PLAIN',
     meaning: 'Also Confluent Cloud’s API keys, and connection strings of Azure Event Hubs.',
-    ...{ user: 'User', secret: 'Password' },
+    user: 'User',
+    secret: 'Password',
   },
   OAUTHBEARER: {
     label: 'OAUTHBEARER',
     meaning: 'A token from an OAuth server by client credentials, or one that you have.',
-    ...{ user: 'Client id', secret: 'Client secret' },
+    user: 'Client id',
+    secret: 'Client secret',
   },
   AWS_MSK_IAM: {
     label: 'AWS IAM',
     meaning: 'Amazon MSK. The secret key signs the login and is never sent.',
-    ...{ user: 'Access key id', secret: 'Secret access key' },
+    user: 'Access key id',
+    secret: 'Secret access key',
   },
 };
 

@@ -7,7 +7,8 @@ import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
 const order = JSON.stringify({
-  ...{ type: 'record', name: 'Order' },
+  type: 'record',
+  name: 'Order',
   fields: [
     { name: 'id', type: 'long', doc: 'Never used twice' },
     { name: 'note', type: ['null', 'string'], default: null },

@@ -68,7 +68,10 @@ async function runOnce(random: Random): Promise<number> {
   let spoilt: Damage | null = null;
   const errors: unknown[] = [];
   const group = new RaftGroup({
-    ...{ seed: random.below(1e9), voterCount: 1, config, isContinued: true },
+    seed: random.below(1e9),
+    voterCount: 1,
+    config,
+    isContinued: true,
     prepareDisk: (disk) => {
       put(disk, files);
       spoilt = damage(disk, root, random);

@@ -228,7 +228,10 @@ test('a run whose end goes wrong leaves no process of a person’s program', asy
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
   // The program does nothing, and its check says that it has done everything: until the run is to be settled.
   const file = {
-    ...{ name: 'found', title: 'A check that fails', teaches: 'Nothing.', story: 'Nothing.' },
+    name: 'found',
+    title: 'A check that fails',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
     topics: { orders: {} },
     programs: {
       service: {
@@ -241,7 +244,9 @@ test('a run whose end goes wrong leaves no process of a person’s program', asy
   };
   const { verdict } = await runDrillOnFreshCluster({
     plan: planDrill(JSON.stringify(file), 'the drill'),
-    ...{ seed: 1, dataDir: join(folder, 'data'), brokerScript },
+    seed: 1,
+    dataDir: join(folder, 'data'),
+    brokerScript,
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check ended with exit code 1');
@@ -283,9 +288,13 @@ test('on a cluster that people use a drill replaces its own topics, and nobody e
   await producer.send({ topic: 'drill-payments', messages: [{ value: 'a payment of ours' }] });
   await producer.disconnect();
   const file = {
-    ...{ name: 'short', title: 'Short', teaches: 'Nothing.', story: 'Nothing.' },
+    name: 'short',
+    title: 'Short',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
     topics: { payments: { replicationFactor: 1 }, orders: { replicationFactor: 1 } },
-    ...{ cluster: { brokers: 1 }, producers: { shop: { topic: 'orders' } } },
+    cluster: { brokers: 1 },
+    producers: { shop: { topic: 'orders' } },
     steps: [{ wait: { acknowledged: { by: 'shop', more: 20 } } }],
   };
   const path = join(directory(), 'short.yaml');
@@ -317,8 +326,13 @@ test.each([
     const path = join(directory(), 'short.yaml');
     const single = { replicationFactor: 1 };
     const file = {
-      ...{ name: 'short', title: 'Short', teaches: 'Nothing.', story: 'Nothing.', cluster: { brokers: 1 } },
-      ...{ topics: { orders: single, unused: single }, producers: { shop: { topic: 'orders' } } },
+      name: 'short',
+      title: 'Short',
+      teaches: 'Nothing.',
+      story: 'Nothing.',
+      cluster: { brokers: 1 },
+      topics: { orders: single, unused: single },
+      producers: { shop: { topic: 'orders' } },
       groups: { billing: { topic: 'orders' } },
       steps: [{ wait: { consumed: { by: 'billing', more: 50 } } }],
     };
@@ -345,7 +359,10 @@ test.each([
     writeFileSync(
       path,
       JSON.stringify({
-        ...{ ...file, topics: { payments: single }, producers: { shop: { topic: 'payments' } }, groups: {} },
+        ...file,
+        topics: { payments: single },
+        producers: { shop: { topic: 'payments' } },
+        groups: {},
         steps: [{ wait: { acknowledged: { by: 'shop', more: 5 } } }],
       }),
     );
@@ -372,8 +389,12 @@ test('on a cluster that people use a drill leaves their faults, stopped brokers 
   await setQuota(client, 'shop', 900_000);
   const path = join(directory(), 'short.yaml');
   const file = {
-    ...{ name: 'short', title: 'Short', teaches: 'Nothing.', story: 'Nothing.' },
-    ...{ topics: { orders: {} }, producers: { shop: { topic: 'orders' } } },
+    name: 'short',
+    title: 'Short',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
+    topics: { orders: {} },
+    producers: { shop: { topic: 'orders' } },
     steps: [
       { slowDisk: { of: 'leader of orders-0', by: '2ms' } },
       { quota: { of: 'shop', bytesPerSecond: 800_000 } },
@@ -407,7 +428,11 @@ test('the start after an app that was killed in a drill sets its quotas back, bu
   await setQuota(first.client, 'shop', 900_000);
   const ids = ['shop', 'support', 'billing'];
   const source = JSON.stringify({
-    ...{ name: 'long', title: 'Long', teaches: 'Nothing.', story: 'Nothing.', cluster: { brokers: 1 } },
+    name: 'long',
+    title: 'Long',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
+    cluster: { brokers: 1 },
     topics: { orders: { replicationFactor: 1 } },
     producers: Object.fromEntries(ids.map((id) => [id, { topic: 'orders' }])),
     steps: [...ids.map((of) => ({ quota: { of, bytesPerSecond: 8000 } })), { wait: '60s' }],

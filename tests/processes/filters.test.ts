@@ -27,16 +27,17 @@ test('the app answers while a filter takes its time over each message', async ()
   const page = await ContractClient.connect(cluster.ready.uiUrl ?? '');
   const expression = Array.from({ length: words }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
   const read = {
-    ...{
-      topic: 'heavy',
-      until: [],
-      isolation: 'read_uncommitted' as const,
-      limit: 100,
-      scanMax: 1000,
-      waitMs: 0,
-      text: '',
-    },
-    ...{ positions: [{ partition: 0, offset: 0 }], expression, control: false, previewBytes: 100 },
+    topic: 'heavy',
+    until: [],
+    isolation: 'read_uncommitted' as const,
+    limit: 100,
+    scanMax: 1000,
+    waitMs: 0,
+    text: '',
+    positions: [{ partition: 0, offset: 0 }],
+    expression,
+    control: false,
+    previewBytes: 100,
   };
   let isOver = false;
   const searched = page.request('messages.read', read).finally(() => (isOver = true));

@@ -74,7 +74,10 @@ test('any record is the same after a file, after “Produce again” and after �
     firstTold: 1,
   });
   expect(answer).toEqual({
-    ...{ written: records.length, refused: 0, unconfirmed: 0, refusal: null },
+    written: records.length,
+    refused: 0,
+    unconfirmed: 0,
+    refusal: null,
     told: [{ index: 0, result: { partition: 0, offset: 0 } }],
   });
   expect((await read(imported)).map(plainly)).toEqual(same);

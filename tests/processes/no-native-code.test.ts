@@ -48,7 +48,8 @@ test.each(codecs)('records for a topic that keeps %s are written and read, from 
   expect(made.topics[0]?.errorCode).toBe(0);
   for (let batch = 0; batch < batchCount; batch++) {
     const rows = Array.from({ length: recordCount }, (_, index) => ({
-      ...{ key: null, timestamp: 1_767_225_600_000 },
+      key: null,
+      timestamp: 1_767_225_600_000,
       value: Buffer.from(valueOf(batch, index)),
     }));
     const records = buildBatch({ compression: codecs[batch % codecs.length] ?? 'none' }, rows);

@@ -69,8 +69,14 @@ beforeAll(async () => {
   connected = await ExternalCluster.open({
     runtime: nodeRuntime(),
     settings: {
-      ...{ bootstrap, protocol: 'PLAINTEXT', mechanism: 'PLAIN', user: '', authority: null, certificate: null },
-      ...{ environment: 'test', readOnly: false },
+      bootstrap,
+      protocol: 'PLAINTEXT',
+      mechanism: 'PLAIN',
+      user: '',
+      authority: null,
+      certificate: null,
+      environment: 'test',
+      readOnly: false,
     },
     secrets: { password: null, privateKey: null },
     path: directory.path,

@@ -52,7 +52,10 @@ async function askAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: W
 
 /** 50 MB of records. */
 const records = {
-  ...{ replicaId: -1, maxWaitMs: 500, minBytes: 1, maxBytes: 50 * mebibyte },
+  replicaId: -1,
+  maxWaitMs: 500,
+  minBytes: 1,
+  maxBytes: 50 * mebibyte,
   topics: [{ topic: 'heavy', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 50 * mebibyte }] }],
 };
 

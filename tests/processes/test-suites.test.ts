@@ -91,7 +91,8 @@ test('the line names versions and the supervisor; topics are there when it comes
   await admin.disconnect();
   const shape = topics.map(({ name, partitions }) => [name, partitions.length, partitions[0]?.replicas.length]);
   expect(Object.fromEntries(shape.map(([name, ...rest]) => [name, rest]))).toEqual({
-    ...{ orders: [4, 1], plain: [1, 3] },
+    orders: [4, 1],
+    plain: [1, 3],
     __consumer_offsets: [50, 3],
   });
   expect(topics.every(({ partitions }) => partitions.every(({ leader }) => leader > 0))).toBe(true);

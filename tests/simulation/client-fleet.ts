@@ -305,8 +305,13 @@ export class ClientFleet {
     const start = (name: string): void => {
       const client = this.#client(name);
       const options = {
-        ...{ transactionalId: 'copier', group: copiersGroupName, input: topics[0], output: copiesTopic, version },
-        ...{ transactionTimeoutMs: random.below(3) === 0 ? 1500 : 20_000, pauseMs: 60 + random.below(100) },
+        transactionalId: 'copier',
+        group: copiersGroupName,
+        input: topics[0],
+        output: copiesTopic,
+        version,
+        transactionTimeoutMs: random.below(3) === 0 ? 1500 : 20_000,
+        pauseMs: 60 + random.below(100),
       } as const;
       const copier = new Copier(client, options, history);
       this.#copierClients.push(client);

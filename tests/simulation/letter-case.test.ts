@@ -30,8 +30,13 @@ class CaseBlindCluster {
   constructor() {
     const none = (): void => undefined;
     this.#brokers = new SimulatedBrokers({
-      ...{ world: this.#world, brokerCount: 3, properties: {} },
-      ...{ onTelemetry: none, onRegistered: none, onStart: none, note: none },
+      world: this.#world,
+      brokerCount: 3,
+      properties: {},
+      onTelemetry: none,
+      onRegistered: none,
+      onStart: none,
+      note: none,
       onBrokenBroker: (id, error) => this.troubles.push(`broker ${id}: ${String(error)}`),
     });
     for (const id of this.#brokers.ids) this.#world.disk(id).ignoresCase = true;

@@ -73,8 +73,19 @@ function* seedsIn(text: string): Generator<number> {
 async function runMany(seeds: Iterable<number>): Promise<number> {
   const startMs = performance.now();
   const totals = {
-    ...{ seeds: 0, acknowledged: 0, read: 0, commits: 0, faults: 0, events: 0, virtualMs: 0, batches: 0 },
-    ...{ transactions: 0, noDiskLeft: 0, givenUp: 0, toUnclean: 0, seedsWithLoss: 0 },
+    seeds: 0,
+    acknowledged: 0,
+    read: 0,
+    commits: 0,
+    faults: 0,
+    events: 0,
+    virtualMs: 0,
+    batches: 0,
+    transactions: 0,
+    noDiskLeft: 0,
+    givenUp: 0,
+    toUnclean: 0,
+    seedsWithLoss: 0,
   };
   const failed: number[] = [];
   for (const seed of seeds) {

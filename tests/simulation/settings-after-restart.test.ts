@@ -22,8 +22,13 @@ it('settings of topics hold after a restart, also where a broker has many partit
   const world = new SimulatedWorld({ seed: 18, onFailure: (failure) => brokers.ended(failure) });
   const none = (): void => undefined;
   const brokers: SimulatedBrokers = new SimulatedBrokers({
-    ...{ world, brokerCount: 1, properties: {} },
-    ...{ onTelemetry: none, onRegistered: none, onStart: none, note: none },
+    world,
+    brokerCount: 1,
+    properties: {},
+    onTelemetry: none,
+    onRegistered: none,
+    onStart: none,
+    note: none,
     onBrokenBroker: (id, error) => troubles.push(`broker ${id}: ${String(error)}`),
   });
   const { clock, network, random } = world.runtimeFor(clientNode);

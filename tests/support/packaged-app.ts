@@ -102,7 +102,8 @@ function runBuilder(options: readonly string[], env: Readonly<Record<string, str
   const args = [join(root, 'build/releasing/package.mjs'), '--built', ...options];
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, args, {
-      ...{ cwd: root, env: { ...process.env, ...env } },
+      cwd: root,
+      env: { ...process.env, ...env },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     let log = '';

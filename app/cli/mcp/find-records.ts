@@ -31,10 +31,18 @@ export async function findRecords(
   const endMs = nowMs() + searchMsMax;
   for (;;) {
     const found = await handlers['messages.read']({
-      ...{ topic, isolation, positions: [...positions], until: [], scanMax, waitMs: 0, text: '', expression },
+      topic,
+      isolation,
+      positions: [...positions],
+      until: [],
+      scanMax,
+      waitMs: 0,
+      text: '',
+      expression,
       // The positions of the newest lead to more than were asked for, from the older ones on.
       limit: isSearch ? count - messages.length : messagesLimitMax,
-      ...{ control: false, previewBytes },
+      control: false,
+      previewBytes,
     });
     messages.push(...found.messages);
     scanned += found.scanned;

@@ -45,8 +45,10 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
     // One unknown resource type fails every resource in the request.
     if (request.resources.some(({ resourceType }) => !describedTypes.has(resourceType))) {
       const refused = request.resources.map(({ resourceType, resourceName }) => ({
-        ...{ resourceType, resourceName },
-        ...{ errorCode: ErrorCode.INVALID_REQUEST, errorMessage: malformed },
+        resourceType,
+        resourceName,
+        errorCode: ErrorCode.INVALID_REQUEST,
+        errorMessage: malformed,
       }));
       return { results: refused };
     }

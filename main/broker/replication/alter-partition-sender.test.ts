@@ -19,8 +19,13 @@ test('thousands of changes reach the controller in several requests, one after a
         const partitions = topics.flatMap((topic) => topic.partitions);
         asked.push(partitions.map(({ partitionIndex }) => partitionIndex));
         const answers = partitions.map(({ partitionIndex, leaderEpoch }) => ({
-          ...{ partitionIndex, errorCode: ErrorCode.NONE, leaderId: 1, leaderEpoch },
-          ...{ isr: [1, 2], leaderRecoveryState: 0, partitionEpoch: 2 },
+          partitionIndex,
+          errorCode: ErrorCode.NONE,
+          leaderId: 1,
+          leaderEpoch,
+          isr: [1, 2],
+          leaderRecoveryState: 0,
+          partitionEpoch: 2,
         }));
         const answer = { throttleTimeMs: 0, errorCode: ErrorCode.NONE, topics: [{ topicId, partitions: answers }] };
         return Promise.resolve(answer);

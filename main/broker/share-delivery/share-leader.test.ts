@@ -19,7 +19,9 @@ const asked = { topicId: testTopicId, partition: 0 };
 const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
 const agreeable: ShareStateStore = {
-  ...{ initialize: never, delete: never, readSummary: never },
+  initialize: never,
+  delete: never,
+  readSummary: never,
   read: () =>
     Promise.resolve({
       results: [{ topicId: testTopicId, partitions: [{ ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] }] }],

@@ -16,17 +16,29 @@ it('nobody is told that a record is accepted once another object may have read t
   const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
   const stored = { ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] };
   const state: ShareStateStore = {
-    ...{ initialize: never, delete: never, readSummary: never },
+    initialize: never,
+    delete: never,
+    readSummary: never,
     read: () => Promise.resolve({ results: [{ topicId, partitions: [stored] }] }),
     write: () => new Promise((resolve) => answers.push(resolve)),
   };
   const share = new SharePartition({
-    ...{ groupId: 'workers', topicId, topic: 'jobs', partition: 0, leaderEpoch: toLeaderEpoch(0) },
+    groupId: 'workers',
+    topicId,
+    topic: 'jobs',
+    partition: 0,
+    leaderEpoch: toLeaderEpoch(0),
     clock: new SimulatedWorld({ seed: 1 }).runtimeFor(1).clock,
     state,
     settings: () => ({
-      ...{ sessionTimeoutMs: 1000, heartbeatIntervalMs: 100, assignmentIntervalMs: 0, recordLockDurationMs: 1000 },
-      ...{ deliveryCountLimit: 5, partitionMaxRecordLocks: 100, isRenewAllowed: true, isReadCommitted: false },
+      sessionTimeoutMs: 1000,
+      heartbeatIntervalMs: 100,
+      assignmentIntervalMs: 0,
+      recordLockDurationMs: 1000,
+      deliveryCountLimit: 5,
+      partitionMaxRecordLocks: 100,
+      isRenewAllowed: true,
+      isReadCommitted: false,
       autoOffsetReset: 'earliest',
     }),
     firstOffset: () => Promise.resolve(0),

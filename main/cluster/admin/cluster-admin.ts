@@ -59,7 +59,9 @@ export class ClusterAdmin {
     const refused = answer.responses
       .filter(({ errorCode }) => errorCode !== ErrorCode.NONE)
       .map(({ name, errorCode, errorMessage: message }) => ({
-        ...{ topic: name ?? '', code: errorName(errorCode), message },
+        topic: name ?? '',
+        code: errorName(errorCode),
+        message,
       }));
     return { refused };
   }

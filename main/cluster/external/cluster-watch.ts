@@ -275,7 +275,9 @@ export class ClusterWatch {
         { id, host, port, rack, controllerPort: null, metricsPort: null, logDir: null, lastSeenWallMs },
         {
           process: now === undefined ? 'absent' : isSilent ? 'unreachable' : 'running',
-          ...{ pid: null, startedWallMs: null, problem: null },
+          pid: null,
+          startedWallMs: null,
+          problem: null,
         },
       );
     }
@@ -298,7 +300,8 @@ function securedView(settings: ExternalSettings): SecuredView | null {
 }
 
 const loginOf = ({ login, user, token, cloud }: RegistrySettings): NonNullable<ClusterView['schemaRegistryLogin']> => ({
-  ...{ login, user },
+  login,
+  user,
   ...(token === undefined ? {} : { token }),
   ...(cloud === undefined ? {} : { cloud }),
 });

@@ -44,7 +44,7 @@ function contextOf(tls: ClientTls): SecureContext {
       ca: tls.trusted ?? platformAuthorities(),
       ...(tls.certificateChain === null ? {} : { cert: tls.certificateChain }),
       ...(tls.privateKey === null ? {} : { key: tls.privateKey }),
-      ...{ allowPartialTrustChain: true },
+      allowPartialTrustChain: true,
       minVersion: 'TLSv1.2',
     });
     contexts.set(tls, context);

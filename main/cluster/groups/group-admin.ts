@@ -41,7 +41,10 @@ export class GroupAdmin {
     this.#clock = clock;
     this.#coordinator = new GroupCoordinator(client, clock);
     this.#undo = new OffsetUndo({
-      ...{ client, clock, memory, coordinator: this.#coordinator },
+      client,
+      clock,
+      memory,
+      coordinator: this.#coordinator,
       membersOf: async (groupId) => (await this.#describe(groupId)).members.length,
     });
   }

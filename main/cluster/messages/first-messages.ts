@@ -23,8 +23,17 @@ export async function firstMessages(
       clock,
       async () => {
         const { messages, atEnd } = await reader.read({
-          ...{ topic, positions: [{ partition, offset: 0 }], until: [], isolation: 'read_uncommitted' },
-          ...{ limit: 1, scanMax: 1000, waitMs: 0, text: '', expression: '', control: false, previewBytes: 1024 },
+          topic,
+          positions: [{ partition, offset: 0 }],
+          until: [],
+          isolation: 'read_uncommitted',
+          limit: 1,
+          scanMax: 1000,
+          waitMs: 0,
+          text: '',
+          expression: '',
+          control: false,
+          previewBytes: 1024,
         });
         if (messages.length > 0 || atEnd) found = messages;
         return found !== null;

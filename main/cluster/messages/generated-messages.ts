@@ -45,7 +45,9 @@ export class GeneratedMessages {
         break;
       }
       const records = made.map(({ key, value }) => ({
-        ...{ partition: null, headers: [], timestamp: null },
+        partition: null,
+        headers: [],
+        timestamp: null,
         key: key && Buffer.from(key),
         value: Buffer.from(value),
       }));

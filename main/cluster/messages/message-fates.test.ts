@@ -48,8 +48,14 @@ async function clusterWithClosedDoor(seed: number) {
 }
 
 const one: InputOf<'messages.produce'> = {
-  ...{ topic, partition: 0, key: null, value: base64Of(Buffer.from('a')), headers: [] },
-  ...{ compression: 'none', acks: -1, count: 1 },
+  topic,
+  partition: 0,
+  key: null,
+  value: base64Of(Buffer.from('a')),
+  headers: [],
+  compression: 'none',
+  acks: -1,
+  count: 1,
 };
 
 function packed(...values: string[]): string {
@@ -98,8 +104,12 @@ test('a copy says of records whose leader is away that they could not be read, n
   const { world, door, client, messages } = await clusterWithClosedDoor(3);
   await world.settle(Promise.resolve(messages['messages.produce'](one)));
   const copy = {
-    ...{ topic, target: topic, places: [{ partition: 0, offset: 0 }] },
-    ...{ samePartition: true, sameTimestamp: true, origin: false },
+    topic,
+    target: topic,
+    places: [{ partition: 0, offset: 0 }],
+    samePartition: true,
+    sameTimestamp: true,
+    origin: false,
   };
   door.isClosed = true;
   client.noteSilent(leader, true);

@@ -7,7 +7,11 @@ import { RecordJudge } from './record-judge.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
 const question = {
-  ...{ topic: 'orders', text: 'a', expression: '', decoders: undefined, wantedMax: 1 },
+  topic: 'orders',
+  text: 'a',
+  expression: '',
+  decoders: undefined,
+  wantedMax: 1,
   pieces: [{ partition: 0, fromOffset: 0, records }],
 };
 

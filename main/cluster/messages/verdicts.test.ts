@@ -11,7 +11,13 @@ const records = Buffer.from(
   ),
 );
 const question: JudgeQuestion = {
-  ...{ id: 1, topic: 'orders', text: '', expression: 'value == "a"', decoders: undefined, wantedMax: 100, turnMs: 50 },
+  id: 1,
+  topic: 'orders',
+  text: '',
+  expression: 'value == "a"',
+  decoders: undefined,
+  wantedMax: 100,
+  turnMs: 50,
   pieces: [
     { partition: 0, fromOffset: 11, records },
     { partition: 1, fromOffset: 10, records },

@@ -11,8 +11,14 @@ const stored: Topology = {
   host: '127.0.0.1',
   brokers: [
     {
-      ...{ id: 4, port: 19095, controllerPort: 19195, metricsPort: 19245, rack: 'a', isObserver: true },
-      ...{ securedPort: 19145, externalPort: 20095 },
+      id: 4,
+      port: 19095,
+      controllerPort: 19195,
+      metricsPort: 19245,
+      rack: 'a',
+      isObserver: true,
+      securedPort: 19145,
+      externalPort: 20095,
     },
   ],
   configs: {},
@@ -31,8 +37,14 @@ test('another first port moves every listener of a cluster; without one they sta
   expect(await placed(undefined)).toEqual(stored.brokers);
   expect(await placed(21_000)).toEqual([
     {
-      ...{ id: 4, port: 21_003, controllerPort: 21_103, metricsPort: 21_153, rack: 'a', isObserver: true },
-      ...{ securedPort: 21_053, externalPort: 22_003 },
+      id: 4,
+      port: 21_003,
+      controllerPort: 21_103,
+      metricsPort: 21_153,
+      rack: 'a',
+      isObserver: true,
+      securedPort: 21_053,
+      externalPort: 22_003,
     },
   ]);
 });

@@ -69,7 +69,10 @@ export async function placeFurther(
   if (areInRow && (await areFree(network, place))) return place;
   const [port = 0, controllerPort = 0, metricsPort = 0, securedPort = 0, externalPort = 0] = await free.take(5);
   return {
-    ...{ ...place, port, controllerPort, metricsPort },
+    ...place,
+    port,
+    controllerPort,
+    metricsPort,
     ...(secured === undefined ? {} : { securedPort }),
     ...(advertise === undefined ? {} : { externalPort }),
   };

@@ -48,7 +48,9 @@ export async function electionLosses(
   );
   return candidates
     .map(({ partition, brokerId }) => ({
-      ...{ partition, brokerId, logEndOffset: ends.get(partition) ?? null },
+      partition,
+      brokerId,
+      logEndOffset: ends.get(partition) ?? null,
       lastEndOffset: lastEndOf(topic, partition),
     }))
     .toSorted((a, b) => a.partition - b.partition);

@@ -247,7 +247,11 @@ test('deltas are numbered, hold only what changed, and together with a snapshot 
 test('of very many moving partitions the screens are told less often, and in the end of all', () => {
   const count = 2_000;
   const partitions = Array.from({ length: count }, (_, partition) => ({
-    ...{ leader: 1, leaderEpoch: 3, partitionEpoch: 7, replicas: [1, 2], inSyncReplicas: [1, 2] },
+    leader: 1,
+    leaderEpoch: 3,
+    partitionEpoch: 7,
+    replicas: [1, 2],
+    inSyncReplicas: [1, 2],
     partition,
   }));
   const replicas = (logEndOffset: number) =>

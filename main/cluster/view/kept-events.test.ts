@@ -3,7 +3,12 @@ import { eventsMax, type JournalEvent } from '../../contract/views.ts';
 import { KeptEvents } from './kept-events.ts';
 
 const ready = (sequence: number): JournalEvent => ({
-  ...{ id: `supervisor:${sequence}`, source: 'supervisor', sequence, wallMs: 0, monotonicMs: 0, cause: null },
+  id: `supervisor:${sequence}`,
+  source: 'supervisor',
+  sequence,
+  wallMs: 0,
+  monotonicMs: 0,
+  cause: null,
   entry: { kind: 'cluster.ready', readyMs: 1 },
 });
 

@@ -136,7 +136,8 @@ test('a registry’s secrets are in no list and no export, and go only where the
 
   const change = async (changed: Partial<RegistrySettings>) =>
     handlers['workspaces.update']({
-      ...{ id, name: 'theirs' },
+      id,
+      name: 'theirs',
       settings: { ...settings, registry: { ...settings.registry, ...changed } },
     });
   await change({ url: 'https://two.example/' });

@@ -80,7 +80,10 @@ export class RegistryClient {
 
   #send(url: URL, method: Method, body: Json | undefined, authorization: string | null): Promise<HttpAnswer> {
     return sendHttp({
-      ...{ url, method, connections: this.#connections, bytesMax: answerBytesMax },
+      url,
+      method,
+      connections: this.#connections,
+      bytesMax: answerBytesMax,
       timeoutMs: method === 'GET' ? timeoutMs : changeTimeoutMs,
       headers: {
         accept: `${mediaType}, application/json`,

@@ -34,7 +34,9 @@ export function placeOf(access: RegistryAccess): RegistryPlace {
       : clientTls({ ...settings.tls, privateKey: secrets.registryKey ?? null });
   const { logicalCluster = '', identityPool = '' } = settings.cloud ?? {};
   return {
-    ...{ urls, tls, authorization: authorizationOf(access, tls) },
+    urls,
+    tls,
+    authorization: authorizationOf(access, tls),
     headers: {
       ...(logicalCluster === '' ? {} : { 'target-sr-cluster': logicalCluster }),
       ...(identityPool === '' ? {} : { 'confluent-identity-pool-id': identityPool }),

@@ -64,8 +64,9 @@ export function accessTo(
   secrets: Partial<ConnectionSecrets> = {},
 ): RegistryAccess {
   return {
-    settings: { ...{ url, login: 'basic', user: 'eve', readOnly: false }, ...settings },
+    settings: { url, login: 'basic', user: 'eve', readOnly: false, ...settings },
     secrets: { password: null, privateKey: null, registryPassword: 'se:cret', ...secrets },
-    ...{ clusterTls: null, clock: nodeClock() },
+    clusterTls: null,
+    clock: nodeClock(),
   };
 }

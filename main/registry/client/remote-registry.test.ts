@@ -129,7 +129,10 @@ test('the latest version of a subject comes with what is needed to write by it',
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   await handlers['schemas.register'](sent('orders-value', avro(id, { ...note, default: '' })));
   expect(await handlers['schemas.forWriting']({ subject: 'orders-value' })).toMatchObject({
-    ...{ id: 2, version: 2, kind: 'AVRO', guid: expect.stringMatching(/^[\da-f-]{36}$/) },
+    id: 2,
+    version: 2,
+    kind: 'AVRO',
+    guid: expect.stringMatching(/^[\da-f-]{36}$/),
     fields: [
       { name: 'id', text: 'long' },
       { name: 'note', text: 'string, default ""' },

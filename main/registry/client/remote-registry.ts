@@ -149,14 +149,13 @@ export class RemoteRegistry {
       const parsed = await this.#parsed(subject, schema).catch(unlessInvalid);
       const isSameKind = before !== null && parsed !== null && before.type === parsed.type;
       views.push({
-        ...{
-          version: schema.version ?? 0,
-          id: schema.id ?? 0,
-          kind: schema.kind,
-          text: readable(schema, parsed),
-          usedBy,
-        },
-        ...{ references: schema.references, registeredMs: schema.registeredMs },
+        version: schema.version ?? 0,
+        id: schema.id ?? 0,
+        kind: schema.kind,
+        text: readable(schema, parsed),
+        usedBy,
+        references: schema.references,
+        registeredMs: schema.registeredMs,
         changes: isSameKind && before && parsed ? changesBetween(before.outline(), parsed.outline()) : [],
       });
       before = parsed;

@@ -23,7 +23,8 @@ export function remoteSchema(value: Json): RemoteSchema | null {
   const { subject, version, id, guid, schema: text, schemaType, references, ts } = value;
   const kind = schemaType === 'PROTOBUF' || schemaType === 'JSON' ? schemaType : 'AVRO';
   return {
-    ...{ kind, text },
+    kind,
+    text,
     subject: typeof subject === 'string' ? subject : null,
     version: numberOf(version),
     id: numberOf(id),

@@ -230,7 +230,11 @@ describe('losses that Kafka itself gives up (KIP-966)', () => {
   const events = [sent(0), acknowledged(0, 0)];
   const fact = (atMs: number, leader: number, isUnclean: boolean, ...inSyncReplicas: number[]) => ({
     ...orders,
-    ...{ atMs, leader, isUnclean, inSyncReplicas, replicas: [1, 2, 3] },
+    atMs,
+    leader,
+    isUnclean,
+    inSyncReplicas,
+    replicas: [1, 2, 3],
   });
   const end = (atMs: number, broker: number) => ({ atMs, broker });
   const diskLosses = [end(5, 1)];

@@ -18,34 +18,74 @@ const copies = (partition = 0) => ({ topic: 'copies', partition });
 const orders = { topic: 'orders', partition: 0 };
 
 const stored = (offset: number, number: number, producer = 'copier'): StoredRecord => ({
-  ...{ offset, number, producer, leaderEpoch: 0 },
+  offset,
+  number,
+  producer,
+  leaderEpoch: 0,
 });
 const copy = (number: number, offset: number, partition = 0): TransactionRecord => ({
-  ...{ producer: 'copier', number, ...copies(partition), source: { ...orders, offset } },
+  producer: 'copier',
+  number,
+  ...copies(partition),
+  source: { ...orders, offset },
 });
 const transaction = (
   outcome: TransactionEvent['outcome'],
   records: readonly TransactionRecord[],
   offset: number,
 ): TransactionEvent => ({
-  ...{ type: 'transaction', startMs: 1, atMs: 2, producer: 'copier', group: 'g', outcome, records },
+  type: 'transaction',
+  startMs: 1,
+  atMs: 2,
+  producer: 'copier',
+  group: 'g',
+  outcome,
+  records,
   offsets: [{ ...orders, offset }],
 });
 const log = (partition: number, records: StoredRecord[], committed = records): FinalLog => ({
-  ...{ ...copies(partition), logStartOffset: 0, highWatermark: 10, isCompacted: false, records, committed },
+  ...copies(partition),
+  logStartOffset: 0,
+  highWatermark: 10,
+  isCompacted: false,
+  records,
+  committed,
 });
 const told = (offset: number): HistoryEvent => ({
-  ...{ type: 'committedRead', startMs: 8, atMs: 9, ...orders, group: 'g', offset },
+  type: 'committedRead',
+  startMs: 8,
+  atMs: 9,
+  ...orders,
+  group: 'g',
+  offset,
 });
 const read = (lastStableOffset: number, records: StoredRecord[], leader = 1): HistoryEvent => ({
-  ...{ type: 'read', atMs: 5, ...copies(), reader: 'tail', group: null, isolation: 'read_committed' },
-  ...{ leader, leaderEpoch: 0, highWatermark: 10, lastStableOffset, records },
+  type: 'read',
+  atMs: 5,
+  ...copies(),
+  reader: 'tail',
+  group: null,
+  isolation: 'read_committed',
+  leader,
+  leaderEpoch: 0,
+  highWatermark: 10,
+  lastStableOffset,
+  records,
 });
 const given = (producer: string, isInitial: boolean): HistoryEvent => ({
-  ...{ type: 'epochGiven', startMs: 1, atMs: 2, producer, producerId: 5, producerEpoch: 3, isInitial },
+  type: 'epochGiven',
+  startMs: 1,
+  atMs: 2,
+  producer,
+  producerId: 5,
+  producerEpoch: 3,
+  isInitial,
 });
 const inputs: FinalLog = {
-  ...{ ...orders, logStartOffset: 0, highWatermark: 3, isCompacted: false },
+  ...orders,
+  logStartOffset: 0,
+  highWatermark: 3,
+  isCompacted: false,
   records: [stored(0, 0, 'safe'), stored(1, 1, 'safe'), stored(2, 2, 'safe')],
 };
 

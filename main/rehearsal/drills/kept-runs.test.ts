@@ -5,17 +5,21 @@ import { KeptRuns } from './kept-runs.ts';
 
 const run = (runId: string, startedWallMs: number) =>
   ({
-    ...{ runId, startedWallMs, drill: 'full-disk', title: 'A full disk', seed: 1, state: 'passed', elapsedMs: 1 },
-    ...{
-      narration: 'All is well.',
-      snapshot: {},
-      steps: [],
-      samples: [],
-      marks: [],
-      deltas: [],
-      events: [],
-      verdict: null,
-    },
+    runId,
+    startedWallMs,
+    drill: 'full-disk',
+    title: 'A full disk',
+    seed: 1,
+    state: 'passed',
+    elapsedMs: 1,
+    narration: 'All is well.',
+    snapshot: {},
+    steps: [],
+    samples: [],
+    marks: [],
+    deltas: [],
+    events: [],
+    verdict: null,
   }) as unknown as DrillRunRecord;
 
 test('a run that a full disk does not take can be read until the next one ends', () => {

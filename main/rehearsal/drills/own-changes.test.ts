@@ -24,8 +24,12 @@ test('a run takes back what it changed, and nothing that others did', async () =
   const faults = new ActiveFaults(runtime.clock, () => [...processes.keys()]);
   const become = (process: Process) => (id: number) => Promise.resolve(void processes.set(id, process));
   const control: ClusterControl = {
-    ...{ start: become('running'), resume: become('running'), pause: become('paused') },
-    ...{ stop: become('stopped'), kill: become('killed'), powerLoss: become('killed') },
+    start: become('running'),
+    resume: become('running'),
+    pause: become('paused'),
+    stop: become('stopped'),
+    kill: become('killed'),
+    powerLoss: become('killed'),
     addFault: (fault) => Promise.resolve(faults.add(fault)),
     clearFault: (id) => Promise.resolve(void faults.remove(id)),
     clearFaults: () => Promise.reject(new Error('others have faults, too')),

@@ -103,7 +103,15 @@ export class PresetMeasurements {
           this.#changed();
         };
         return new PresetTrial({
-          ...{ runtime, client, bootstrap, control, preset, replicationFactor, signal, onPhase, ...how },
+          runtime,
+          client,
+          bootstrap,
+          control,
+          preset,
+          replicationFactor,
+          signal,
+          onPhase,
+          ...how,
         });
       });
       /** Each in its turn, until somebody cancels. */

@@ -85,7 +85,12 @@ export class PresetTrial {
     const { acknowledged, batches, requests, uncompressedBytes, compressedBytes } = this.#sums;
     const recordsPerSecond = medianOf(this.#rounds.map((round) => round.recordsPerSecond));
     return {
-      ...{ preset: preset.name, recordBytes, recordsPerSecond, uncompressedBytes, compressedBytes, requests },
+      preset: preset.name,
+      recordBytes,
+      recordsPerSecond,
+      uncompressedBytes,
+      compressedBytes,
+      requests,
       topic: {
         partitions: trialPartitions,
         replicationFactor,

@@ -18,7 +18,10 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
   const { clock, network } = world.runtimeFor(1);
   const features = () => ({ supported: [], finalized: [], finalizedEpoch: -1 });
   const server: RpcServer = new RpcServer({
-    ...{ clock, network, ...address, listener: 'client' },
+    clock,
+    network,
+    ...address,
+    listener: 'client',
     onProblem: (problem) => expect.unreachable(JSON.stringify(problem)),
     routes: [
       route(apiVersionsApi, {}, createApiVersionsHandler({ advertised: () => server.router.advertised, features })),

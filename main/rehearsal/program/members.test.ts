@@ -3,9 +3,20 @@ import type { GroupView } from '../../contract/views.ts';
 import { groupsOfProgram } from './members.ts';
 
 const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
-  ...{ groupId, protocolType: 'consumer', state: 'Stable', generation: 1, coordinator: 1, members: [], totalLag: 0 },
+  groupId,
+  protocolType: 'consumer',
+  state: 'Stable',
+  generation: 1,
+  coordinator: 1,
+  members: [],
+  totalLag: 0,
   partitions: topics.map((topic) => ({
-    ...{ topic, partition: 0, committedOffset: 0, logEndOffset: 0, lag: 0, memberId: null },
+    topic,
+    partition: 0,
+    committedOffset: 0,
+    logEndOffset: 0,
+    lag: 0,
+    memberId: null,
   })),
 });
 

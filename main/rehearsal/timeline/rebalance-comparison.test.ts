@@ -4,7 +4,12 @@ import { compareRebalances } from './rebalance-comparison.ts';
 
 const hold = (groupId: string, memberId: string, told: 'rejoined' | 'assigned', partitions: readonly number[]) =>
   ({
-    ...{ kind: 'group.memberHolds', groupId, memberId, clientId: memberId, epoch: 1, told },
+    kind: 'group.memberHolds',
+    groupId,
+    memberId,
+    clientId: memberId,
+    epoch: 1,
+    told,
     partitions: partitions.length === 0 ? [] : [{ topic: 'orders', partitions }],
   }) as unknown as JournalEntry;
 const rebalancing = (groupId: string) =>

@@ -57,7 +57,7 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
       ca: [...platformAuthorities(), ...(trusted === null ? [] : [trusted])],
       ...(certificateChain === null ? {} : { cert: certificateChain }),
       ...(privateKey === null ? {} : { key: privateKey }),
-      ...{ allowPartialTrustChain: true },
+      allowPartialTrustChain: true,
       minVersion: 'TLSv1.2',
     });
   } catch (error) {

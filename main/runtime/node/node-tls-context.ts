@@ -41,7 +41,7 @@ export class NodeTlsContext implements TlsContext {
       // Without clients to judge nobody is trusted, and the platform's authorities need not be read.
       ...(tls.clientAuth === 'none' ? { ca: [] } : tls.trusted === null ? {} : { ca: tls.trusted }),
       // As in Java, any certificate that is trusted ends a chain, not only one that signed itself.
-      ...{ allowPartialTrustChain: true },
+      allowPartialTrustChain: true,
       requestCert: tls.clientAuth !== 'none',
       // OpenSSL then refuses whoever shows none with an alert. What 'requested' refuses is the listener's to see.
       rejectUnauthorized: tls.clientAuth === 'required',
@@ -91,7 +91,7 @@ export class NodeClientTlsContext implements ClientTlsContext {
       {
         ...identityOptions(tls.identity),
         ...(tls.trusted === null ? {} : { ca: tls.trusted }),
-        ...{ allowPartialTrustChain: true },
+        allowPartialTrustChain: true,
         ...versionsAndCiphers(tls),
       },
       tls,

@@ -54,7 +54,9 @@ function startedMsByPowerShell(pid: number): number | null {
   const question = `(Get-Process -Id ${pid}).StartTime.ToUniversalTime().ToString('o')`;
   try {
     const answer = execFileSync('powershell.exe', ['-NoProfile', '-NonInteractive', '-Command', question], {
-      ...{ encoding: 'utf8', windowsHide: true, timeout: 10_000 },
+      encoding: 'utf8',
+      windowsHide: true,
+      timeout: 10_000,
       stdio: ['ignore', 'pipe', 'ignore'],
     });
     const beganMs = Date.parse(answer.trim());

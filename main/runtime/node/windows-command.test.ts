@@ -27,6 +27,8 @@ test.each([
 test('a line for the shell reaches it with its own quotes', () => {
   const line = 'type "my results.txt" | findstr order';
   expect(commandOf('cmd.exe', '/d', '/s', '/c', line)).toEqual({
-    ...{ file: 'cmd.exe', args: ['/d', '/s', '/c', `"${line}"`], isVerbatim: true },
+    file: 'cmd.exe',
+    args: ['/d', '/s', '/c', `"${line}"`],
+    isVerbatim: true,
   });
 });

@@ -16,10 +16,18 @@ schema.registry.url=https://psrc-1.eu-west-1.aws.confluent.cloud
 basic.auth.credentials.source=USER_INFO
 basic.auth.user.info=RKEY:RSECRET`;
   expect(readClientConfig(text)).toMatchObject({
-    ...{ bootstrap: 'pkc-12345.eu-west-1.aws.confluent.cloud:9092', protocol: 'SASL_SSL', mechanism: 'PLAIN' },
-    ...{ user: 'KEY', password: 'sec/ret+=', unsupported: [], placeholders: [] },
+    bootstrap: 'pkc-12345.eu-west-1.aws.confluent.cloud:9092',
+    protocol: 'SASL_SSL',
+    mechanism: 'PLAIN',
+    user: 'KEY',
+    password: 'sec/ret+=',
+    unsupported: [],
+    placeholders: [],
     registry: {
-      ...{ url: 'https://psrc-1.eu-west-1.aws.confluent.cloud', login: 'basic', user: 'RKEY', password: 'RSECRET' },
+      url: 'https://psrc-1.eu-west-1.aws.confluent.cloud',
+      login: 'basic',
+      user: 'RKEY',
+      password: 'RSECRET',
       certificates: null,
     },
   });
@@ -41,9 +49,15 @@ bearer.auth.scope=schemas
 bearer.auth.logical.cluster=lsrc-1
 bearer.auth.identity.pool.id=pool-2`;
   expect(registry(oauth)?.registry).toEqual({
-    ...{ url: 'https://one.example.com,https://two.example.com', login: 'oauth', user: 'app', password: 's3cret' },
-    ...{ tokenUrl: 'https://login.example.com/token', scope: 'schemas' },
-    ...{ logicalCluster: 'lsrc-1', identityPool: 'pool-2', certificates: null },
+    url: 'https://one.example.com,https://two.example.com',
+    login: 'oauth',
+    user: 'app',
+    password: 's3cret',
+    tokenUrl: 'https://login.example.com/token',
+    scope: 'schemas',
+    logicalCluster: 'lsrc-1',
+    identityPool: 'pool-2',
+    certificates: null,
   });
   const own = registry(`schema.registry.ssl.truststore.location=registry.p12
 schema.registry.ssl.truststore.password=changeit`);
@@ -65,7 +79,9 @@ sasl.mechanisms=PLAIN
 sasl.username={{ CLUSTER_API_KEY }}
 sasl.password=<CLUSTER_API_SECRET>`;
   expect(readClientConfig(text)).toMatchObject({
-    ...{ user: null, password: null, placeholders: ['sasl.username', 'sasl.password'] },
+    user: null,
+    password: null,
+    placeholders: ['sasl.username', 'sasl.password'],
   });
 });
 
@@ -80,7 +96,9 @@ ssl.keystore.location=client.keystore.p12
 ssl.keystore.password=changeit
 ssl.key.password=changeit`;
   expect(readClientConfig(text)).toMatchObject({
-    ...{ protocol: 'SSL', mechanism: null, user: null },
+    protocol: 'SSL',
+    mechanism: null,
+    user: null,
     trustStore: { path: 'client.truststore.jks', password: 'changeit' },
     keyStore: { path: 'client.keystore.p12', password: 'changeit', keyPassword: 'changeit' },
     unsupported: ['ssl.endpoint.identification.algorithm=: host names are always checked'],
@@ -93,7 +111,10 @@ sasl.mechanism = AWS_MSK_IAM
 sasl.jaas.config = software.amazon.msk.auth.iam.IAMLoginModule required awsProfileName="team";
 sasl.client.callback.handler.class = software.amazon.msk.auth.iam.IAMClientCallbackHandler`;
   expect(readClientConfig(text)).toMatchObject({
-    ...{ protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM', awsProfile: 'team', unsupported: [] },
+    protocol: 'SASL_SSL',
+    mechanism: 'AWS_MSK_IAM',
+    awsProfile: 'team',
+    unsupported: [],
   });
 });
 
@@ -102,7 +123,10 @@ test('access keys as AWS’s console gives them for a shell', () => {
 export AWS_SECRET_ACCESS_KEY="abc/def"
 export AWS_SESSION_TOKEN="IQoJ=="`;
   expect(readClientConfig(text)).toMatchObject({
-    ...{ mechanism: 'AWS_MSK_IAM', user: 'ASIAEXAMPLE', password: 'abc/def', sessionToken: 'IQoJ==' },
+    mechanism: 'AWS_MSK_IAM',
+    user: 'ASIAEXAMPLE',
+    password: 'abc/def',
+    sessionToken: 'IQoJ==',
   });
 });
 
@@ -119,11 +143,13 @@ sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule require
 
 test('tokens by client credentials, in Kafka’s words and in librdkafka’s', () => {
   const wanted = {
-    ...{ mechanism: 'OAUTHBEARER', user: 'app', password: 's3cret', scope: 'kafka', unsupported: [] },
-    ...{
-      tokenUrl: 'https://login.example.com/token',
-      extensions: { logicalCluster: 'lkc-1', identityPoolId: 'pool-2' },
-    },
+    mechanism: 'OAUTHBEARER',
+    user: 'app',
+    password: 's3cret',
+    scope: 'kafka',
+    unsupported: [],
+    tokenUrl: 'https://login.example.com/token',
+    extensions: { logicalCluster: 'lkc-1', identityPoolId: 'pool-2' },
   };
   const java = `security.protocol=SASL_SSL
 sasl.mechanism=OAUTHBEARER
@@ -158,7 +184,10 @@ test('Spring’s YAML, variables of an environment, and quotes within a password
         mechanism: SCRAM-SHA-256
         jaas.config: 'org.apache.kafka.common.security.scram.ScramLoginModule required username="eve" password="x";'`;
   expect(readClientConfig(yaml)).toMatchObject({
-    ...{ bootstrap: 'kafka.example.com:9094', mechanism: 'SCRAM-SHA-256', user: 'eve', password: 'x' },
+    bootstrap: 'kafka.example.com:9094',
+    mechanism: 'SCRAM-SHA-256',
+    user: 'eve',
+    password: 'x',
   });
   const variables = `KAFKA_BOOTSTRAP_SERVERS=k:9092
 KAFKA_SASL_MECHANISM=PLAIN
@@ -186,7 +215,8 @@ sasl.login.callback.handler.class=com.example.MyHandler`;
 test('a comment behind a protocol does not turn encryption off, and a protocol that nobody knows is named', () => {
   const login = 'sasl.mechanism: PLAIN # for now\nsasl.username: ann\nsasl.password: secret';
   expect(readClientConfig(`security.protocol: SASL_SSL # production\n${login}`)).toMatchObject({
-    ...{ protocol: 'SASL_SSL', mechanism: 'PLAIN' },
+    protocol: 'SASL_SSL',
+    mechanism: 'PLAIN',
     unsupported: [],
   });
   expect(readClientConfig(`security.protocol=SASL-TLS\n${login}`)).toMatchObject({
@@ -214,8 +244,11 @@ test('a line goes on after one backslash, not after two, and not after a comment
 test('several settings in a line are read one by one, and no password becomes part of a name', () => {
   const wanted = { bootstrap: 'a:9092', protocol: 'SASL_SSL', mechanism: 'PLAIN', user: 'ann', password: 'a, "b": c' };
   const json = {
-    ...{ 'bootstrap.servers': wanted.bootstrap, 'security.protocol': wanted.protocol, 'sasl.mechanism': 'PLAIN' },
-    ...{ 'sasl.username': wanted.user, 'sasl.password': wanted.password },
+    'bootstrap.servers': wanted.bootstrap,
+    'security.protocol': wanted.protocol,
+    'sasl.mechanism': 'PLAIN',
+    'sasl.username': wanted.user,
+    'sasl.password': wanted.password,
   };
   expect(readClientConfig(JSON.stringify(json))).toMatchObject(wanted);
   const program = `conf = {'bootstrap.servers': 'a:9092', 'security.protocol': 'SASL_SSL',

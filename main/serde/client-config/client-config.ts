@@ -28,10 +28,25 @@ export type ClientConfig = ConfiguredCertificates & {
 };
 
 const nothing: ClientConfig = {
-  ...{ bootstrap: null, protocol: null, mechanism: null, user: null, password: null, sessionToken: null },
-  ...{ tokenUrl: null, scope: null, extensions: {}, awsProfile: null, region: null },
-  ...{ authority: null, certificate: null, privateKey: null, trustStore: null, keyStore: null },
-  ...{ registry: null, unsupported: [], placeholders: [] },
+  bootstrap: null,
+  protocol: null,
+  mechanism: null,
+  user: null,
+  password: null,
+  sessionToken: null,
+  tokenUrl: null,
+  scope: null,
+  extensions: {},
+  awsProfile: null,
+  region: null,
+  authority: null,
+  certificate: null,
+  privateKey: null,
+  trustStore: null,
+  keyStore: null,
+  registry: null,
+  unsupported: [],
+  placeholders: [],
 };
 
 const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
@@ -63,8 +78,11 @@ function readEventHubs(text: string): ClientConfig | null {
   if (host === undefined) return null;
   return {
     ...nothing,
-    ...{ bootstrap: `${host}:9093`, protocol: 'SASL_SSL', mechanism: 'PLAIN' },
-    ...{ user: '$ConnectionString', password: given },
+    bootstrap: `${host}:9093`,
+    protocol: 'SASL_SSL',
+    mechanism: 'PLAIN',
+    user: '$ConnectionString',
+    password: given,
   };
 }
 

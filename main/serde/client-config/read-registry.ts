@@ -36,14 +36,17 @@ export function readRegistry(
   const { url, user, password } = withoutLogin(given);
   const certificates = readCertificates(value, 'schema.registry.');
   const common = {
-    ...{ url, tokenUrl: '', scope: '' },
+    url,
+    tokenUrl: '',
+    scope: '',
     logicalCluster: value('bearer.auth.logical.cluster') ?? '',
     identityPool: value('bearer.auth.identity.pool.id') ?? '',
     certificates: Object.values(certificates).some((each) => each !== null) ? certificates : null,
   };
   const inherited = { user: broker.user ?? '', password: broker.password ?? '' };
   const basic = (login: { readonly user: string; readonly password: string }): RegistryConfig => ({
-    ...{ ...common, ...login },
+    ...common,
+    ...login,
     login: login.user === '' ? 'none' : 'basic',
   });
   const bearerFrom = value('bearer.auth.credentials.source')?.toUpperCase() ?? null;
@@ -52,7 +55,9 @@ export function readRegistry(
       return { ...common, login: 'bearer', user: '', password: value('bearer.auth.token') ?? '' };
     case 'OAUTHBEARER':
       return {
-        ...{ ...common, login: 'oauth', user: value('bearer.auth.client.id') ?? '' },
+        ...common,
+        login: 'oauth',
+        user: value('bearer.auth.client.id') ?? '',
         password: value('bearer.auth.client.secret') ?? '',
         tokenUrl: value('bearer.auth.issuer.endpoint.url') ?? '',
         scope: value('bearer.auth.scope') ?? '',

@@ -136,7 +136,8 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
   const type = avroDocument(text);
   const [read, readTyped] = [avroReader(type), avroTypedReader(type)];
   const reading = (bytes: Uint8Array, from: number, note: string | null): Reading => ({
-    ...{ value: read(bytes, from), note },
+    value: read(bytes, from),
+    note,
     ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
   });
   return (bytes) => {

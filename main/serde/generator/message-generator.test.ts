@@ -18,7 +18,9 @@ const schema = {
 const plan: MessagePlan = {
   value: { kind: 'schema', schema, message: null },
   key: { kind: 'field', field: 'customerId' },
-  ...{ keyCount: 100, skew: 'even', seed: 'a' },
+  keyCount: 100,
+  skew: 'even',
+  seed: 'a',
 };
 const textOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('latin1');
 

@@ -30,7 +30,13 @@
   const isCluster = $derived(purpose === 'single' && resourceType === 'cluster');
   const acls = $derived(
     aclsFor({
-      ...{ purpose, principal, host, topic, isPrefix, group, transactionalId },
+      purpose,
+      principal,
+      host,
+      topic,
+      isPrefix,
+      group,
+      transactionalId,
       single: { operation, resourceType, permission },
     }),
   );

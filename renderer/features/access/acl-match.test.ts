@@ -3,8 +3,13 @@ import type { AclView } from '../../../main/contract/endpoints/access.ts';
 import { concerns, matches, verdictOf } from './acl-match.ts';
 
 const acl = (principal: string, resourceName: string, changes: Partial<AclView> = {}): AclView => ({
-  ...{ principal: `User:${principal}`, resourceName, resourceType: 'topic', patternType: 'literal' },
-  ...{ host: '*', operation: 'Write', permission: 'allow' },
+  principal: `User:${principal}`,
+  resourceName,
+  resourceType: 'topic',
+  patternType: 'literal',
+  host: '*',
+  operation: 'Write',
+  permission: 'allow',
   ...changes,
 });
 const acls = [

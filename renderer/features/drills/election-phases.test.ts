@@ -3,12 +3,33 @@ import type { ElectionRecord, Gap } from '../../../main/contract/drill-views.ts'
 import { longestOutage } from './election-phases.ts';
 
 const quorum: ElectionRecord = {
-  ...{ of: 'quorum', epoch: 2, leader: 1, previousLeader: null, isUnclean: false, faultAtMs: 1141, decidedAtMs: 1756 },
-  ...{ detectionMs: 505, voteMs: 110, metadataMs: 58, discoveryMs: null, totalMs: 673 },
+  of: 'quorum',
+  epoch: 2,
+  leader: 1,
+  previousLeader: null,
+  isUnclean: false,
+  faultAtMs: 1141,
+  decidedAtMs: 1756,
+  detectionMs: 505,
+  voteMs: 110,
+  metadataMs: 58,
+  discoveryMs: null,
+  totalMs: 673,
 };
 const partition: ElectionRecord = {
-  ...{ of: 'payments-0', epoch: 1, leader: 1, previousLeader: 3, isUnclean: false, faultAtMs: 1141, decidedAtMs: 2838 },
-  ...{ detectionMs: 1697, voteMs: null, metadataMs: 20, discoveryMs: 930, refusedMs: null, totalMs: 2647 },
+  of: 'payments-0',
+  epoch: 1,
+  leader: 1,
+  previousLeader: 3,
+  isUnclean: false,
+  faultAtMs: 1141,
+  decidedAtMs: 2838,
+  detectionMs: 1697,
+  voteMs: null,
+  metadataMs: 20,
+  discoveryMs: 930,
+  refusedMs: null,
+  totalMs: 2647,
 };
 const wait: Gap = { client: 'checkout', kind: 'writes', partition: 'payments-0', fromMs: 1142, toMs: 4788 };
 

@@ -6,10 +6,27 @@ import { aPartition, aView } from '../../state/fixtures.test-data.ts';
 import { headlineOf } from './headline.ts';
 
 const broker = (id: number, changes: Partial<BrokerView> = {}): BrokerView => ({
-  ...{ id, pid: id, host: 'h', port: 1, controllerPort: null, metricsPort: null, logDir: '/tmp', rack: null },
-  ...{ process: 'running', registration: 'active', isController: id === 1, brokerEpoch: 1, residentBytes: 1 },
-  ...{ cpuShare: 0, bytesInPerSecond: 0, bytesOutPerSecond: 0, messagesInPerSecond: 0, leaderCount: 0 },
-  ...{ replicaCount: 0, startedWallMs: 0, problem: null },
+  id,
+  pid: id,
+  host: 'h',
+  port: 1,
+  controllerPort: null,
+  metricsPort: null,
+  logDir: '/tmp',
+  rack: null,
+  process: 'running',
+  registration: 'active',
+  isController: id === 1,
+  brokerEpoch: 1,
+  residentBytes: 1,
+  cpuShare: 0,
+  bytesInPerSecond: 0,
+  bytesOutPerSecond: 0,
+  messagesInPerSecond: 0,
+  leaderCount: 0,
+  replicaCount: 0,
+  startedWallMs: 0,
+  problem: null,
   ...changes,
 });
 const brokers = [broker(1), broker(2), broker(3)];

@@ -78,7 +78,9 @@
   /** What deleting would take, and what a consumer would make of it. */
   const forgotten = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {
-      ...{ partitions: 0, again: 0, skipped: 0 },
+      partitions: 0,
+      again: 0,
+      skipped: 0,
     };
     const add = (to: number | null, more: number | null): number | null =>
       to === null || more === null ? null : to + more;

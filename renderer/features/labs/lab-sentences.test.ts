@@ -52,8 +52,19 @@ test('more consumers come before split keys, where one partition is not too much
 
 test('a run says whether the lag drained, and not that nothing did', () => {
   const run: KeyLabRunView = {
-    ...{ state: 'running', topic: 'lab', setup, layout: setup.layout, elapsedMs: 9000, acknowledged: 9, failed: 0 },
-    ...{ partitions: [], members: [], maxLag: 2100, changes: [], samples: [], problem: null },
+    state: 'running',
+    topic: 'lab',
+    setup,
+    layout: setup.layout,
+    elapsedMs: 9000,
+    acknowledged: 9,
+    failed: 0,
+    partitions: [],
+    members: [],
+    maxLag: 2100,
+    changes: [],
+    samples: [],
+    problem: null,
   };
   const after = (lag: number, drainedMs: number | null): string =>
     runSentence({ ...run, changes: [{ atMs: 5000, layout: setup.layout, lag, drainedMs }] });

@@ -54,8 +54,18 @@ export async function* newestMessages(
     .map(({ partition, endOffset }) => ({ partition, offset: endOffset }))
     .toSorted((a, b) => a.partition - b.partition);
   let state: NewestState = known ?? {
-    ...{ messages: [], older: 0, problems: [], scanned: 0, scannedBytes: 0, failed: 0, isDone: false, back: 0 },
-    ...{ bounds, unanswered, started: ends, ends },
+    messages: [],
+    older: 0,
+    problems: [],
+    scanned: 0,
+    scannedBytes: 0,
+    failed: 0,
+    isDone: false,
+    back: 0,
+    bounds,
+    unanswered,
+    started: ends,
+    ends,
   };
   for (;;) {
     const until = state.started;

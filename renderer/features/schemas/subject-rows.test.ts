@@ -32,7 +32,8 @@ test('of thousands of subjects only those that are looked at are asked for, each
   rows.forget();
   await vi.runAllTimersAsync();
   expect(rows.whole({ subject: 's4000', latest: { ...latest, version: 3 } })).toMatchObject({
-    ...{ level: 'NONE', latest: { version: 3 } },
+    level: 'NONE',
+    latest: { version: 3 },
   });
 });
 

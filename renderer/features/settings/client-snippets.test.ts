@@ -189,7 +189,9 @@ it('the registry of a cluster elsewhere has a login of its own', () => {
   expect(code('go', 'bearer')).toContain('sr.URLs("https://one.example.com", "https://two.example.com")');
   expect(code('node', 'bearer')).toContain("Authorization: 'Bearer TOKEN'");
   const asked = {
-    ...{ login: 'oauth', user: 'app', token: { url: 'https://login.example.com/token', scope: 'schemas' } },
+    login: 'oauth',
+    user: 'app',
+    token: { url: 'https://login.example.com/token', scope: 'schemas' },
     cloud: { logicalCluster: 'lsrc-1', identityPool: 'pool-2' },
   } as const;
   const oauth = (id: 'java' | 'python' | 'node' | 'go') =>

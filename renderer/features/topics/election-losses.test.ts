@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { lossWords, totalLoss } from './election-losses.ts';
 
 const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
-  ...{ partition: 0, brokerId: 2, logEndOffset, lastEndOffset },
+  partition: 0,
+  brokerId: 2,
+  logEndOffset,
+  lastEndOffset,
 });
 
 test('what is not known is never said to be nothing', () => {

@@ -54,7 +54,9 @@ export function planFor(
   brokers: readonly BrokerView[],
 ): { readonly plan: Plan; readonly stuck: readonly string[] } {
   const placed = partitions.map((each): PlacedPartition => ({
-    ...{ topic: each.topic, partition: each.partition, replicas: replicasOf(each) },
+    topic: each.topic,
+    partition: each.partition,
+    replicas: replicasOf(each),
   }));
   const up = brokers.filter(isUp).map(({ id, rack }): SpreadBroker => ({ id, rack }));
   const asPlan = (moves: readonly PlacedPartition[]): Plan =>

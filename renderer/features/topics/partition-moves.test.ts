@@ -6,7 +6,10 @@ import { isUnderReplicated } from '../../state/matrix-rows.ts';
 import { moveProgress, moveText } from './partition-moves.ts';
 
 const replica = (brokerId: number, sizeBytes: number | null) => ({
-  ...{ brokerId, sizeBytes, logEndOffset: null, highWatermark: null },
+  brokerId,
+  sizeBytes,
+  logEndOffset: null,
+  highWatermark: null,
   state: brokerId === 1 ? ('leader' as const) : ('lagging' as const),
 });
 const moving = aPartition('orders', 0, {

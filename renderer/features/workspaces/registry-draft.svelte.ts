@@ -50,7 +50,9 @@ export class RegistryDraft {
     const isCloud = this.#sendsToken && (cloud.logicalCluster !== '' || cloud.identityPool !== '');
     return {
       ...(this.name.trim() === '' ? {} : { name: this.name.trim() }),
-      ...{ url: this.url.trim(), login: this.login, readOnly: this.readOnly },
+      url: this.url.trim(),
+      login: this.login,
+      readOnly: this.readOnly,
       user: this.login === 'basic' || this.login === 'oauth' ? this.user : '',
       ...(this.login === 'oauth' ? { token: { url: this.tokenUrl.trim(), scope: this.scope.trim() } } : {}),
       ...(isCloud ? { cloud } : {}),

@@ -32,7 +32,11 @@ export async function startApacheKafka(jars: string, options: ClusterOptions): P
     const controllerPort = controllerPorts[index] ?? 0;
     const loginPort = loginPorts[index];
     const member = {
-      ...{ id, host: '127.0.0.1', port, controllerPort, directory: join(directory, `node-${id}`) },
+      id,
+      host: '127.0.0.1',
+      port,
+      controllerPort,
+      directory: join(directory, `node-${id}`),
       ...(loginPort === undefined ? {} : { loginPort }),
     };
     mkdirSync(member.directory, { recursive: true });

@@ -40,7 +40,12 @@ async function costOf(answers: AnswerMemory): Promise<number> {
   const records = Buffer.alloc(answerBytes);
   const body = { responses: [{ partitions: [{ partitionIndex: 0, records }] }] };
   const server = new RpcServer({
-    ...{ clock, network, host: '127.0.0.1', port: 0, listener: 'client', answers },
+    clock,
+    network,
+    host: '127.0.0.1',
+    port: 0,
+    listener: 'client',
+    answers,
     onProblem: ({ message }) => {
       throw new Error(message);
     },

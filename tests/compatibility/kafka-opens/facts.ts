@@ -83,7 +83,12 @@ async function partitionFacts(
   }
   const producers = await producersOf(wire, topic, partition);
   return {
-    ...{ replicas, startOffset, endOffset, lastStableOffset, batches, producers },
+    replicas,
+    startOffset,
+    endOffset,
+    lastStableOffset,
+    batches,
+    producers,
     records: isCleaned ? null : records,
     sha256: hash.digest('hex'),
   };

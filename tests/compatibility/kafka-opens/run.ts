@@ -49,7 +49,9 @@ async function main(): Promise<number> {
     mkdirSync(own);
     const handovers: Handover[] = [];
     const setting: Setting = {
-      ...{ jars, directory: own, say: (text) => console.log(`  ${text}`) },
+      jars,
+      directory: own,
+      say: (text) => console.log(`  ${text}`),
       handedOver: (label, before, after) => void handovers.push(handover(label, before, after)),
     };
     const problems = await stage.run(setting).catch(reason);

@@ -98,16 +98,26 @@ const asked: readonly Question[] = [
   [
     'messages.produce',
     {
-      ...{ topic: 'orders', partition: null, key: null, value: 'dg==', headers: [], compression: 'none' as const },
-      ...{ acks: -1 as const, count: 2 },
+      topic: 'orders',
+      partition: null,
+      key: null,
+      value: 'dg==',
+      headers: [],
+      compression: 'none' as const,
+      acks: -1 as const,
+      count: 2,
     },
   ],
   ['messages.import', { topic: 'orders', records: packed, firstTold: 1 }],
   [
     'messages.copy',
     {
-      ...{ topic: 'orders', places: [{ partition: 0, offset: 0 }], target: 'orders' },
-      ...{ samePartition: false, sameTimestamp: false, origin: true },
+      topic: 'orders',
+      places: [{ partition: 0, offset: 0 }],
+      target: 'orders',
+      samePartition: false,
+      sameTimestamp: false,
+      origin: true,
     },
   ],
 ];

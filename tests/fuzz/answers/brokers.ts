@@ -48,7 +48,9 @@ async function run(random: Random): Promise<number> {
     await watch.over(async () => {
       await cluster.startAll();
       const topics = Array.from({ length: topicCount }, (_, index) => ({
-        ...{ name: `topic-${index}`, numPartitions: 3, replicationFactor: 3 },
+        name: `topic-${index}`,
+        numPartitions: 3,
+        replicationFactor: 3,
       }));
       await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
       const writer = cluster.writer('topic-0', 3);

@@ -44,16 +44,36 @@ async function run(random: Random): Promise<number> {
   const { settings } = presetNamed(oneOf(random, presets)) ?? {};
   if (settings === undefined) throw new Error('there is no such preset');
   const producerPlan: ProducerPlan = {
-    ...{ name: 'orders', topic: 'orders', preset: 'durable', rate: 50, keys: 100, valueBytes: 100, atStart: true },
+    name: 'orders',
+    topic: 'orders',
+    preset: 'durable',
+    rate: 50,
+    keys: 100,
+    valueBytes: 100,
+    atStart: true,
     settings: { ...settings, deliveryTimeoutMs: 5000, requestTimeoutMs: 1000 },
   };
   const groupPlan: GroupPlan = {
-    ...{ name: 'readers', topic: 'orders', members: 2, protocol: 'classic', assignor: 'range', sessionTimeoutMs: 3000 },
-    ...{ workPerRecordMs: 0, isolation: 'read_committed', offsetReset: 'earliest', worksInBackground: false },
-    ...{ maxPollIntervalMs: null, deadLetters: null },
+    name: 'readers',
+    topic: 'orders',
+    members: 2,
+    protocol: 'classic',
+    assignor: 'range',
+    sessionTimeoutMs: 3000,
+    workPerRecordMs: 0,
+    isolation: 'read_committed',
+    offsetReset: 'earliest',
+    worksInBackground: false,
+    maxPollIntervalMs: null,
+    deadLetters: null,
   };
   const copierPlan: CopierPlan = {
-    ...{ name: 'ledger', from: 'orders', to: 'copies', batch: 20, transactionTimeoutMs: 5000, atStart: true },
+    name: 'ledger',
+    from: 'orders',
+    to: 'copies',
+    batch: 20,
+    transactionTimeoutMs: 5000,
+    atStart: true,
     mode: 'exactly-once',
   };
 

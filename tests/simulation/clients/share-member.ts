@@ -119,8 +119,13 @@ export class ShareMember {
     const told = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
     const startMs = this.#client.nowMs;
     const answer = await this.#client.ask(leader, shareFetchApi, {
-      ...{ groupId: this.#options.group, memberId: this.#memberId, shareSessionEpoch: session.epoch },
-      ...{ maxWaitMs, minBytes: 1, maxRecords: recordsMax, batchSize: recordsMax },
+      groupId: this.#options.group,
+      memberId: this.#memberId,
+      shareSessionEpoch: session.epoch,
+      maxWaitMs,
+      minBytes: 1,
+      maxRecords: recordsMax,
+      batchSize: recordsMax,
       topics: [{ topicId: this.#topicId, partitions: told.map((each) => rowOf(each, held)) }],
     });
     if (!this.#isCounted(session, held, answer)) return false;
@@ -136,7 +141,9 @@ export class ShareMember {
     if (session.epoch === initialEpoch) return;
     const partitions = [...new Set(held.map(({ record }) => record.partition))].map((each) => rowOf(each, held));
     const answer = await this.#client.ask(leader, shareAcknowledgeApi, {
-      ...{ groupId: this.#options.group, memberId: this.#memberId, shareSessionEpoch: epoch },
+      groupId: this.#options.group,
+      memberId: this.#memberId,
+      shareSessionEpoch: epoch,
       topics: partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }],
     });
     if (!this.#isCounted(session, held, answer)) return;

@@ -81,7 +81,8 @@ function awsLogin(
   const now = (): AwsCredentials => awsCredentials(settings, secrets, places);
   const value = (): string => mskToken(region, now(), places.clock.wallMs());
   return {
-    ...{ mechanism: 'OAUTHBEARER', user: now().accessKeyId },
+    mechanism: 'OAUTHBEARER',
+    user: now().accessKeyId,
     token: () => Promise.resolve({ value: value(), extensions: {} }),
   };
 }

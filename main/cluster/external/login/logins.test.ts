@@ -37,10 +37,16 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
     plainMechanism({ users: new Map([['eve', 'from outside']]), sessionMsMax: 0 }),
   ];
   const server: RpcServer = new RpcServer({
-    ...{ clock, network: nodeNetwork(), host: '127.0.0.1', port: 0, listener: 'client', name: 'SASL_PLAINTEXT' },
+    clock,
+    network: nodeNetwork(),
+    host: '127.0.0.1',
+    port: 0,
+    listener: 'client',
+    name: 'SASL_PLAINTEXT',
     authentication: {
       begin: () => new SaslAuthenticator({ clock, mechanisms }),
-      ...{ failureDelayMs: 0, tokenBytesMax: 100_000 },
+      failureDelayMs: 0,
+      tokenBytesMax: 100_000,
     },
     onProblem: () => undefined,
     routes: [
@@ -54,7 +60,8 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
       ),
       route(metadataApi, {}, () => ({
         brokers: [{ nodeId: 1, host: '127.0.0.1', port: server.port }],
-        ...{ clusterId: 'shop', controllerId: 1 },
+        clusterId: 'shop',
+        controllerId: 1,
       })),
     ],
   });
@@ -83,8 +90,14 @@ async function startTokens(answer: (asked: Asked) => { status: number; body: unk
 }
 
 const settingsFor = (bootstrap: string, changes: Partial<ExternalSettings>): ExternalSettings => ({
-  ...{ bootstrap, protocol: 'SASL_PLAINTEXT', mechanism: 'OAUTHBEARER', user: '', authority: null, certificate: null },
-  ...{ environment: 'test', readOnly: false },
+  bootstrap,
+  protocol: 'SASL_PLAINTEXT',
+  mechanism: 'OAUTHBEARER',
+  user: '',
+  authority: null,
+  certificate: null,
+  environment: 'test',
+  readOnly: false,
   ...changes,
 });
 

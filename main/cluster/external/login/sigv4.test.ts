@@ -4,9 +4,13 @@ import { presign } from './sigv4.ts';
 test('the signature is that of AWS’s own documented example', () => {
   const url = presign({
     url: new URL('https://examplebucket.s3.amazonaws.com/test.txt'),
-    ...{ region: 'us-east-1', service: 's3', atMs: Date.UTC(2013, 4, 24), expiresSeconds: 86_400 },
+    region: 'us-east-1',
+    service: 's3',
+    atMs: Date.UTC(2013, 4, 24),
+    expiresSeconds: 86_400,
     credentials: {
-      ...{ accessKeyId: 'AKIAIOSFODNN7EXAMPLE', sessionToken: null },
+      accessKeyId: 'AKIAIOSFODNN7EXAMPLE',
+      sessionToken: null,
       secretAccessKey: 'wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY',
     },
     payloadHash: 'UNSIGNED-PAYLOAD',

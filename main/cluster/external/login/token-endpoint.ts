@@ -51,7 +51,12 @@ async function askForToken(
   let answer;
   try {
     answer = await sendHttp({
-      ...{ connections, url, method: 'POST', body: form.toString(), timeoutMs, bytesMax: answerBytesMax },
+      connections,
+      url,
+      method: 'POST',
+      body: form.toString(),
+      timeoutMs,
+      bytesMax: answerBytesMax,
       headers: {
         authorization: `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString('base64')}`,
         'content-type': 'application/x-www-form-urlencoded',

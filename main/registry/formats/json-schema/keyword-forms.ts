@@ -29,23 +29,45 @@ const patterns: Form = [
 const nameLists: Form = ['an object that has a list of names for each name', isMapOf(names[1])];
 
 const always: Readonly<Record<string, Form>> = {
-  ...{ $ref: text, title: text, description: text, format: text, pattern, patternProperties: patterns },
-  ...{ uniqueItems: flag, required: names, maximum: number, minimum: number },
+  $ref: text,
+  title: text,
+  description: text,
+  format: text,
+  pattern,
+  patternProperties: patterns,
+  uniqueItems: flag,
+  required: names,
+  maximum: number,
+  minimum: number,
 };
 const counts = ['maxLength', 'minLength', 'maxItems', 'minItems', 'maxProperties', 'minProperties'] as const;
 const countsAs = (form: Form) => Object.fromEntries(counts.map((keyword) => [keyword, form]));
 const since7 = {
-  ...{ exclusiveMaximum: number, exclusiveMinimum: number, readOnly: flag, writeOnly: flag },
-  ...{ contains: schema, propertyNames: schema, if: schema },
+  exclusiveMaximum: number,
+  exclusiveMinimum: number,
+  readOnly: flag,
+  writeOnly: flag,
+  contains: schema,
+  propertyNames: schema,
+  if: schema,
 };
 
 const forms: Readonly<Record<Draft, Readonly<Record<string, Form>>>> = {
   4: { ...always, ...countsAs(whole), multipleOf: notZero, id: text, exclusiveMaximum: flag, exclusiveMinimum: flag },
   7: { ...always, ...countsAs(whole), multipleOf: notZero, ...since7, $id: text, then: schema, else: schema },
   2020: {
-    ...{ ...always, ...countsAs(number), ...since7, deprecated: flag, items: schema, $defs: schemas },
-    ...{ $dynamicRef: text, $dynamicAnchor: text, unevaluatedItems: schema, unevaluatedProperties: schema },
-    ...{ dependentRequired: nameLists, dependentSchemas: schemas },
+    ...always,
+    ...countsAs(number),
+    ...since7,
+    deprecated: flag,
+    items: schema,
+    $defs: schemas,
+    $dynamicRef: text,
+    $dynamicAnchor: text,
+    unevaluatedItems: schema,
+    unevaluatedProperties: schema,
+    dependentRequired: nameLists,
+    dependentSchemas: schemas,
   },
 };
 

@@ -8,7 +8,9 @@ const record = { key: null, value: Buffer.alloc(100), timestamp: 0 };
 function accumulatorWith(settings: Partial<ProducerSettings>): RecordAccumulator {
   const accumulator = new RecordAccumulator({
     ...(presetNamed('durable')?.settings as ProducerSettings),
-    ...{ compressionType: 'none', lingerMs: 20, ...settings },
+    compressionType: 'none',
+    lingerMs: 20,
+    ...settings,
   });
   accumulator.addTopic('orders');
   return accumulator;

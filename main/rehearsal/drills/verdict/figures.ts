@@ -73,7 +73,14 @@ function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefine
   let refusedAttempts = 0;
   for (const count of producer?.refusals.values() ?? []) refusedAttempts += count;
   return {
-    ...{ sent, acknowledged, failed, failedButWritten, lost, duplicated, reordered, refusedAttempts },
+    sent,
+    acknowledged,
+    failed,
+    failedButWritten,
+    lost,
+    duplicated,
+    reordered,
+    refusedAttempts,
     writesUnavailableMs: verdict.unavailableMs,
     latencyP99Ms: verdict.latencyP99Ms,
     hottestPartitionShare: hottestShare(producer?.sendings ?? []),

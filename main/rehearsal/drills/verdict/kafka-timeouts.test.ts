@@ -15,8 +15,12 @@ const told = (...entries: JournalEntry[]): JournalEvent[] =>
 const fenced: JournalEntry = { kind: 'broker.fenced', brokerId: 2, reason: 'session timeout' };
 const shrunk = (changed: number): JournalEntry => {
   return {
-    ...{ kind: 'partition.isrShrunk', topic: 'payments', partition: 0, changed: [changed] },
-    ...{ inSyncReplicas: [1], leaderEpoch: 1 },
+    kind: 'partition.isrShrunk',
+    topic: 'payments',
+    partition: 0,
+    changed: [changed],
+    inSyncReplicas: [1],
+    leaderEpoch: 1,
   } as const;
 };
 

@@ -4,16 +4,16 @@ import { overtakenIn } from './key-order.ts';
 
 const read = (...numbers: number[]) =>
   ({
-    ...{
-      type: 'read',
-      topic: 'orders',
-      partition: 0,
-      atMs: 0,
-      reader: 'one',
-      group: 'g',
-      isolation: 'read_uncommitted',
-    },
-    ...{ leader: 1, leaderEpoch: null, highWatermark: 0 },
+    type: 'read',
+    topic: 'orders',
+    partition: 0,
+    atMs: 0,
+    reader: 'one',
+    group: 'g',
+    isolation: 'read_uncommitted',
+    leader: 1,
+    leaderEpoch: null,
+    highWatermark: 0,
     records: numbers.map((number) => ({ producer: 'shop', number, offset: number })),
   }) as unknown as Extract<HistoryEvent, { type: 'read' }>;
 const keys = ['shoes', 'games', 'shoes', 'shoes', null, null];

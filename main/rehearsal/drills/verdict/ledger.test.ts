@@ -13,11 +13,23 @@ test.each(deliveryFaults)('the lab’s drill for $name is one that runs', (fault
 
 const sending = (number: number, changes: Partial<Sending> = {}): Sending => ({
   key: null,
-  ...{ number, partition: 0, sentMs: 1000 + number, endMs: 1010, outcome: 'acknowledged', offset: number, error: null },
-  ...{ attempts: 1, isRefused: false, ...changes },
+  number,
+  partition: 0,
+  sentMs: 1000 + number,
+  endMs: 1010,
+  outcome: 'acknowledged',
+  offset: number,
+  error: null,
+  attempts: 1,
+  isRefused: false,
+  ...changes,
 });
 const log = {
-  ...{ topic: 'payments', partition: 0, logStartOffset: 0, highWatermark: 5, isCompacted: false },
+  topic: 'payments',
+  partition: 0,
+  logStartOffset: 0,
+  highWatermark: 5,
+  isCompacted: false,
   records: [
     { producer: 'retries', number: 0, offset: 0, leaderEpoch: 0 },
     { producer: 'retries', number: 1, offset: 1, leaderEpoch: 0 },

@@ -4,8 +4,20 @@ import { checkBound } from './expectations.ts';
 import { summaryOf } from './summary.ts';
 
 const producer: ProducerVerdict = {
-  ...{ producer: 'shop', preset: 'durable', acks: 'all', sent: 705, acknowledged: 705, failed: 0, failedButWritten: 0 },
-  ...{ lost: 0, duplicated: 0, reordered: 0, latencyP50Ms: 2, latencyP99Ms: 9, latencyMaxMs: 12, unavailableMs: 0 },
+  producer: 'shop',
+  preset: 'durable',
+  acks: 'all',
+  sent: 705,
+  acknowledged: 705,
+  failed: 0,
+  failedButWritten: 0,
+  lost: 0,
+  duplicated: 0,
+  reordered: 0,
+  latencyP50Ms: 2,
+  latencyP99Ms: 9,
+  latencyMaxMs: 12,
+  unavailableMs: 0,
 };
 const summary = (measures: Readonly<Record<string, number | null>>, ...expected: [string, number][]) =>
   summaryOf(

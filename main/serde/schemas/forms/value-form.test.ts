@@ -7,7 +7,9 @@ import { valueForm } from './value-form.ts';
 const avro: WritingSchema = {
   kind: 'AVRO',
   text: JSON.stringify({
-    ...{ type: 'record', name: 'Order', namespace: 'shop' },
+    type: 'record',
+    name: 'Order',
+    namespace: 'shop',
     fields: [
       { name: 'id', type: 'long', doc: 'Never reused' },
       { name: 'note', type: ['null', 'string'], default: null },
@@ -102,7 +104,8 @@ test('a JSON Schema has references, alternatives and members of any name', () =>
   const schema: WritingSchema = {
     kind: 'JSON',
     text: JSON.stringify({
-      ...{ type: 'object', required: ['by', 'n'] },
+      type: 'object',
+      required: ['by', 'n'],
       properties: {
         n: { type: 'integer', minimum: 1, description: 'how many' },
         by: { oneOf: [{ $ref: '#/$defs/card' }, { $ref: '#/$defs/cash' }] },

@@ -171,7 +171,11 @@ export class MessageTypes {
     const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWires[type.name] !== 2);
     const packed = optionText(options, 'packed');
     return {
-      ...{ name, number, type, oneof, isRepeated },
+      name,
+      number,
+      type,
+      oneof,
+      isRepeated,
       jsonName: optionText(options, 'json_name') ?? camelCase(name),
       mapKey: map === null ? null : scalarNamed(map.key),
       isPacked: isRepeated && canBePacked && (packed === null ? syntax !== 'proto2' : packed === 'true'),

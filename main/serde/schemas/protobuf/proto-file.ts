@@ -119,8 +119,16 @@ export function fieldOfGroup({ label, name, number }: Group): Field {
 /** The messages that its groups define, below it. */
 export function messagesOfGroups({ groups, oneofs }: Message): readonly Message[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
-    ...{ kind: 'message', name, fields, groups: inside },
-    ...{ reserved: [], options: [], oneofs: [], extensionRanges: [], extensions: [], types: [] },
+    kind: 'message',
+    name,
+    fields,
+    groups: inside,
+    reserved: [],
+    options: [],
+    oneofs: [],
+    extensionRanges: [],
+    extensions: [],
+    types: [],
   }));
 }
 

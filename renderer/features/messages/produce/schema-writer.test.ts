@@ -137,7 +137,8 @@ test('a pasted schema writes bare messages, and reads those that are produced ag
 test('a problem is found in the text', async () => {
   const schema = await SchemaWriter.load(avro);
   expect(schema.problemIn('{"b": "x", "a": "y"}', null)).toEqual({
-    ...{ from: 16, to: 19 },
+    from: 16,
+    to: 19,
     message: 'a: a whole number is needed, not "y"',
     path: ['a'],
   });

@@ -72,7 +72,10 @@ const brokers: Scenario = {
       txnOffsetCommitApi,
       3,
       {
-        ...{ transactionalId: 'nobody', groupId: 'nobody', producerId: 0, producerEpoch: 0 },
+        transactionalId: 'nobody',
+        groupId: 'nobody',
+        producerId: 0,
+        producerEpoch: 0,
         topics: [{ name: 'seeded', partitions }],
       },
       ({ topics }) => topics[0]?.partitions.some(({ errorCode }) => loading.has(errorCode)) === false,
@@ -105,7 +108,10 @@ export const beforeAnyGroup: Scenario = {
     await side.createTopic('early');
     const partitions = [{ partitionIndex: 0, committedOffset: 1 }];
     await side.ask('offsets', txnOffsetCommitApi, 3, {
-      ...{ transactionalId: 'nobody', groupId: 'nobody', producerId: 0, producerEpoch: 0 },
+      transactionalId: 'nobody',
+      groupId: 'nobody',
+      producerId: 0,
+      producerEpoch: 0,
       topics: [{ name: 'early', partitions }],
     });
     await side.quietly(deleteTopicsApi, 5, { topicNames: ['early'], timeoutMs: 5000 });

@@ -59,7 +59,12 @@ type Entry = readonly [resourceType: number, resourceName: string, operation: nu
 /** Entries that allow the guest something, made and known to the broker. */
 async function allow(side: Side, entries: readonly Entry[]): Promise<void> {
   const creations = entries.map(([resourceType, resourceName, allowed]) => ({
-    ...{ resourceType, resourceName, principal, operation: allowed, host: '*', permissionType: 3 },
+    resourceType,
+    resourceName,
+    principal,
+    operation: allowed,
+    host: '*',
+    permissionType: 3,
   }));
   await side.quietly(createAclsApi, 3, { creations });
   const theirs = { resourceTypeFilter: 1, resourceNameFilter: null, principalFilter: principal, hostFilter: null };
@@ -117,7 +122,8 @@ async function ofRecords(side: Side, topics: readonly Topic[]): Promise<void> {
     version >= 13 ? { topicId } : { [key]: name };
   const partitionData = [{ index: 0, records: batch() }];
   await side.askEach('records written', produceApi, (version) => ({
-    ...{ acks: -1, timeoutMs: 3000 },
+    acks: -1,
+    timeoutMs: 3000,
     topicData: topics.map((topic) => ({ ...named(version, 'name', topic), partitionData })),
   }));
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
@@ -304,7 +310,9 @@ async function ofTransactions(side: Side, topics: readonly Topic[]): Promise<voi
   await side.ask('listed', listTransactionsApi, 2, {});
   const records = batch({ producerId: 5, producerEpoch: 0, baseSequence: 0, isTransactional: true });
   await side.ask('written within', produceApi, 9, {
-    ...{ transactionalId: 'others-id', acks: -1, timeoutMs: 1000 },
+    transactionalId: 'others-id',
+    acks: -1,
+    timeoutMs: 1000,
     topicData: [{ name: 'shown', partitionData: [{ index: 0, records }] }],
   });
 }

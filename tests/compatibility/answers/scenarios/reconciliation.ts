@@ -103,14 +103,20 @@ const migration: Scenario = {
     await stableGroup(side, 'warm-mixed');
     const joining = { rebalanceTimeoutMs: 30_000, subscribedTopicNames: ['mixed'], topicPartitions: [] };
     await side.ask('a newer member', consumerGroupHeartbeatApi, 1, {
-      ...{ groupId, memberId: first, memberEpoch: 0 },
+      groupId,
+      memberId: first,
+      memberEpoch: 0,
       ...joining,
     });
     const subscription = consumerProtocolSubscription.encodeToBuffer(1, { topics: ['mixed'] });
     const metadata = Buffer.concat([Buffer.from([0, 1]), subscription]);
     const join = (what: string, memberId: string, more: object = {}) =>
       side.ask(what, joinGroupApi, 9, {
-        ...{ groupId, memberId, sessionTimeoutMs: 30_000, rebalanceTimeoutMs: 30_000, protocolType: 'consumer' },
+        groupId,
+        memberId,
+        sessionTimeoutMs: 30_000,
+        rebalanceTimeoutMs: 30_000,
+        protocolType: 'consumer',
         protocols: [{ name: 'range', metadata }],
         ...more,
       });
@@ -145,7 +151,12 @@ const streams: Scenario = {
     type Subtopology = NonNullable<Topology['subtopologies']>[number];
     const none = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
     const joining = (groupId: string, subtopologies: readonly Subtopology[], memberId = first) => ({
-      ...{ groupId, memberId, memberEpoch: 0, rebalanceTimeoutMs: 30_000, processId: memberId, ...none },
+      groupId,
+      memberId,
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 30_000,
+      processId: memberId,
+      ...none,
       topology: { epoch: 0, subtopologies },
     });
     const beat = (what: string, body: Writable<StreamsGroupHeartbeatRequest>) =>
@@ -184,12 +195,16 @@ async function ofTwo(
     side.ask(what, streamsGroupHeartbeatApi, 0, body);
   await beat('the first', one);
   const all = [{ subtopologyId: '0', partitions: [0, 1] }];
-  await beat('the first has all', { ...{ groupId, memberId: first, memberEpoch: 1 }, activeTasks: all });
+  await beat('the first has all', { groupId, memberId: first, memberEpoch: 1, activeTasks: all });
   await beat('the second', other);
   const later = { epoch: 1, subtopologies: other.topology?.subtopologies ?? [] };
   await beat('a later topology', { ...other, memberId: third, processId: third, topology: later });
   await beat('a task nobody has', {
-    ...{ groupId, memberId: second, memberEpoch: 2, standbyTasks: [], warmupTasks: [] },
+    groupId,
+    memberId: second,
+    memberEpoch: 2,
+    standbyTasks: [],
+    warmupTasks: [],
     activeTasks: [{ subtopologyId: '7', partitions: [0] }],
   });
   await side.ask('what it is', streamsGroupDescribeApi, 0, { groupIds: [groupId] });

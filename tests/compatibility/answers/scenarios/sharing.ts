@@ -48,7 +48,12 @@ const taking: Scenario = {
     const join = { groupId, memberEpoch: 0, subscribedTopicNames: ['taken'] };
     await side.quietly(shareGroupHeartbeatApi, 1, { ...join, memberId });
     const fetching = (rows: readonly Acknowledged[] = [], more: Writable<ShareFetchRequest> = {}) => ({
-      ...{ groupId, memberId, maxWaitMs: 100, minBytes: 1, maxRecords: 3, batchSize: 3 },
+      groupId,
+      memberId,
+      maxWaitMs: 100,
+      minBytes: 1,
+      maxRecords: 3,
+      batchSize: 3,
       topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: batches(rows) }] }],
       ...more,
     });
@@ -58,7 +63,9 @@ const taking: Scenario = {
     );
     const acknowledge = (what: string, shareSessionEpoch: number, rows: readonly Acknowledged[], more: object = {}) =>
       side.ask(what, shareAcknowledgeApi, 2, {
-        ...{ groupId, memberId, shareSessionEpoch },
+        groupId,
+        memberId,
+        shareSessionEpoch,
         topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: batches(rows) }] }],
         ...more,
       });
@@ -135,7 +142,12 @@ const idle: Scenario = {
       return errorCode === 0 ? true : null;
     });
     const fetching = (shareSessionEpoch: number, partitionIndex: number, minBytes: number) => ({
-      ...{ ...member, shareSessionEpoch, maxWaitMs: 1000, minBytes, maxRecords: 3, batchSize: 3 },
+      ...member,
+      shareSessionEpoch,
+      maxWaitMs: 1000,
+      minBytes,
+      maxRecords: 3,
+      batchSize: 3,
       topics: [{ topicId, partitions: [{ partitionIndex }] }],
     });
     // Its state must be initialized first.

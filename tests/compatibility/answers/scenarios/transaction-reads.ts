@@ -70,7 +70,8 @@ async function looked(side: Side, what: string, topicId: string): Promise<void> 
     for (const fetchOffset of [0, 3]) {
       const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 10_000 }];
       const body = (version: number) => ({
-        ...{ maxWaitMs: 0, isolationLevel },
+        maxWaitMs: 0,
+        isolationLevel,
         topics: [version >= 13 ? { topicId, partitions } : { topic: name, partitions }],
       });
       for (const version of [4, 17]) await side.ask(`${who}, from ${fetchOffset}`, fetchApi, version, body(version));

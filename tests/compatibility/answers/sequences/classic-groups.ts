@@ -121,7 +121,10 @@ class Group {
       offsetCommitApi,
       9,
       {
-        ...{ groupId: this.#groupId, memberId, groupInstanceId, generationIdOrMemberEpoch: generationId + off },
+        groupId: this.#groupId,
+        memberId,
+        groupInstanceId,
+        generationIdOrMemberEpoch: generationId + off,
         topics: [{ name: this.#topic, partitions: rows }],
       },
     );
@@ -134,15 +137,17 @@ class Group {
     const [group] = groups;
     const named = (memberId: string) => this.#members.find((each) => each.memberId === memberId)?.name ?? memberId;
     const members = group?.members.map((each) => ({
-      ...{ name: named(each.memberId), groupInstanceId: each.groupInstanceId, host: each.clientHost },
-      ...{
-        metadata: each.memberMetadata.toString('latin1').replaceAll(/[^ -~]/g, ''),
-        assignment: each.memberAssignment.toString(),
-      },
+      name: named(each.memberId),
+      groupInstanceId: each.groupInstanceId,
+      host: each.clientHost,
+      metadata: each.memberMetadata.toString('latin1').replaceAll(/[^ -~]/g, ''),
+      assignment: each.memberAssignment.toString(),
     }));
     const { groupState, protocolType, protocolData } = group ?? {};
     side.note(this.#walk.say('what it is'), {
-      ...{ groupState, protocolType, protocolData },
+      groupState,
+      protocolType,
+      protocolData,
       members: members?.sort((a, b) => a.name.localeCompare(b.name)),
     });
     await side.ask(this.#walk.say('offsets'), offsetFetchApi, 9, {
@@ -191,8 +196,11 @@ class Group {
   ): void {
     const rows = joins.map((each, index) => ({
       name: members[index]?.name,
-      ...{ errorCode: errorName(each.errorCode), generationId: each.generationId, protocol: each.protocolName },
-      ...{ skipAssignment: each.skipAssignment, type: each.protocolType },
+      errorCode: errorName(each.errorCode),
+      generationId: each.generationId,
+      protocol: each.protocolName,
+      skipAssignment: each.skipAssignment,
+      type: each.protocolType,
     }));
     const told = joins.filter(({ members: known }) => known.length > 0).map(({ members: known }) => known.length);
     this.#walk.side.note(step, {
@@ -210,8 +218,12 @@ class Group {
         joinGroupApi,
         9,
         {
-          ...{ groupId: this.#groupId, memberId: member.memberId, groupInstanceId, sessionTimeoutMs },
-          ...{ rebalanceTimeoutMs: 60_000, protocolType: 'consumer' },
+          groupId: this.#groupId,
+          memberId: member.memberId,
+          groupInstanceId,
+          sessionTimeoutMs,
+          rebalanceTimeoutMs: 60_000,
+          protocolType: 'consumer',
           protocols: protocols.map((name) => ({ name, metadata: subscription(`${name} of ${member.name}`) })),
         },
         { on: member.name, timeoutMs: 30_000 },
@@ -240,8 +252,13 @@ class Group {
           syncGroupApi,
           5,
           {
-            ...{ groupId: this.#groupId, memberId, generationId, groupInstanceId, assignments },
-            ...{ protocolType: 'consumer', protocolName: joined.protocolName },
+            groupId: this.#groupId,
+            memberId,
+            generationId,
+            groupInstanceId,
+            assignments,
+            protocolType: 'consumer',
+            protocolName: joined.protocolName,
           },
           { on: member.name, timeoutMs: 30_000 },
         );

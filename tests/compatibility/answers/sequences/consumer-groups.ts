@@ -59,7 +59,9 @@ class Group {
 
   async #join(member: Member, what: string): Promise<void> {
     const answer = await this.#beat(member, what, {
-      ...{ memberEpoch: 0, rebalanceTimeoutMs: 60_000, topicPartitions: [] },
+      memberEpoch: 0,
+      rebalanceTimeoutMs: 60_000,
+      topicPartitions: [],
       subscribedTopicNames: [this.#topic],
       serverAssignor: this.#walk.pick([null, null, 'range', 'uniform']),
     });
@@ -152,7 +154,9 @@ class Group {
     const rows = [{ partitionIndex: this.#walk.random.below(3), committedOffset: this.#walk.random.below(50) }];
     const step = this.#walk.say(`${member.name} commits, epoch ${off}`);
     await this.#walk.side.ask(step, offsetCommitApi, 9, {
-      ...{ groupId: this.#topic, memberId: member.memberId, generationIdOrMemberEpoch: member.epoch + off },
+      groupId: this.#topic,
+      memberId: member.memberId,
+      generationIdOrMemberEpoch: member.epoch + off,
       topics: [{ name: this.#topic, partitions: rows }],
     });
     return true;
@@ -184,7 +188,10 @@ class Group {
     isFollowed = true,
   ): Promise<boolean> {
     const answer = await this.#walk.side.quietly(consumerGroupHeartbeatApi, 1, {
-      ...{ groupId: this.#topic, memberId: member.memberId, memberEpoch: member.epoch, instanceId: member.instanceId },
+      groupId: this.#topic,
+      memberId: member.memberId,
+      memberEpoch: member.epoch,
+      instanceId: member.instanceId,
       ...body,
     });
     const { assignment, errorCode, ...others } = answer;

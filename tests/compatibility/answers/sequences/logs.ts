@@ -80,7 +80,9 @@ class Log {
       produceApi,
       11,
       {
-        ...{ transactionalId, acks: -1, timeoutMs: 2000 },
+        transactionalId,
+        acks: -1,
+        timeoutMs: 2000,
         topicData: [
           {
             name: this.#place.name,
@@ -159,7 +161,8 @@ class Log {
     const partitionMaxBytes = this.#walk.pick([1, 150, 400, 100_000]);
     const step = `read from ${fetchOffset}, ${partitionMaxBytes} bytes${isolationLevel === 1 ? ', committed ones' : ''}`;
     const { responses } = await side.quietly(fetchApi, 17, {
-      ...{ maxWaitMs: 0, isolationLevel },
+      maxWaitMs: 0,
+      isolationLevel,
       topics: [{ topicId: this.#place.topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes }] }],
     });
     const { errorCode, highWatermark, lastStableOffset, logStartOffset, records } = responses[0]?.partitions[0] ?? {};
@@ -175,7 +178,8 @@ class Log {
     const partitions = [{ partitionIndex: 0, timestamp }];
     const what = timestamp < 0 ? String(timestamp) : `the time ${timestamp - longAgoMs}`;
     await side.ask(this.#walk.say(`where ${what} is`), listOffsetsApi, 7, {
-      ...{ replicaId: -1, isolationLevel: random.below(2) },
+      replicaId: -1,
+      isolationLevel: random.below(2),
       topics: [{ name: this.#place.name, partitions }],
     });
     const leaderEpoch = random.below(2);
@@ -193,14 +197,15 @@ class Log {
   /** Everything but the last segment, which begins with the last record. */
   async compact(): Promise<void> {
     await this.#alter({
-      ...{
-        'min.compaction.lag.ms': '0',
-        'cleanup.policy': 'compact',
-        'min.cleanable.dirty.ratio': '0.0',
-        'segment.ms': '1000',
-      },
-      ...{ 'max.message.bytes': '1048588', 'min.insync.replicas': '1', 'message.timestamp.type': 'CreateTime' },
-      ...{ 'compression.type': 'producer', 'message.timestamp.before.max.ms': '9223372036854775807' },
+      'min.compaction.lag.ms': '0',
+      'cleanup.policy': 'compact',
+      'min.cleanable.dirty.ratio': '0.0',
+      'segment.ms': '1000',
+      'max.message.bytes': '1048588',
+      'min.insync.replicas': '1',
+      'message.timestamp.type': 'CreateTime',
+      'compression.type': 'producer',
+      'message.timestamp.before.max.ms': '9223372036854775807',
     });
     const { side } = this.#walk;
     // Markers are of today: a segment that begins with one is closed by what is later.

@@ -49,7 +49,8 @@ async function read(side: Side, { name, topicId, partition = 0 }: Place, isolati
   const aborted = new Set<number>();
   for (;;) {
     const { responses } = await side.quietly(fetchApi, 17, {
-      ...{ maxWaitMs: 0, isolationLevel },
+      maxWaitMs: 0,
+      isolationLevel,
       topics: [{ topicId, partitions: [{ partition, fetchOffset, partitionMaxBytes: 10_000_000 }] }],
     });
     const found = responses[0]?.partitions[0];

@@ -81,8 +81,13 @@ class Group {
   async #fetch(member: Member, maxRecords: number, rows: Rows, step: string | null): Promise<number> {
     const isFirst = member.session === 0;
     const body = {
-      ...{ groupId: this.#groupId, memberId: member.memberId, shareSessionEpoch: member.session },
-      ...{ maxWaitMs: 100, minBytes: 1, maxRecords, batchSize: 100 },
+      groupId: this.#groupId,
+      memberId: member.memberId,
+      shareSessionEpoch: member.session,
+      maxWaitMs: 100,
+      minBytes: 1,
+      maxRecords,
+      batchSize: 100,
       // What is acquired in rows of a batch or less; the strict way gives no more than was asked for.
       shareAcquireMode: this.#walk.mark.endsWith('1') ? 1 : 0,
       topics:
@@ -111,7 +116,10 @@ class Group {
     if (rows.length === 0 || member.session === 0) return false;
     const isRenewAck = rows.some(({ acknowledgeTypes }) => acknowledgeTypes.includes(renew));
     await this.#walk.side.ask(this.#walk.say(`${member.name}${told(rows)}`), shareAcknowledgeApi, 2, {
-      ...{ groupId: this.#groupId, memberId: member.memberId, shareSessionEpoch: member.session, isRenewAck },
+      groupId: this.#groupId,
+      memberId: member.memberId,
+      shareSessionEpoch: member.session,
+      isRenewAck,
       topics: [{ topicId: this.#topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: rows }] }],
     });
     member.session += 1;
@@ -151,7 +159,10 @@ class Group {
     await this.#set({ 'share.record.lock.duration.ms': String(lockMs) });
     await this.#walk.side.until(`locks of ${lockMs} ms`, async () => {
       const { errorCode, acquisitionLockTimeoutMs } = await this.#walk.side.quietly(shareAcknowledgeApi, 2, {
-        ...{ groupId: this.#groupId, memberId: member.memberId, shareSessionEpoch: member.session, topics: [] },
+        groupId: this.#groupId,
+        memberId: member.memberId,
+        shareSessionEpoch: member.session,
+        topics: [],
       });
       if (errorCode !== 0) throw new Error(`a session that was not there: ${errorName(errorCode)}`);
       member.session += 1;
@@ -164,7 +175,10 @@ class Group {
     const member = this.#walk.pick(this.#members);
     if (member.session === 0) return false;
     await this.#walk.side.ask(this.#walk.say(`${member.name} ends its session`), shareAcknowledgeApi, 2, {
-      ...{ groupId: this.#groupId, memberId: member.memberId, shareSessionEpoch: -1, topics: [] },
+      groupId: this.#groupId,
+      memberId: member.memberId,
+      shareSessionEpoch: -1,
+      topics: [],
     });
     member.session = 0;
     member.held = [];

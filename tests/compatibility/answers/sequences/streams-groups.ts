@@ -120,7 +120,9 @@ class Group {
     if (member === undefined) return false;
     const off = this.#walk.pick([0, 0, -1, 1]);
     await this.#walk.side.ask(this.#walk.say(`${member.name} commits, epoch ${off}`), offsetCommitApi, 9, {
-      ...{ groupId: this.#groupId, memberId: member.memberId, generationIdOrMemberEpoch: member.epoch + off },
+      groupId: this.#groupId,
+      memberId: member.memberId,
+      generationIdOrMemberEpoch: member.epoch + off,
       topics: [{ name: this.#walk.mark, partitions: [{ partitionIndex: 0, committedOffset: 3 }] }],
     });
     return true;
@@ -142,8 +144,12 @@ class Group {
 
   async #beat(member: Member, what: string, body: Writable<StreamsGroupHeartbeatRequest>): Promise<boolean> {
     const answer = await this.#walk.side.quietly(streamsGroupHeartbeatApi, 0, {
-      ...{ groupId: this.#groupId, memberId: member.memberId, memberEpoch: member.epoch },
-      ...{ activeTasks: member.active, standbyTasks: member.standby, warmupTasks: member.warmup },
+      groupId: this.#groupId,
+      memberId: member.memberId,
+      memberEpoch: member.epoch,
+      activeTasks: member.active,
+      standbyTasks: member.standby,
+      warmupTasks: member.warmup,
       ...body,
     });
     const { activeTasks, standbyTasks, warmupTasks, errorCode, ...others } = answer;

@@ -31,7 +31,8 @@ export const tokens = sequence(
       const own = found.filter((token) => known.some(({ tokenId }) => tokenId === token.tokenId));
       const rows = own.map((token) => ({
         name: known.find(({ tokenId }) => tokenId === token.tokenId)?.name,
-        ...{ expires: fromNow(token.expiryTimestamp), ends: fromNow(token.maxTimestamp) },
+        expires: fromNow(token.expiryTimestamp),
+        ends: fromNow(token.maxTimestamp),
         renewers: token.renewers.map(({ principalName }) => principalName),
       }));
       side.note(walk.say('tokens'), { errorCode: errorName(errorCode), rows });
