@@ -1,4 +1,5 @@
-// The handler table: every API this node serves to clients. ApiVersions and docs/reports/protocol.md are computed from it.
+// The handler table: every API that this node serves to clients. ApiVersions responses and docs/reports/protocol.md are
+// generated from it.
 
 import type { Access } from '../access/access.ts';
 import { route, type Route } from '../../wire/net/route.ts';
@@ -63,7 +64,7 @@ import { shareRoutes } from './share-routes.ts';
 import { transactionRoutes } from './transaction-routes.ts';
 
 export type HandlerDependencies = {
-  /** Null: no authorizer, everybody may do everything. */
+  /** Null if no authorizer is configured, in which case everything is allowed. */
   readonly access: Access | null;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
@@ -120,7 +121,7 @@ function dataRoutes(dependencies: HandlerDependencies): Route[] {
   const { replicas, image } = dependencies;
   const hasTopic = (name: string): boolean => image().topics.byName.has(name);
   return [
-    // The append happens synchronously when the handler is called, so the next request need not wait for the answer.
+    // The Produce handler keeps appends in request order, so the next request need not wait for the response.
     route(produceApi, { ...onClient, isPipelined: true }, createProduceHandler(dependencies)),
     route(fetchApi, { ...onClient, isPipelined: true }, createFetchHandler(dependencies)),
     route(listOffsetsApi, onClient, createListOffsetsHandler(dependencies)),
@@ -150,7 +151,7 @@ function metadataRoutes(dependencies: HandlerDependencies): Route[] {
   ];
 }
 
-/** For both listeners. */
+/** The DescribeAcls route, served on both listeners. */
 function describeAcls({ image, access }: HandlerDependencies): Route {
   return route(describeAclsApi, {}, createDescribeAclsHandler({ image, isAuthorizerOn: access !== null }));
 }
@@ -164,7 +165,7 @@ function describeCluster({ image, clusterId, listeners, activeController }: Hand
   });
 }
 
-/** What the controller listener answers besides raft and the controller's own APIs. */
+/** The routes of the controller listener other than those of raft and of the controller itself. */
 export function controllerListenerRoutes(dependencies: HandlerDependencies): Route[] {
   return [
     route(describeClusterApi, { listeners: ['controller'] }, describeCluster(dependencies)),

@@ -1,5 +1,6 @@
-// InitProducerId (22), versions 0-5. Without a transactional id any broker answers, from its block of producer ids;
-// with one its transaction coordinator does. KIP-98, 360 (a producer asks for the next epoch), 588.
+// InitProducerId, versions 0 to 5 (KIP-98, KIP-588), including epoch bumps requested by the producer (KIP-360). Without
+// a transactional id, any broker responds from its block of producer ids. With one, the transaction coordinator
+// responds.
 
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -28,7 +29,7 @@ export function createInitProducerIdHandler({
       return { ...answer, errorCode: fencedCode(answer.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
-    // Retriable: the next attempt finds a block, or a controller.
+    // This error is retriable. By the next attempt, the controller may have allocated a block.
     if (freshId === null) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return { errorCode: ErrorCode.NONE, producerId: freshId, producerEpoch: 0 };
   };

@@ -1,5 +1,6 @@
-// JoinGroup, versions 0 to 9. KIP-62 (rebalance timeout), 134 (initial delay), 345 (static members), 394 (known
-// member ids), 559 (protocol in the answer), 800 (reasons), 814 (static leaders keep the assignment).
+// JoinGroup, versions 0 to 9. Implements the rebalance timeout (KIP-62), the initial rebalance delay (KIP-134), static
+// membership (KIP-345), required member ids (KIP-394), the protocol type in responses (KIP-559), join reasons (KIP-800)
+// and skipping assignment for static leaders (KIP-814).
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -15,7 +16,7 @@ export function createJoinGroupHandler({
   readonly groups: GroupCoordinator;
 }): Handler<JoinGroupRequest, Writable<JoinGroupResponse>> {
   return (context, request) => {
-    // Version 0 had one timeout for both.
+    // Version 0 uses the session timeout as the rebalance timeout.
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
     const answer = groups.joinGroup(clientIdentity(context), { ...request, rebalanceTimeoutMs });
     return answer instanceof Promise
@@ -25,7 +26,7 @@ export function createJoinGroupHandler({
 }
 
 function complete(response: Writable<JoinGroupResponse>, apiVersion: number): Writable<JoinGroupResponse> {
-  // Refusals name no protocol.
+  // Error responses have no protocol name.
   const { protocolName = null } = response;
   return { ...response, protocolName: apiVersion < nullableProtocolNameFrom ? (protocolName ?? '') : protocolName };
 }

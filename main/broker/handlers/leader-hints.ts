@@ -1,4 +1,4 @@
-// What a client is told besides NOT_LEADER_OR_FOLLOWER (KIP-951): who leads now, and where that broker listens.
+// Leader hints (KIP-951), which accompany NOT_LEADER_OR_FOLLOWER and name the current leader and its endpoint.
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import type { ClusterMetadata } from '../replication/contract.ts';
@@ -18,14 +18,14 @@ export class LeaderHints {
   private readonly listenerName: string;
   private readonly endpoints = new Map<number, NodeEndpoint>();
 
-  /** `listenerName`: the one that the client came by. */
+  /** `listenerName` is the listener that the client connected to. */
   constructor(replicas: ReplicaManager, listenerName: string) {
     this.replicas = replicas;
     this.listenerName = listenerName;
     this.metadata = replicas.metadata;
   }
 
-  /** The leader of a partition as this broker knows it; its endpoint joins `nodeEndpoints`. */
+  /** Returns the partition's leader as this broker knows it, and adds the leader's endpoint to `nodeEndpoints`. */
   leaderOf(topicId: TopicId, topic: string, index: number): LeaderHint {
     const hint = this.find(topicId, topic, index);
     if (hint.leaderId < 0 || this.endpoints.has(hint.leaderId)) return hint;

@@ -1,4 +1,4 @@
-// LeaveGroup, versions 0 to 5. KIP-345 (several members, also by instance id), 800 (reasons).
+// LeaveGroup, versions 0 to 5. Supports batches of members, group instance ids (KIP-345) and leave reasons (KIP-800).
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -21,7 +21,7 @@ export function createLeaveGroupHandler({
   };
 }
 
-/** Before version 3 the one member's error is the answer's own. */
+/** Before version 3, the single member's error is reported as the top-level error. */
 function ofOneMember({ errorCode, members }: Writable<LeaveGroupResponse>): Writable<LeaveGroupResponse> {
   const isFine = errorCode === undefined || errorCode === ErrorCode.NONE;
   return { errorCode: isFine ? (members?.[0]?.errorCode ?? ErrorCode.NONE) : errorCode };

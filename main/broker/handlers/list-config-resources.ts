@@ -1,4 +1,5 @@
-// ListConfigResources (74), versions 0-1. KIP-714 (version 0: client metrics subscriptions only), KIP-1142.
+// ListConfigResources, versions 0 to 1. Version 0 lists only client metrics subscriptions (KIP-714), and version 1
+// lists any resource type (KIP-1142).
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,4 +1,5 @@
-// ListGroups, versions 0 to 5. KIP-518 (by state), 848 (by type). Lists the groups that this broker coordinates.
+// ListGroups, versions 0 to 5. Lists the groups that this broker coordinates, optionally filtered by state (KIP-518)
+// and type (KIP-848).
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

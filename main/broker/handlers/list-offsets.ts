@@ -1,5 +1,6 @@
-// ListOffsets, versions 1 to 11. KIP-79, 98 (isolation), 207 (OFFSET_NOT_AVAILABLE), 320, 734 (max timestamp), 405.
-// Without tiered storage the questions about it (−5, −6) are answered as Kafka does where it is off: −1.
+// ListOffsets, versions 1 to 11. Implements KIP-79, 98 (isolation levels), 207 (OFFSET_NOT_AVAILABLE), 320, 405 and 734
+// (max timestamp). The tiered storage queries (timestamps -5 and -6) return offset -1, as in Kafka when tiered storage
+// is disabled.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -23,7 +24,7 @@ const earliestLocal = -4;
 const latestTiered = -5;
 const earliestPendingUpload = -6;
 
-/** The first request version in which each special timestamp may stand. */
+/** The first request version that supports each special timestamp. */
 const versionsMin: ReadonlyMap<number, number> = new Map([
   [latest, 1],
   [earliest, 1],
@@ -33,7 +34,7 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
   [earliestPendingUpload, 11],
 ]);
 
-/** Ids that are no broker's: a consumer, and the old debugging consumer that may read from any replica. */
+/** Special replica ids: a consumer, and the legacy debugging consumer, which may query any replica. */
 const consumerId = -1;
 const debuggingConsumerId = -2;
 
@@ -44,7 +45,7 @@ type Answer = {
   readonly leaderEpoch: number;
 };
 
-/** From this version on an answer names the leader epoch of what it found. */
+/** From this version on, the response includes the leader epoch of the offset. */
 const leaderEpochVersionMin = 4;
 
 const nothingFound: Answer = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
@@ -64,7 +65,7 @@ export function createListOffsetsHandler(
         const { partitionIndex } = question;
         const key = `${name}\0${partitionIndex}`;
         const isDuplicate = (asked.get(key) ?? 0) > 1;
-        // Answered once, however often it is asked for.
+        // A repeated partition gets only one result.
         if (asked.get(key) === 0) return [];
         if (isDuplicate) asked.set(key, 0);
         const answer = isDuplicate
@@ -80,7 +81,7 @@ export function createListOffsetsHandler(
     try {
       return answerAll(context, request);
     } catch (error) {
-      // Finding a timestamp decompresses a batch. Its codec is loaded on first use.
+      // A timestamp search may decompress a batch, and codecs are loaded on first use.
       if (!(error instanceof CodecNotLoaded)) throw error;
       return prepareCompression(error.codec).then(() => answerAll(context, request));
     }
@@ -128,8 +129,9 @@ function search(partition: Partition, timestamp: number, request: ListOffsetsReq
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;
-  // A new leader whose high watermark has not reached its own epoch may know less than clients were told before.
-  // An open transaction holds the last stable offset back for as long as it likes: that is no reason to refuse.
+  // Until a new leader's high watermark reaches the start of its epoch, it may be lower than an offset that the
+  // previous leader already returned to clients (KIP-207). The check ignores the last stable offset, which an open
+  // transaction can hold back indefinitely.
   const isBehind = isClient && role.kind === 'leader' && role.epochStartOffset > log.highWatermark;
   const notAvailable = version >= 5 ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE;
   if (timestamp === latest) {

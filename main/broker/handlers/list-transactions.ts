@@ -1,4 +1,4 @@
-// ListTransactions, versions 0 to 2. KIP-664, 994 (duration), 1152 (pattern).
+// ListTransactions, versions 0 to 2 (KIP-664), with filters by duration (KIP-994) and by id pattern (KIP-1152).
 
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

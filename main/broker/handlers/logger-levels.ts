@@ -1,5 +1,5 @@
-// BROKER_LOGGER in IncrementalAlterConfigs and DescribeConfigs (KIP-412): levels of this broker's loggers, until it ends.
-// As Kafka's RuntimeLoggerManager, with its words.
+// The BROKER_LOGGER resource of IncrementalAlterConfigs and DescribeConfigs (KIP-412). Level changes last until the
+// broker stops. Behavior and error messages follow Kafka's RuntimeLoggerManager.
 
 import { logLevels, rootLogger, type Loggers, type LogLevel } from '../../core/loggers.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -11,7 +11,7 @@ export type LevelOutcome = { readonly errorCode: number; readonly errorMessage: 
 
 const Operation = { SET: 0, DELETE: 1, APPEND: 2, SUBTRACT: 3 } as const;
 
-/** All or none. */
+/** Applies all of the level changes, or none if one of them is invalid. */
 export function changeLevels(
   loggers: Loggers,
   nodeId: number,

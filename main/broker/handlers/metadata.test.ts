@@ -1,4 +1,4 @@
-// What clients are told of brokers, topics and partitions.
+// Tests how Metadata and DescribeTopicPartitions describe brokers, topics and partitions.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -118,19 +118,19 @@ function handler(properties: Readonly<Record<string, string>> = {}) {
       ...more,
     };
     const response = serve(contextOf(apiVersion), request);
-    // What is answered must fit the version it is asked in.
+    // Round-trip through the codec to check that the response is valid in the requested version.
     return metadataApi.response.decodeFrom(metadataApi.response.encodeToBuffer(apiVersion, response), apiVersion);
   };
 }
 
 describe('Metadata', () => {
-  it('names the brokers that are alive, and an alive one as the controller', () => {
+  it('lists the unfenced brokers and names one of them as the controller', () => {
     const response = handler()(13, []);
     expect(response.brokers.map((each) => each.nodeId)).toEqual([1, 2]);
     expect(response).toMatchObject({ controllerId: 2, clusterId: 'cluster', topics: [] });
   });
 
-  it('says why a partition has no leader that could be asked', () => {
+  it('reports why a partition has no reachable leader', () => {
     const [orders] = handler()(13, [{ name: 'orders' }]).topics;
     expect(
       orders?.partitions.map(({ errorCode, leaderId, leaderEpoch, offlineReplicas }) => [
@@ -146,7 +146,7 @@ describe('Metadata', () => {
     ]);
   });
 
-  it('hides replicas that are not there from version 0, and takes its empty list for all topics', () => {
+  it('version 0 omits unavailable replicas and treats an empty list as all topics', () => {
     const { topics } = handler()(0, []);
     expect(topics.map((each) => each.name)).toEqual(['orders', '__consumer_offsets']);
     expect(topics[0]?.partitions[0]).toMatchObject({
@@ -157,7 +157,7 @@ describe('Metadata', () => {
     expect(topics[0]?.partitions[2]?.errorCode).toBe(ErrorCode.LEADER_NOT_AVAILABLE);
   });
 
-  it('finds topics by id, and knows ids that are not there', () => {
+  it('looks up topics by id and reports unknown ids', () => {
     const { topics } = handler()(12, [
       { name: null, topicId: idOf('orders') },
       { name: null, topicId: idOf('gone') },
@@ -168,7 +168,7 @@ describe('Metadata', () => {
     ]);
   });
 
-  it('has topics made that are not there, and refuses names that can not be', () => {
+  it('reports missing topics and invalid names, whether or not auto-creation is enabled', () => {
     const answer = (properties: Readonly<Record<string, string>>, more = {}) =>
       handler(properties)(13, [{ name: 'new' }, { name: 'a b' }], more).topics.map((each) => each.errorCode);
     const expected = [ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.INVALID_TOPIC_EXCEPTION];
@@ -176,13 +176,13 @@ describe('Metadata', () => {
     expect(answer({ 'auto.create.topics.enable': 'false' })).toEqual(expected);
   });
 
-  it('lists allowed operations when asked', () => {
+  it('includes authorized operations only on request', () => {
     const { topics } = handler()(8, [{ name: 'orders' }], { includeTopicAuthorizedOperations: true });
     expect(topics[0]?.topicAuthorizedOperations).toBe(3576);
     expect(handler()(8, [{ name: 'orders' }]).topics[0]?.topicAuthorizedOperations).toBe(-2147483648);
   });
 
-  it.each(Array.from({ length: 14 }, (_, version) => version))('version %i carries all of it', (version) => {
+  it.each(Array.from({ length: 14 }, (_, version) => version))('encodes all topics in version %i', (version) => {
     const { topics } = handler()(version, version === 0 ? [] : null);
     expect(topics).toHaveLength(2);
     expect(topics[1]?.isInternal).toBe(version >= 1);
@@ -206,7 +206,7 @@ describe('DescribeTopicPartitions', () => {
     return { seen, next: response.nextCursor ?? null };
   };
 
-  it('goes through all topics page by page, by name', () => {
+  it('pages through all topics in name order', () => {
     const first = page(2, null);
     expect(first).toEqual({
       seen: [
@@ -218,11 +218,11 @@ describe('DescribeTopicPartitions', () => {
     expect(page(2, { topicName: 'orders', partitionIndex: 1 })).toEqual({ seen: [['orders', [1, 2]]], next: null });
   });
 
-  it('stops at a topic’s border', () => {
+  it('moves the cursor to the next topic when a page ends on a topic boundary', () => {
     expect(page(1, null).next).toEqual({ topicName: 'orders', partitionIndex: 0 });
   });
 
-  it('names topics that are not there', () => {
+  it('includes requested topics that do not exist', () => {
     expect(page(10, null, ['zz', 'orders']).seen).toEqual([
       ['orders', [0, 1, 2]],
       ['zz', []],

@@ -1,6 +1,8 @@
-// Metadata (3), versions 0-13. KIP-112 (offline replicas), KIP-320 (leader epochs), KIP-516 (topic ids), KIP-1102
-// (rebootstrap: only the field). The controller that clients are told is a broker, as always with KRaft: requests for
-// the controller are forwarded by any.
+// Metadata, versions 0 to 13. Implements offline replicas (KIP-112), leader epochs (KIP-320) and topic ids (KIP-516).
+// The rebootstrap error field (KIP-1102) is never set.
+//
+// As always with KRaft, the controller id in the response names a broker, and any broker forwards requests to the
+// active controller.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -31,7 +33,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
   return (context: RequestContext, request: MetadataRequest): Writable<MetadataResponse> => {
     const image = options.image();
     const { apiVersion, listenerName } = context;
-    // Ids are read from version 10 on, and honoured from 12 on.
+    // Topic ids are in the schema from version 10 on, but are only supported from version 12.
     if (apiVersion < 12 && request.topics?.some(isById) === true) return refused(request, ErrorCode.INVALID_REQUEST);
     const brokers = aliveNodes(image, listenerName);
     const view = {
@@ -46,7 +48,7 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
       clusterId: options.clusterId,
       controllerId: controllerFor(options, brokers),
       topics: requestedTopics(options, image, request, apiVersion, describe),
-      // A field that only some versions have must not be set in the others.
+      // Only set this field in the versions that have it.
       ...(apiVersion >= 8 && apiVersion <= 10 && request.includeClusterAuthorizedOperations
         ? { clusterAuthorizedOperations: clusterOperations }
         : {}),
@@ -68,12 +70,12 @@ function requestedTopics(
   describe: (topic: TopicImage) => Topic,
 ): Topic[] {
   const { topics } = request;
-  // Version 0 asks for all with an empty list, the others with null.
+  // Version 0 requests all topics with an empty list. Later versions use null.
   if (topics === null || (apiVersion === 0 && topics.length === 0))
     return [...image.topics.byName.values()].map(describe);
-  // One id is enough, and names are not looked at any more.
+  // If any topic is requested by id, all names are ignored.
   const ids = new Set(topics.filter(isById).map(({ topicId }) => topicId));
-  // Beside others an absent one is no question.
+  // Ignore the zero id if there are other ids.
   if (ids.size > 1) ids.delete(zeroUuid);
   if (ids.size > 0) return [...ids].map((topicId) => topicById(image, topicId, describe));
   const answers: Topic[] = [];
@@ -90,7 +92,7 @@ function isById({ name, topicId }: NonNullable<MetadataRequest['topics']>[number
   return name === null || topicId !== zeroUuid;
 }
 
-/** An error for the whole request: nothing of the cluster is told. */
+/** Fails the whole request, without returning any cluster information. */
 function refused({ topics }: MetadataRequest, errorCode: number): Writable<MetadataResponse> {
   const rows = (topics ?? []).map(({ name, topicId }) => ({ errorCode, name: name ?? '', topicId }));
   return { brokers: [], clusterId: null, controllerId: -1, topics: rows };

@@ -1,5 +1,5 @@
-// OffsetCommit, versions 2 to 10. KIP-211 (no retention time from 5), 320 (leader epochs), 345 (static members),
-// 848 (member epochs), 516 (topic ids from 10).
+// OffsetCommit, versions 2 to 10. Version 5 removes the retention time (KIP-211), and version 10 uses topic ids
+// (KIP-516). Supports leader epochs (KIP-320), static membership (KIP-345) and member epochs (KIP-848).
 
 import { groupBy } from '../../core/group-by.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
@@ -37,7 +37,10 @@ export function createOffsetCommitHandler({
   };
 }
 
-/** Partitions that exist go on to the group, with the topic's name and id; the others are answered here. */
+/**
+ * Adds the topic's existing partitions to `known`, with both the topic name and id resolved, and adds errors for the
+ * others to `refused`.
+ */
 function sortOut(topic: Topic, image: MetadataImage, usesIds: boolean, known: Topic[], refused: TopicAnswer[]): void {
   const { topics } = image;
   const found = usesIds ? topics.byId.get(topic.topicId) : topics.byName.get(topic.name);
@@ -60,13 +63,13 @@ type CommittedTopic = {
   readonly partitions?: readonly unknown[] | undefined;
 };
 
-/** A topic of which some partitions were refused and others not appears once. */
+/** Merges rejected and committed partitions, so that a topic with both appears only once in the response. */
 export function mergedTopics<Topic extends CommittedTopic>(
   refused: readonly Topic[],
   answered: readonly Topic[],
 ): Topic[] {
   const keyOf = ({ name, topicId }: CommittedTopic): string => `${topicId ?? ''}/${name ?? ''}`;
-  // Backwards, so that the first of several is taken from the end.
+  // Reversed, so that `pop` returns duplicate topics in their original order.
   const same = groupBy(answered.toReversed(), keyOf);
   const merged = new Set<Topic>();
   const topics = refused.map((topic) => {

@@ -1,4 +1,4 @@
-// OffsetDelete, version 0 (KIP-496). Topics must exist to be asked about.
+// OffsetDelete, version 0 (KIP-496). Only partitions that exist are passed to the group coordinator.
 
 import { groupBy } from '../../core/group-by.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
@@ -24,7 +24,7 @@ export function createOffsetDeleteHandler({
       const there = partitions.filter(({ partitionIndex }) => isThere(name, partitionIndex));
       return there.length === 0 ? [] : [{ name, partitions: there }];
     });
-    // The group must be there even when nothing is left to ask.
+    // Call the coordinator even if no partitions remain, because it must check that the group exists.
     const { errorCode, topics: answered } = await groups.deleteOffsets({ ...request, topics: known });
     if (errorCode !== undefined && errorCode !== ErrorCode.NONE) return { errorCode };
     return { errorCode: ErrorCode.NONE, topics: inOrder(request, answered ?? [], isThere) };

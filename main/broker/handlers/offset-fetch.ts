@@ -1,5 +1,5 @@
-// OffsetFetch, versions 1 to 10. KIP-88 (all topics), 320 (leader epochs), 447 (stable offsets), 709 (several
-// groups), 848 (member epochs), 516 (topic ids from 10).
+// OffsetFetch, versions 1 to 10. Supports fetching all topics (KIP-88), leader epochs (KIP-320), stable offsets
+// (KIP-447), batched groups (KIP-709), member epochs (KIP-848) and, from version 10, topic ids (KIP-516).
 
 import type { FetchedOffsets, GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { FetchedTopic, OffsetQuery } from '../coordinators/group/group-offsets.ts';
@@ -74,7 +74,7 @@ async function fetchById(
 ): Promise<GroupAnswer> {
   if (asked === null) {
     const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: null }, requireStable);
-    // What has no id can't be named in this version.
+    // This version identifies topics only by id, so omit those whose id is unknown.
     const named = fetched.topics.flatMap((topic) => {
       const topicId = topic.topicId === zeroUuid ? image().topics.byName.get(topic.name)?.id : topic.topicId;
       return topicId === undefined ? [] : [{ ...topic, topicId }];

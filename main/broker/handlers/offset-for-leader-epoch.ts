@@ -1,4 +1,5 @@
-// OffsetForLeaderEpoch, versions 2 to 4: where an epoch ends on the leader. KIP-101, 279, 320.
+// OffsetForLeaderEpoch, versions 2 to 4 (KIP-101, KIP-279, KIP-320). Returns the end offset of an epoch in the leader's
+// log.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,4 +1,5 @@
-// ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeLogDirs and DescribeProducers over real logs and wires.
+// Tests ListOffsets, OffsetForLeaderEpoch, DeleteRecords, DescribeLogDirs and DescribeProducers against real logs, over
+// the wire protocol.
 
 import { describe, expect, test, vi } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
@@ -48,7 +49,9 @@ async function produceAt(on: ReplicaCluster, timestamp: number): Promise<void> {
 const earliest = -2;
 const latest = -1;
 
-/** Three records at 1750000002774, …2832 and …1684, as Kafka's producer wrote them, leader epoch 0. */
+/**
+ * A batch written by Kafka's producer in leader epoch 0: three records with timestamps 1750000002774, …2832 and …1684.
+ */
 const zstdBatch = Buffer.from(
   [
     '00000000000000000000008d00000000027dce1359000400000002000001977420e6d6000001977420e710ffffffffff',
@@ -60,11 +63,12 @@ const zstdBatch = Buffer.from(
 );
 
 describe('ListOffsets', () => {
-  test('finds a time inside a zstd batch that was there before the codec was loaded', async () => {
+  test('finds a timestamp in a zstd batch that was written before the codec was loaded', async () => {
     const one = await cluster(1);
     one.node(1).partition().log.appendAsFollower(zstdBatch);
     await produceAt(one, 1_750_000_009_000);
-    // The codec loads in real time, and virtual time may run out for the first question: it is what starts the loading.
+    // The first request starts loading the codec. Loading takes real time, so that request may time out in virtual
+    // time.
     await list(one, { timestamp: 1_750_000_002_800 }).catch((error: unknown) =>
       expect(error).toBeInstanceOf(NetworkError),
     );
@@ -77,7 +81,7 @@ describe('ListOffsets', () => {
     });
   });
 
-  test('finds the ends, a time, and the youngest record', async () => {
+  test('finds the earliest and latest offsets, a given timestamp, and the maximum timestamp', async () => {
     const one = await cluster(1);
     for (const timestamp of [1000, 3000, 2000]) await produceAt(one, timestamp);
     expect(await list(one, { timestamp: earliest })).toMatchObject({
@@ -103,7 +107,7 @@ describe('ListOffsets', () => {
     });
   });
 
-  test('knows no tiered storage, and refuses special times in versions before theirs', async () => {
+  test('returns -1 for tiered storage queries, and rejects special timestamps in older versions', async () => {
     const one = await cluster(1);
     for (const timestamp of [-5, -6])
       expect(await list(one, { timestamp })).toMatchObject({ errorCode: 0, offset: -1 });
@@ -117,7 +121,7 @@ describe('ListOffsets', () => {
     }
   });
 
-  test('shows a consumer what is committed and a replica what is there', async () => {
+  test('returns the high watermark to a consumer and the log end offset to a replica', async () => {
     const three = await cluster(3);
     three.world.cutBoth(1, 3);
     await three.world.settle(three.produce(1, ['a'], { acks: 1 }));
@@ -125,7 +129,7 @@ describe('ListOffsets', () => {
     expect(await list(three, { timestamp: latest }, { replicaId: 2 })).toMatchObject({ offset: 1 });
   });
 
-  test('of a new leader whose epoch is not committed yet is not available', async () => {
+  test('is unavailable on a new leader until the high watermark reaches its epoch', async () => {
     const three = await cluster(3);
     three.world.cutBoth(1, 3);
     three.world.cutBoth(2, 3);
@@ -142,7 +146,7 @@ describe('ListOffsets', () => {
     expect(await list(three, { timestamp: earliest }, { nodeId: 2 })).toMatchObject({ errorCode: 0, offset: 0 });
   });
 
-  test('tells wrong epochs, wrong brokers, unknown partitions and double questions', async () => {
+  test('rejects unknown epochs, non-leaders, unknown partitions and duplicate partitions', async () => {
     const three = await cluster(3);
     const code = async (asked: Asked, nodeId = 1): Promise<number | undefined> =>
       (await list(three, { timestamp: latest, ...asked }, { nodeId }))?.errorCode;
@@ -161,7 +165,7 @@ describe('ListOffsets', () => {
 });
 
 describe('OffsetForLeaderEpoch', () => {
-  test('says where each epoch ends', async () => {
+  test('returns the end offset of each epoch', async () => {
     const three = await cluster(3);
     await three.world.settle(three.produce(1, ['a', 'b']));
     three.controller.elect(three.key, toBrokerId(2));
@@ -185,7 +189,7 @@ describe('DeleteRecords', () => {
     return (await on.world.settle(on.send(1, deleteRecordsApi, { topics, timeoutMs }))).topics[0]?.partitions[0];
   }
 
-  test('waits until every live replica starts there, which takes no poll interval', async () => {
+  test('waits until every live replica has the new log start offset, without a polling delay', async () => {
     const three = await cluster(3);
     await three.world.settle(three.produce(1, ['a', 'b', 'c']));
     await three.world.runFor(2000);
@@ -195,7 +199,7 @@ describe('DeleteRecords', () => {
     for (const id of [1, 2, 3]) expect(three.node(id).partition().log.logStartOffset).toBe(2);
   });
 
-  test('up to the high watermark with -1, and not beyond it', async () => {
+  test('deletes up to the high watermark for offset -1, and rejects offsets out of range', async () => {
     const one = await cluster(1);
     await one.world.settle(one.produce(1, ['a', 'b']));
     expect(await remove(one, 7)).toMatchObject({ errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, lowWatermark: -1 });
@@ -203,7 +207,7 @@ describe('DeleteRecords', () => {
     expect(await remove(one, -1)).toMatchObject({ errorCode: 0, lowWatermark: 2 });
   });
 
-  test('is answered REQUEST_TIMED_OUT while a live replica does not follow', async () => {
+  test('returns REQUEST_TIMED_OUT if a live replica does not catch up', async () => {
     const three = await cluster(3);
     await three.world.settle(three.produce(1, ['a', 'b']));
     three.world.cutBoth(1, 3);
@@ -211,15 +215,15 @@ describe('DeleteRecords', () => {
     expect(three.node(1).partition().log.logStartOffset).toBe(1);
   });
 
-  test('of a compacted topic violates its policy', async () => {
+  test('returns POLICY_VIOLATION for a compacted topic', async () => {
     const one = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { isDeleted: false, isCompacted: true } });
     await one.createTopic();
     expect(await remove(one, 0)).toMatchObject({ errorCode: ErrorCode.POLICY_VIOLATION });
   });
 });
 
-describe('descriptions', () => {
-  test('DescribeLogDirs names every replica and its size', async () => {
+describe('DescribeLogDirs and DescribeProducers', () => {
+  test('DescribeLogDirs lists every replica with its size', async () => {
     const one = await cluster(1);
     await one.world.settle(one.produce(1, ['a']));
     const response = await one.world.settle(one.send(1, describeLogDirsApi, { topics: null }));
@@ -241,7 +245,7 @@ describe('descriptions', () => {
     expect(none.results[0]?.topics).toEqual([]);
   });
 
-  test('DescribeProducers shows who writes with sequences', async () => {
+  test('DescribeProducers lists idempotent producers with their last sequence', async () => {
     const one = await cluster(1);
     const records = batchOf(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];
@@ -258,7 +262,7 @@ describe('descriptions', () => {
     ]);
   });
 
-  test('DescribeProducers is answered by a follower, too', async () => {
+  test('DescribeProducers is also served by followers', async () => {
     const three = await cluster(3);
     const records = batchOf(['a'], { producerId: 4, producerEpoch: 1, baseSequence: 0 });
     const topicData = [{ topicId: testTopicId, partitionData: [{ index: 0, records }] }];

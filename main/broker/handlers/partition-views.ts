@@ -1,4 +1,4 @@
-// How clients see brokers and partitions of the metadata image, for Metadata and DescribeTopicPartitions alike.
+// Builds the broker and partition entries that Metadata and DescribeTopicPartitions return from the metadata image.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -17,7 +17,7 @@ export type NodeView = {
   readonly rack: string | null;
 };
 
-/** Unfenced brokers that have the listener. */
+/** Returns the unfenced brokers that have the given listener. */
 export function aliveNodes(image: MetadataImage, listenerName: string): NodeView[] {
   const nodes: NodeView[] = [];
   for (const broker of image.cluster.brokers.values()) {
@@ -51,9 +51,9 @@ export type PartitionView = {
 
 export type PartitionViewOptions = {
   readonly listenerName: string;
-  /** Metadata 0: replicas that can't be reached are left out, and said to be missing. */
+  /** Metadata version 0 omits unavailable replicas and reports REPLICA_NOT_AVAILABLE. */
   readonly hidesUnavailable: boolean;
-  /** Metadata 6 and later know the error LISTENER_NOT_FOUND. */
+  /** Metadata supports LISTENER_NOT_FOUND from version 6 on. */
   readonly knowsListenerError: boolean;
 };
 

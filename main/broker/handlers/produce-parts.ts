@@ -1,4 +1,4 @@
-// A Produce request taken apart: for each partition the records that are to be appended, or why they are not.
+// Splits a Produce request by partition, into either the records to append or the error that prevents the append.
 
 import { assert } from '../../core/assert.ts';
 import { toTopicId, zeroTopicId } from '../../core/ids.ts';
@@ -14,10 +14,10 @@ import { failedAppend, type AppendOutcome, type AppendTarget } from '../replicat
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 
-/** The one client that Kafka lets write to internal topics. */
+/** The only client id that Kafka allows to write to internal topics. */
 const adminClientId = '__admin_client';
 
-/** A partition of the request: what is appended, or the outcome that is settled already. */
+/** One partition of a request. If `target` is null, nothing is appended and `outcome` already holds the error. */
 export type Part = { readonly index: number; target: AppendTarget | null; outcome: AppendOutcome };
 
 export type TopicParts = { readonly name: string; readonly topicId: string; readonly parts: Part[] };
@@ -26,7 +26,7 @@ export function readRequest(replicas: ReplicaManager, context: RequestContext, r
   const refusal = requestError(request);
   const topics: TopicParts[] = [];
   for (const { name, topicId, partitionData } of request.topicData) {
-    // As in Kafka, which puts the answer together from its partitions.
+    // Kafka builds its response from the partitions, so a topic without partitions is omitted.
     if (partitionData.length === 0) continue;
     const parts: Part[] = [];
     topics.push({ name, topicId, parts });
@@ -57,7 +57,7 @@ export function readRequest(replicas: ReplicaManager, context: RequestContext, r
 
 type RequestError = { readonly errorCode: number; readonly errorMessage: string | null };
 
-/** An error that holds for all partitions of the request. */
+/** Returns an error that fails every partition of the request, or null if there is none. */
 function requestError(request: ProduceRequest): RequestError | null {
   for (const topic of request.topicData) {
     for (const { records } of topic.partitionData) {
@@ -67,7 +67,7 @@ function requestError(request: ProduceRequest): RequestError | null {
       if (records.length < recordBatchOverheadBytes) continue;
       const batch = new RecordBatch(records);
       if (batch.magic < 2 || !batch.isTransactional) continue;
-      // Kafka asks for the right to the id and finds none when there is no id.
+      // Kafka authorizes the transactional id, and that check fails when the id is missing.
       if (request.transactionalId === null) {
         return { errorCode: ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, errorMessage: null };
       }
@@ -76,12 +76,15 @@ function requestError(request: ProduceRequest): RequestError | null {
   return null;
 }
 
-/** Looked at last: what is wrong with the partition or the records is told before it. */
+/** Checked last, because errors in the partition or the records take precedence. */
 function acksError(acks: number): number | null {
   return acks === -1 || acks === 0 || acks === 1 ? null : ErrorCode.INVALID_REQUIRED_ACKS;
 }
 
-/** Bytes that can't be a batch at all: Kafka stumbles over them while it looks for transactions. */
+/**
+ * Detects data that is not a valid batch at all. Kafka hits this error while scanning the request for transactional
+ * batches, so it fails the whole request.
+ */
 function firstBatchError(records: Buffer): RequestError | null {
   try {
     wholeBatchSize(records, 0);
@@ -107,7 +110,10 @@ function findPartition(
   return found;
 }
 
-/** Whether zstd must be loaded first: for what a producer has compressed, or for a topic that compresses itself. */
+/**
+ * Whether the zstd codec must be loaded first, either to validate a compressed batch or because the topic compresses
+ * with zstd.
+ */
 export function needsPreparation(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
   if (isCompressionReady('zstd')) return false;
   return request.topicData.some(({ name, topicId, partitionData }) =>

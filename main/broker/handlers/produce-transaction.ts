@@ -1,4 +1,5 @@
-// Asks the coordinator of a transaction whether its batches may be written (KIP-890), before the first one is.
+// Verifies with the transaction coordinator that a partition is part of the transaction before its first batch is
+// appended (KIP-890).
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -9,11 +10,17 @@ import type { Partition } from '../replication/partition.ts';
 import { produceErrorOf, type TransactionVerification, type Verification } from '../transaction-verification.ts';
 import type { Part, TopicParts } from './produce-parts.ts';
 
-/** First versions whose clients understand TRANSACTION_ABORTABLE, and leave adding partitions to the broker. */
+/**
+ * The first Produce versions whose clients understand TRANSACTION_ABORTABLE, and whose clients let the broker add
+ * partitions to the transaction.
+ */
 const abortableFrom = 11;
 const addsFrom = 12;
 
-/** Gives transactional targets their guards and takes out those that may not be written; undefined: done at once. */
+/**
+ * Attaches a verification guard to each transactional append, and fails the appends that cannot be verified. Returns
+ * undefined if it completed synchronously.
+ */
 export function verifyTransaction(
   verification: TransactionVerification,
   { apiVersion }: RequestContext,

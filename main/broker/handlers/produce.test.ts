@@ -38,7 +38,7 @@ async function rowOf(
 }
 
 describe('Produce', () => {
-  test('is served by name up to version 12 and by id from 13', async () => {
+  test('identifies topics by name up to version 12, and by id from version 13', async () => {
     const cluster = await oneNode();
     for (const [at, version] of [3, 7, 9, 12, 13].entries()) {
       expect(await rowOf(cluster, request(batchOf(['a'])), version)).toMatchObject({
@@ -49,7 +49,7 @@ describe('Produce', () => {
     }
   });
 
-  test('of an unknown name or id is refused partition by partition', async () => {
+  test('rejects unknown topic ids and partitions individually', async () => {
     const cluster = await oneNode();
     const partitionData = [{ index: 0, records: batchOf(['a']) }];
     const unknownId = await send(
@@ -71,7 +71,7 @@ describe('Produce', () => {
     ]);
   });
 
-  test('with acks that do not exist writes nothing', async () => {
+  test('writes nothing if acks is invalid', async () => {
     const cluster = await oneNode();
     expect(await rowOf(cluster, request(batchOf(['a']), { acks: 2 }))).toMatchObject({
       errorCode: ErrorCode.INVALID_REQUIRED_ACKS,
@@ -79,10 +79,10 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test('for hundreds of partitions is written in turns, and keeps its place before what follows it', async () => {
+  test('writes hundreds of partitions over several event-loop iterations, still ahead of the next request', async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic(900);
-    // Node 1 leads every third.
+    // Node 1 leads every third partition.
     const indexes = Array.from({ length: 300 }, (_, at) => at * 3);
     const partitionData = indexes.map((index) => ({ index, records: batchOf([`first of ${index}`]) }));
     const large = cluster.send(1, produceApi, {
@@ -101,7 +101,7 @@ describe('Produce', () => {
     expect(cluster.values(3, 0)).toEqual(['first of 0']);
   });
 
-  test('with acks=0 gets no answer, and a closed connection when it fails', async () => {
+  test('with acks=0, sends no response and closes the connection on failure', async () => {
     const cluster = await oneNode();
     const good = cluster.send(1, produceApi, request(batchOf(['a']), { acks: 0 }));
     let isRejected = false;
@@ -115,7 +115,7 @@ describe('Produce', () => {
     expect(isRejected).toBe(true);
   });
 
-  test("of damaged records is refused with Kafka's code", async () => {
+  test("rejects corrupt or invalid records with Kafka's error codes", async () => {
     const cluster = await oneNode();
     const batch = batchOf(['a']);
     batch[batch.length - 1] = (batch[batch.length - 1] ?? 0) ^ 1;
@@ -130,7 +130,7 @@ describe('Produce', () => {
     });
   });
 
-  test('names the records that are wrong', async () => {
+  test('identifies the invalid records in recordErrors', async () => {
     const cluster = await oneNode({ isCompacted: true, isDeleted: false });
     const row = await rowOf(cluster, request(batchOf(['without a key'])));
     expect(row).toMatchObject({ errorCode: ErrorCode.INVALID_RECORD, baseOffset: -1, logStartOffset: 0 });
@@ -138,13 +138,13 @@ describe('Produce', () => {
     expect(row?.errorMessage).not.toBeNull();
   });
 
-  test('tells the time it stamped in under LogAppendTime', async () => {
+  test('returns the append time for a LogAppendTime topic', async () => {
     const cluster = await oneNode({ messageTimestampType: 'LogAppendTime' });
     const row = await rowOf(cluster, request(batchOf(['a'])));
     expect(row?.logAppendTimeMs).toBeGreaterThan(Date.UTC(2025, 11, 1));
   });
 
-  test('twice with the same sequence is written once and answered with the first offset', async () => {
+  test('deduplicates a repeated sequence number and returns the original offset', async () => {
     const cluster = await oneNode();
     const batch = (baseSequence: number): Buffer => batchOf(['a'], { producerId: 4, producerEpoch: 0, baseSequence });
     expect(await rowOf(cluster, request(batch(0)))).toMatchObject({ errorCode: 0, baseOffset: 0 });
@@ -156,7 +156,7 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(2);
   });
 
-  test('in a transaction waits for a coordinator that vouches for it, and without an id Kafka denies the right', async () => {
+  test('rejects a transactional batch without a transactional id or without coordinator verification', async () => {
     const cluster = await oneNode();
     const records = (): Buffer =>
       buildBatch({ producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true }, [
@@ -173,7 +173,7 @@ describe('Produce', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test('at a broker that leads no more names the leader and its address', async () => {
+  test('on a former leader, returns the current leader and its endpoint', async () => {
     const cluster = new ReplicaCluster({ seed: 2 });
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -183,7 +183,7 @@ describe('Produce', () => {
       { errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER, currentLeader: { leaderId: 2, leaderEpoch: 1 } },
     ]);
     expect(response.nodeEndpoints).toMatchObject([{ nodeId: 2, port: 9002 }]);
-    // Found by a slow link that made a client's metadata old: versions without room for it lost their connection.
+    // Versions without leader hint fields must get a plain error, not a closed connection.
     for (const version of [3, 9]) {
       const old = await rowOf(cluster, request(batchOf(['a'])), version);
       expect(old).toMatchObject({ errorCode: ErrorCode.NOT_LEADER_OR_FOLLOWER });

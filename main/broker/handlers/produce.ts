@@ -1,6 +1,9 @@
-// Produce, versions 3 to 13 (0 to 2 are advertised for librdkafka and refused). KIP-98, 467, 516, 951.
-// A transaction's first batch waits for its coordinator's word (KIP-890), and a request for very many partitions is written in
-// parts; what comes behind them on the same connection waits too, so that the order stays.
+// Produce, versions 3 to 13 (KIP-98, 467, 516, 951). Versions 0 to 2 are advertised for librdkafka's sake, but
+// rejected.
+//
+// An append is not always immediate: a transaction's first batch waits for verification by the coordinator (KIP-890),
+// and a request with many partitions is written in several steps. Later requests on the same connection then wait too,
+// which preserves their order.
 
 import { toTopicId, zeroTopicId } from '../../core/ids.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
@@ -28,15 +31,15 @@ export type ProduceDependencies = {
   readonly counters: ProduceCounters;
 };
 
-/** null: a client that wants no answer gets none. */
+/** Null means that no response is sent (acks=0). */
 type Answer = Writable<ProduceResponse> | null;
 
-/** From this version on an answer names the new leader and its endpoint; an older one has no room for them. */
+/** From this version on, responses name the current leader and its endpoint. Older versions have no fields for them. */
 const leaderHintVersionMin = 10;
 
 /**
- * So many partitions are written to in one step; a request for more may take several turns of the event loop. Each first record of
- * a partition opens a file: for a thousand of them others would wait for a fifth of a second.
+ * The number of partitions appended in one step. Larger requests may span several event-loop iterations. The first
+ * append to a partition opens a file, so a thousand partitions at once would block other requests for about 200 ms.
  */
 const partitionsPerStep = 16;
 const stepsPerTurn = 16;
@@ -49,7 +52,7 @@ export function createProduceHandler(
   const order = new AppendOrder<Answer>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
     order.take(context.connectionId, () => requests.begin(context, request));
-  /** While a codec is being loaded later requests queue behind it: their order is promised. */
+  /** While the codec is loading, later requests queue behind it to preserve their order. */
   let preparing: Promise<void> | null = null;
   return (context, request) => {
     const needed = preparing === null && needsPreparation(replicas, context, request);
@@ -132,7 +135,7 @@ class ProduceRequests {
     if (failed !== null) counters.failedProduceRequests++;
     if (request.acks !== 0) return toResponse(replicas, topics, context);
     if (failed === null) return null;
-    // With acks=0 an error can't be told any other way.
+    // With acks=0 there is no response, so closing the connection is the only way to signal an error.
     throw new CloseConnection(
       `a produce request with acks=0 failed: ${errorName(failed.errorCode)}; the connection is closed`,
     );

@@ -1,6 +1,10 @@
-// The quorum's requests: Vote 0-2 (pre-vote, KIP-996), BeginQuorumEpoch 0-1, EndQuorumEpoch 0-1, Fetch on the
-// controller listener (KIP-595, high watermark in the request from 18), FetchSnapshot 0-1 (KIP-630), DescribeQuorum
-// 0-2, AddRaftVoter 0-1, RemoveRaftVoter 0, UpdateRaftVoter 0 (KIP-853; refused as Kafka does at kraft.version 0).
+// Routes for the raft quorum's APIs:
+// - Vote 0-2, with pre-vote (KIP-996)
+// - BeginQuorumEpoch 0-1 and EndQuorumEpoch 0-1
+// - Fetch on the controller listener (KIP-595), which carries the high watermark from version 18 on
+// - FetchSnapshot 0-1 (KIP-630)
+// - DescribeQuorum 0-2
+// - AddRaftVoter 0-1, RemoveRaftVoter 0 and UpdateRaftVoter 0 (KIP-853), rejected at kraft.version 0 as in Kafka
 
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
 import { beginQuorumEpochApi } from '../../wire/protocol/messages/begin-quorum-epoch.ts';
@@ -16,7 +20,10 @@ import type { RaftRequests } from '../raft/requests.ts';
 
 const onController = { listeners: ['controller'] } as const;
 
-/** Routes of the controller listener. What clients ask of the quorum is forwarded to the active controller like other requests. */
+/**
+ * Returns the routes for the controller listener. Quorum requests that clients send to a broker are forwarded to the
+ * active controller, like other administrative requests.
+ */
 export function raftRoutes(node: { readonly requests: RaftRequests }): Route[] {
   const { requests } = node;
   return [

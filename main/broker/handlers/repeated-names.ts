@@ -1,9 +1,9 @@
-// Requests that name the same thing several times. Kafka answers as often as it was asked, and so do we, but for requests that
-// do nothing else: a large group that is named a million times would be written out a million times.
+// Limits repeated names in describe requests. Like Kafka, the broker returns one result per occurrence, but only up to
+// a limit. Without it, a request that names a large group a million times would serialize that group a million times.
 
 const repeatsMax = 100;
 
-/** The names as they are to be answered, in order. */
+/** Returns the names to respond to, in request order. They are deduplicated if there are too many repeats. */
 export function namesToAnswer(names: readonly string[]): readonly string[] {
   const once = new Set(names);
   return names.length - once.size <= repeatsMax ? names : [...once];

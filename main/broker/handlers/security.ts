@@ -1,5 +1,5 @@
-// What is answered to whoever asks to authenticate where nobody must, or again (authenticators serve SASL before the
-// routes see it: main/wire/net/sasl).
+// Responses to SASL requests on a connection that needs no authentication or has already completed it. A real SASL
+// exchange is handled by the authenticators in main/wire/net/sasl and never reaches these routes.
 
 import { route, type Route } from '../../wire/net/route.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -14,12 +14,12 @@ const alreadyDone = {
 
 const noTokens = { errorCode: ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED };
 
-/** For both listeners. */
+/** These routes are installed on both listeners. */
 export function securityRoutes(): Route[] {
   return [
     route(saslHandshakeApi, {}, () => ({ errorCode: ErrorCode.ILLEGAL_SASL_STATE })),
     route(saslAuthenticateApi, {}, () => alreadyDone),
-    // On the other listener the broker answers it.
+    // The client listener has a real handler for this API.
     route(describeDelegationTokenApi, { listeners: ['controller'] }, () => noTokens),
   ];
 }

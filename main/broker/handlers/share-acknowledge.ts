@@ -1,4 +1,4 @@
-// ShareAcknowledge, versions 1 to 2 (KIP-932, 1222): what a member of a share group says of records it was given.
+// ShareAcknowledge, versions 1 to 2 (KIP-932, KIP-1222). A share group member acknowledges records that it acquired.
 
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';

@@ -1,5 +1,5 @@
-// ShareFetch, versions 1 to 2 (KIP-932, 1206, 1222): records for a member of a share group, and what it says of those
-// it has.
+// ShareFetch, versions 1 to 2 (KIP-932, KIP-1206, KIP-1222). Acquires records for a share group member and processes
+// the acknowledgements that the request carries.
 
 import type { Access } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
@@ -19,7 +19,7 @@ export type ShareFetchDependencies = {
   readonly shares: ShareServices;
   readonly replicas: ReplicaManager;
   readonly image: () => MetadataImage;
-  /** Null: no authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: Access | null;
 };
 
@@ -36,7 +36,7 @@ export function createShareFetchHandler({
   };
 }
 
-/** Which topics a member of a share group may read and acknowledge. */
+/** Builds the check for which topics a share group member may read and acknowledge. */
 export function shareAccess(access: Access | null, context: RequestContext): ShareAccess {
   if (access === null) return () => ErrorCode.NONE;
   return (topic) =>
@@ -46,7 +46,7 @@ export function shareAccess(access: Access | null, context: RequestContext): Sha
 type Row = { readonly partitionIndex?: number | undefined; readonly errorCode?: number | undefined };
 type Topic = { readonly topicId?: string | undefined; readonly partitions?: readonly Row[] | undefined };
 
-/** Who leads the partitions that this broker does not lead any more (KIP-951). */
+/** Adds leader hints for the partitions that this broker no longer leads (KIP-951). */
 export function withCurrentLeaders<Response extends { readonly responses?: readonly Topic[] | undefined }>(
   replicas: ReplicaManager,
   listenerName: string,

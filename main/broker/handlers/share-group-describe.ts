@@ -1,4 +1,5 @@
-// ShareGroupDescribe, version 1 (KIP-932). Without an authorizer every operation is allowed.
+// ShareGroupDescribe, version 1 (KIP-932). The handler reports all operations as authorized, and the guard narrows them
+// if there is an authorizer.
 
 import type { ShareGroups } from '../coordinators/group/share/share-groups.ts';
 import type { Handler } from '../../wire/net/handler.ts';

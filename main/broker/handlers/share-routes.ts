@@ -1,5 +1,5 @@
-// The part of the handler table that share groups take (KIP-932): members, records and acknowledgements, offsets, and
-// the state that brokers keep for one another.
+// Routes for share groups (KIP-932): membership, records and acknowledgements, offsets, and the share state APIs used
+// between brokers.
 
 import type { Access } from '../access/access.ts';
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
@@ -54,9 +54,9 @@ export function shareRoutes(dependencies: ShareRoutesDependencies): Route[] {
   ];
 }
 
-/** What the group's coordinator answers. */
+/** The routes that the group coordinator serves. */
 function memberRoutes({ groups, image }: ShareRoutesDependencies): Route[] {
-  /** The group's coordinator, or the error that stands for it. */
+  /** Returns the group coordinator's share groups, or the error to respond with if they are unavailable. */
   const door = (): ShareGroups | typeof unsupported | typeof unavailable =>
     servesShareGroups(image()) ? (groups.shares ?? unavailable) : unsupported;
   return [

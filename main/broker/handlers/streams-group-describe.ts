@@ -1,4 +1,5 @@
-// StreamsGroupDescribe, version 0 (KIP-1071). Without an authorizer every operation is allowed.
+// StreamsGroupDescribe, version 0 (KIP-1071). The handler reports all operations as authorized, and the guard narrows
+// them if there is an authorizer.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

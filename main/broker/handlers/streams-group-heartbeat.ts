@@ -1,5 +1,5 @@
-// StreamsGroupHeartbeat, version 0 (KIP-1071): looks at the names of topics, asks the group's coordinator, and has the
-// internal topics made that the topology misses.
+// StreamsGroupHeartbeat, version 0 (KIP-1071). Validates the topology's topic names, calls the group coordinator, and
+// starts creating any missing internal topics.
 
 import type { Access } from '../access/access.ts';
 import { AclOperation } from '../access/acl.ts';
@@ -20,7 +20,7 @@ import { servesStreamsGroups, type OfferedProtocols } from './group-protocols.ts
 import { isInternalTopic } from '../metadata/internal-topics.ts';
 
 export type StreamsGroupHeartbeatDependencies = OfferedProtocols & {
-  /** Null: no authorizer. */
+  /** Null if no authorizer is configured. */
   readonly access: Access | null;
   readonly groups: GroupCoordinator;
   readonly streamsTopics: Pick<StreamsTopicCreation, 'request'>;
@@ -30,7 +30,7 @@ type Response = Writable<StreamsGroupHeartbeatResponse>;
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 
 const failuresToldMax = 3;
-/** Heartbeats after which a topic that could not be made is tried again. */
+/** The number of heartbeat intervals to wait before retrying a failed topic creation. */
 const heartbeatsUntilRetry = 2;
 
 export function createStreamsGroupHeartbeatHandler({
@@ -73,7 +73,7 @@ function notCreatable(access: Access, context: RequestContext, { missingTopics }
   return missingTopics.map(({ name }) => name).filter((name) => !access.topic(context, AclOperation.CREATE, name));
 }
 
-/** None is made unless the member may create them all. */
+/** Adds the unauthorized topics to the status. No topic is created unless the member may create all of them. */
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
   const statusCode = StreamsStatus.MISSING_INTERNAL_TOPICS;
@@ -84,7 +84,7 @@ function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly s
   return { ...response, status: isTold ? status : [...status, { statusCode, statusDetail: detail }] };
 }
 
-/** Has the topics made; adds to the status why an earlier attempt failed. */
+/** Starts creating the missing topics, and adds the errors of earlier attempts to the status. */
 function withFailures(
   { response, missingTopics }: StreamsHeartbeatOutcome,
   topics: Pick<StreamsTopicCreation, 'request'>,

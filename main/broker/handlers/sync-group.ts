@@ -1,4 +1,4 @@
-// SyncGroup, versions 0 to 5. KIP-345 (static members), 559 (protocol type and name are checked).
+// SyncGroup, versions 0 to 5. Supports static membership (KIP-345) and validates the protocol type and name (KIP-559).
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';

@@ -1,4 +1,5 @@
-// A topic that compresses what producers did not. In a file of its own: no other test has loaded the codec before.
+// Tests a topic that compresses batches which the producer sent uncompressed. It has its own file so that no earlier
+// test has loaded the codec.
 
 import { expect, it, vi } from 'vitest';
 import { batchOf, ReplicaCluster, testTopic, testTopicId } from '../../../tests/support/replica-cluster.ts';
@@ -6,7 +7,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
-it('the first plain batch for a zstd topic has the codec loaded, and is written', async () => {
+it('the first uncompressed batch for a zstd topic loads the codec and is written', async () => {
   const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig: { compressionType: 'zstd' } });
   await cluster.createTopic();
   const produce = (value: string) => {
@@ -14,7 +15,7 @@ it('the first plain batch for a zstd topic has the codec loaded, and is written'
     const topicData = [{ topicId: testTopicId, name: testTopic, partitionData }];
     return cluster.world.settle(cluster.send(1, produceApi, { acks: 1, timeoutMs: 1000, topicData }));
   };
-  // The codec loads in real time, and virtual time may run out meanwhile.
+  // Loading the codec takes real time, so this request may time out in virtual time.
   await produce('a').catch((error: unknown) => expect(error).toBeInstanceOf(NetworkError));
   await vi.waitUntil(() => isCompressionReady('zstd'), { timeout: 20_000 });
   await cluster.world.runFor(1000);

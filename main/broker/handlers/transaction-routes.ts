@@ -1,4 +1,4 @@
-// The part of the handler table that transactions take, for clients and between brokers.
+// Routes for the transaction APIs, used by clients and between brokers.
 
 import type { GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { TransactionCoordinator } from '../coordinators/transaction/transaction-coordinator.ts';
@@ -29,7 +29,7 @@ export type TransactionRoutesDependencies = {
   readonly transactionVerification: TransactionVerification;
   readonly image: () => MetadataImage;
   readonly clock: Clock;
-  /** How long a marker's append may wait for its commit (`request.timeout.ms`). */
+  /** How long a marker append may wait for replication (`request.timeout.ms`). */
   readonly requestTimeoutMs: number;
 };
 

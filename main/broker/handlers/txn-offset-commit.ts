@@ -1,5 +1,5 @@
-// TxnOffsetCommit, versions 0 to 5. KIP-98, 320 (leader epochs), 447 (members), 890 (from 5 on the offsets' partition
-// is added to the transaction by the broker).
+// TxnOffsetCommit, versions 0 to 5 (KIP-98), with leader epochs (KIP-320) and member validation (KIP-447). From version
+// 5 on, the broker adds the offsets partition to the transaction itself (KIP-890).
 
 import { failedTxnOffsetCommit, offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -56,7 +56,7 @@ async function commit(
   if (request.groupId === '') return failedTxnOffsetCommit(request, ErrorCode.INVALID_GROUP_ID);
   const partition = replicas.findByName(offsetsTopic, groups.partitionFor(request.groupId));
   if (partition === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
-    // No group has had a coordinator yet.
+    // The offsets topic has not been created yet.
     return failedTxnOffsetCommit(request, ErrorCode.COORDINATOR_NOT_AVAILABLE);
   }
   if (typeof partition === 'number') return failedTxnOffsetCommit(request, ErrorCode.NOT_COORDINATOR);
@@ -74,7 +74,8 @@ function operationOf(apiVersion: number): TransactionOperation {
 
 function coordinatorCode(code: number): number {
   if (code === ErrorCode.NOT_LEADER_OR_FOLLOWER) return ErrorCode.NOT_COORDINATOR;
-  // Older clients don't retry it; this one they do, without looking for the coordinator again.
+  // Older clients do not retry NETWORK_EXCEPTION. They do retry COORDINATOR_LOAD_IN_PROGRESS, without looking up the
+  // coordinator again.
   return code === ErrorCode.NETWORK_EXCEPTION ? ErrorCode.COORDINATOR_LOAD_IN_PROGRESS : code;
 }
 

@@ -1,6 +1,6 @@
-// WriteTxnMarkers, versions 1 and 2, from transaction coordinators. KIP-98, 890 (from 2 on it says the transaction
-// version). Data partitions are written as they are; the offsets topic through its coordinator, which applies the
-// marker to the offsets it holds back.
+// WriteTxnMarkers, versions 1 and 2 (KIP-98), sent by transaction coordinators. Version 2 carries the transaction
+// version (KIP-890). Markers for data partitions are appended directly. Markers for the offsets topic go through the
+// group coordinator, which also applies them to its pending transactional offsets.
 
 import { offsetsTopic, type GroupCoordinator } from '../coordinators/group/group-coordinator.ts';
 import type { Handler } from '../../wire/net/handler.ts';
@@ -19,7 +19,7 @@ export type WriteTxnMarkersDependencies = {
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly clock: Pick<Clock, 'wallMs'>;
-  /** How long a marker may wait for its commit. */
+  /** How long a marker append may wait for replication. */
   readonly requestTimeoutMs: number;
 };
 
@@ -63,7 +63,7 @@ async function writeData(
   const type = typeOf(marker);
   const targets = places.map(({ topic, partitionIndex }): AppendTarget => {
     const found = replicas.findByName(topic, partitionIndex);
-    // Offset and epoch are stamped by the log, in place: every partition needs bytes of its own.
+    // The log writes the offset and leader epoch into the buffer, so each partition needs its own copy.
     const records = buildEndTransactionMarker({
       producerId,
       producerEpoch,
@@ -73,7 +73,7 @@ async function writeData(
       partitionLeaderEpoch: -1,
       timestampMs: clock.wallMs(),
     });
-    // A partition that is not hosted here, whatever the reason: the coordinator looks for its leader again.
+    // Report every lookup failure as an unknown partition, so that the coordinator looks up the leader again.
     return { partition: typeof found === 'number' ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : found, records };
   });
   const terms = { acks: -1, timeoutMs: requestTimeoutMs, origin: 'coordinator', transactionVersion } as const;
@@ -88,7 +88,7 @@ async function writeOffsets({ groups }: WriteTxnMarkersDependencies, marker: Mar
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
   const code = await groups.endTransaction(place.partitionIndex, end);
-  // The transaction coordinator knows partitions and leaders, not coordinators.
+  // The transaction coordinator only handles partition leadership errors, so translate the coordinator errors.
   const isElsewhere =
     code === ErrorCode.NOT_COORDINATOR ||
     code === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

@@ -1,4 +1,4 @@
-// Access control of a node at its start: what must be right in the settings before anybody may connect.
+// Sets up access control at startup, and validates the settings it needs before any client connects.
 
 import { createAccess, superUsersOf, UnknownAuthorizerError, type Access } from '../access/access.ts';
 import type { Logger } from '../../core/loggers.ts';
@@ -9,14 +9,14 @@ import { StartupError } from '../startup-error.ts';
 export type AccessStartup = {
   readonly settings: BrokerSettings;
   readonly image: () => MetadataImage;
-  /** Resolves when the metadata is read up to the present. */
+  /** Resolves once the node has caught up with the metadata log. */
   readonly whenReady: Promise<void>;
-  /** As whom the nodes of the cluster know each other. */
+  /** The principals that this node authenticates as when it connects to other nodes. */
   readonly nodePrincipals: { readonly toControllers: string; readonly toBrokers: string };
   readonly log: Logger;
 };
 
-/** Null: no authorizer. Throws StartupError. */
+/** Returns null if no authorizer is configured. Throws StartupError. */
 export function openAccess({ settings, image, whenReady, nodePrincipals, log }: AccessStartup): Access | null {
   let access: Access | null;
   try {
@@ -28,7 +28,8 @@ export function openAccess({ settings, image, whenReady, nodePrincipals, log }: 
   if (access === null) return null;
   const superUsers = superUsersOf(settings);
   const { toControllers, toBrokers } = nodePrincipals;
-  // Who may act for the cluster can't stand in the log that nodes have yet to read from each other.
+  // ACLs are stored in the metadata log, which a node must fetch before it knows any of them. The nodes' own principal
+  // therefore has to be a super user.
   if (!superUsers.has(toControllers)) {
     throw new StartupError(
       `super.users does not name ${toControllers}, as whom the nodes of this cluster reach each other`,

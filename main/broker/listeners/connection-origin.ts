@@ -1,11 +1,11 @@
-// Who opened a connection, by the client id in the header of its requests. Brokers (ours and Kafka's) name themselves
-// there; faults for clients leave them alone.
+// Identifies the peer of a connection by the client id in its request headers. Highwater and Kafka brokers both put
+// their node id there, which lets faults aimed at clients spare broker connections.
 
 import { isOwnClientId } from '../../core/own-clients.ts';
 
 const brokersClientId = /^(?:broker-(?=\d+-)|raft-client-)(\d+)/;
 
-/** Length, api key, api version, correlation id. */
+/** The frame length, API key, API version and correlation id precede the client id. */
 const bytesBeforeClientId = 12;
 
 export function isFromBroker(firstBytes: Buffer): boolean {
@@ -20,7 +20,7 @@ export function isBrokersClientId(clientId: string): boolean {
   return brokersClientId.test(clientId);
 }
 
-/** A broker's id, or a client; null: this app asks for its screens. */
+/** Returns the sender's broker id, `'clients'` for an ordinary client, or null for Highwater's own clients. */
 export function askerOf(clientId: string | null): number | 'clients' | null {
   const brokerId = brokersClientId.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);

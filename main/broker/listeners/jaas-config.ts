@@ -1,8 +1,8 @@
-// One setting's worth of JAAS: `a.LoginModule required key="value" …;`, as Kafka's JaasConfig reads it.
+// Parses a `sasl.jaas.config` value (`a.LoginModule required key="value" …;`) like Kafka's JaasConfig.
 
 export type LoginModule = { readonly className: string; readonly options: ReadonlyMap<string, string> };
 
-/** What is wrong with the text, in Kafka's words. */
+/** A JAAS syntax error, with Kafka's message. */
 export class JaasConfigError extends Error {
   override readonly name = 'JaasConfigError';
 }
@@ -12,7 +12,7 @@ const controlFlags: readonly string[] = ['REQUIRED', 'REQUISITE', 'SUFFICIENT', 
 
 type Token = { readonly text: string; readonly isSign: boolean };
 
-/** Throws JaasConfigError. */
+/** Throws JaasConfigError if the text is malformed. */
 export function parseJaasConfig(text: string): LoginModule[] {
   const tokens = tokensOf(text);
   const modules: LoginModule[] = [];

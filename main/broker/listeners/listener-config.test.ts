@@ -1,5 +1,4 @@
-// Which listeners a node opens, what it tells clients of them, over which one brokers meet; who may log in, from a JAAS
-// text.
+// Tests listener configuration (bound and advertised endpoints, and the inter-broker listener) and JAAS parsing.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -18,8 +17,8 @@ const base = {
 
 const listeners = (changes: Record<string, string> = {}) => listenersOf(new BrokerSettings({ ...base, ...changes }));
 
-describe('listeners', () => {
-  it('are told to clients under their own names, addresses and protocols', () => {
+describe('listenersOf', () => {
+  it('advertises each listener with its own name, address and protocol', () => {
     expect(listeners().endpoints).toEqual([
       { name: 'PLAINTEXT', host: '127.0.0.1', port: 1, securityProtocol: 0 },
       { name: 'OUTSIDE', host: 'example', port: 33, securityProtocol: 2 },
@@ -34,14 +33,14 @@ describe('listeners', () => {
     ['SSL', 1],
     ['SASL_PLAINTEXT', 2],
     ['SASL_SSL', 3],
-  ])('may speak %s', (protocol, number) => {
+  ])('supports the %s protocol', (protocol, number) => {
     const map = `PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:${protocol}`;
     const { ofClients, endpoints } = listeners({ 'listener.security.protocol.map': map });
     expect(ofClients[1]).toMatchObject({ name: 'OUTSIDE', protocol });
     expect(endpoints[1]).toMatchObject({ name: 'OUTSIDE', securityProtocol: number });
   });
 
-  it('lead brokers to each other by name, or by the protocol that one is called after', () => {
+  it('selects the inter-broker listener by name or by security protocol', () => {
     expect(listeners({ 'inter.broker.listener.name': 'OUTSIDE' }).betweenBrokers).toMatchObject({ port: 3 });
     const { 'inter.broker.listener.name': _, ...unnamed } = base;
     expect(listenersOf(new BrokerSettings(unnamed)).betweenBrokers).toMatchObject({ name: 'PLAINTEXT' });
@@ -63,13 +62,13 @@ describe('listeners', () => {
     [{ listeners: 'CONTROLLER://127.0.0.1:2' }, /must name one listener for clients/],
     [{ 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT' }, /No security protocol/],
     [{ 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:TLS' }, /No enum constant/],
-  ])('%o is no way to start', (changes, message) => {
+  ])('rejects %o', (changes, message) => {
     expect(() => listeners(changes)).toThrow(message);
   });
 });
 
-describe('JAAS texts', () => {
-  it('are read as Kafka reads them', () => {
+describe('parseJaasConfig', () => {
+  it('parses modules, quoted values and escapes like Kafka', () => {
     const text = 'a.Plain required\n user_alice="a\\"b;c" user_bob=plain\n; b.Other OPTIONAL \'x y\'="1";';
     expect(parseJaasConfig(text)).toEqual([
       {
@@ -91,11 +90,11 @@ describe('JAAS texts', () => {
     ['a.Plain required user_alice="x"', /not terminated by semi-colon/],
     ['a.Plain required user_alice="x', /Unexpected exception/],
     ['', /Login module not specified/],
-  ])('%j is refused', (text, message) => {
+  ])('rejects %j', (text, message) => {
     expect(() => parseJaasConfig(text)).toThrow(message);
   });
 
-  it('that `up --user` makes say the same users, whatever their passwords are made of', () => {
+  it('reads back the users that `up --user` generates, including passwords with special characters', () => {
     const broker = { id: 1, port: 1, controllerPort: 2, securedPort: 3, rack: null };
     const topology: Topology = {
       formatVersion: 1,

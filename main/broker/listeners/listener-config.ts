@@ -1,11 +1,11 @@
-// Which listeners a node has: the controller's, and those of clients, over one of which brokers reach each other. Names,
-// addresses and protocols are Kafka's settings.
+// Resolves a node's listeners from Kafka's settings: one controller listener and one or more client listeners, one of
+// which also carries inter-broker traffic.
 
 import { InvalidSettingsError, type BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { Endpoint } from '../metadata/cluster-image.ts';
 import { StartupError } from '../startup-error.ts';
 
-/** As registrations number them. */
+/** The security protocol ids used in broker and controller registrations. */
 const securityProtocols = { PLAINTEXT: 0, SSL: 1, SASL_PLAINTEXT: 2, SASL_SSL: 3 } as const;
 
 export type SecurityProtocol = keyof typeof securityProtocols;
@@ -16,17 +16,17 @@ export type NodeListener = ListenerAddress & { readonly protocol: SecurityProtoc
 
 export type Listeners = {
   readonly controller: NodeListener;
-  /** What the other nodes of the quorum are told. */
+  /** The controller endpoint advertised to the other nodes. */
   readonly controllerEndpoint: Endpoint;
-  /** All others. */
+  /** All listeners other than the controller listener. */
   readonly ofClients: readonly NodeListener[];
-  /** The one of them over which brokers reach each other. */
+  /** The inter-broker listener, which is one of the client listeners. */
   readonly betweenBrokers: NodeListener;
-  /** What clients are told, and the metadata keeps, of `ofClients`. */
+  /** The advertised endpoints of the client listeners, as registered in the metadata and returned to clients. */
   readonly endpoints: readonly Endpoint[];
 };
 
-/** Throws StartupError. */
+/** Throws StartupError if the listener settings are inconsistent. */
 export function listenersOf(settings: BrokerSettings): Listeners {
   const advertised = parseListeners(settings.text('advertised.listeners') ?? '');
   const protocolOf = protocolMap(settings);
@@ -64,7 +64,7 @@ export function encrypts({ protocol }: NodeListener): boolean {
   return protocol === 'SSL' || protocol === 'SASL_SSL';
 }
 
-/** A listener may be named, or be the one that is called as its protocol. */
+/** Returns the name of the inter-broker listener. It defaults to the value of `security.inter.broker.protocol`. */
 function nameBetweenBrokers(settings: BrokerSettings): string {
   const name = settings.text('inter.broker.listener.name');
   if (name === null) return settings.text('security.inter.broker.protocol') ?? '';
@@ -75,7 +75,7 @@ function nameBetweenBrokers(settings: BrokerSettings): string {
   );
 }
 
-/** `NAME://host:port` entries of `listeners` or `advertised.listeners`. */
+/** Parses the `NAME://host:port` entries of `listeners` or `advertised.listeners`. */
 function parseListeners(text: string): ListenerAddress[] {
   return text
     .split(',')
@@ -91,7 +91,7 @@ function parseListeners(text: string): ListenerAddress[] {
 function protocolMap(settings: BrokerSettings): (name: string) => SecurityProtocol {
   const pairs = settings.list('listener.security.protocol.map').map((pair) => pair.split(':'));
   const protocols = new Map(pairs.map(([name = '', protocol = '']) => [name.trim().toUpperCase(), protocol.trim()]));
-  // Where nothing is said of them, controllers speak plaintext, as in Kafka.
+  // As in Kafka, controller listeners default to PLAINTEXT if no protocol map is configured.
   if (!settings.fixed.has('listener.security.protocol.map')) {
     for (const name of settings.list('controller.listener.names'))
       if (!protocols.has(name)) protocols.set(name, 'PLAINTEXT');
@@ -112,15 +112,15 @@ function isSecurityProtocol(text: string): text is SecurityProtocol {
   return text in securityProtocols;
 }
 
-/** Settings by name: those of the start, or with what was changed since. */
+/** Looks up settings by name, with or without dynamic changes. */
 export type SettingSource = { text(name: string): string | null };
 
-/** A setting as one listener has it: `listener.name.<name>.<setting>` before `<setting>`. */
+/** Reads a setting for one listener. `listener.name.<name>.<setting>` takes precedence over `<setting>`. */
 export function listenerSetting(settings: SettingSource, listener: ListenerAddress, name: string): string | null {
   return ownListenerSetting(settings, listener, name) ?? settings.text(name);
 }
 
-/** Null where only the one for all listeners is given. */
+/** Reads only the listener-specific form of a setting. Returns null if that form is not set. */
 export function ownListenerSetting(settings: SettingSource, { name }: ListenerAddress, setting: string): string | null {
   return settings.text(listenerSettingName(name, setting));
 }

@@ -1,5 +1,5 @@
-// Nodes that log in to each other: everything between them goes on through deaths and logins that end; who does not know
-// the password stays outside, and is told of; users that `kafka-storage format` left are there from the first moment.
+// Tests SASL between nodes. Inter-node traffic must survive crashes and session expiry, a node with the wrong password
+// must be rejected and reported, and users added by `kafka-storage format` must work from the start.
 
 import { describe, expect, it } from 'vitest';
 import { formatLogDirectory } from '../log/log-directory.ts';
@@ -17,7 +17,7 @@ const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule';
 const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule';
 const nodeUsers = `${plain} required username="node" password="inside" user_node="inside"`;
 
-/** Both listeners ask for a login; sessions are so short that each connection logs in again and again. */
+/** Both listeners require SASL. Sessions are short, so that every connection re-authenticates repeatedly. */
 const loggedIn = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT',
   'sasl.enabled.mechanisms': 'PLAIN',
@@ -38,33 +38,36 @@ async function createTopic(cluster: SimulatedCluster, name: string): Promise<voi
   for (const id of cluster.ids) await cluster.until(id, name, (partitions) => partitions.length === 3);
 }
 
-describe('nodes that log in to each other', () => {
-  it.each([1, 2])('lose nothing when their controller dies and sessions end (seed %i)', async (seed) => {
-    const cluster = new SimulatedCluster(seed, 3, loggedIn, alice);
-    await cluster.startAll();
-    await createTopic(cluster, 'orders');
-    const writer = cluster.writer('orders', 3);
-    writer.start();
-    await cluster.world.runFor(8000);
-    const victim = cluster.controllerId;
-    const [witness = 1] = cluster.ids.filter((id) => id !== victim);
-    cluster.world.kill(victim);
-    const moved = await cluster.until(witness, 'orders', (partitions) =>
-      partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
-    );
-    expect(moved.tookMs).toBeLessThan(4000);
-    await cluster.start(victim);
-    await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
-    await cluster.world.settle(writer.stop(), 20_000);
-    for (const [partition, written] of writer.acknowledged.entries()) {
-      expect(written.length).toBeGreaterThan(50);
-      const read = new Set(await cluster.world.settle(writer.readAll(partition), 20_000));
-      expect(written.filter((value) => !read.has(value))).toEqual([]);
-    }
-    expect(cluster.events.filter(({ entry }) => entry.kind === 'node.refused')).toEqual([]);
-  });
+describe('nodes that authenticate to each other with SASL', () => {
+  it.each([1, 2])(
+    'lose no acknowledged records when the controller dies and sessions expire (seed %i)',
+    async (seed) => {
+      const cluster = new SimulatedCluster(seed, 3, loggedIn, alice);
+      await cluster.startAll();
+      await createTopic(cluster, 'orders');
+      const writer = cluster.writer('orders', 3);
+      writer.start();
+      await cluster.world.runFor(8000);
+      const victim = cluster.controllerId;
+      const [witness = 1] = cluster.ids.filter((id) => id !== victim);
+      cluster.world.kill(victim);
+      const moved = await cluster.until(witness, 'orders', (partitions) =>
+        partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
+      );
+      expect(moved.tookMs).toBeLessThan(4000);
+      await cluster.start(victim);
+      await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
+      await cluster.world.settle(writer.stop(), 20_000);
+      for (const [partition, written] of writer.acknowledged.entries()) {
+        expect(written.length).toBeGreaterThan(50);
+        const read = new Set(await cluster.world.settle(writer.readAll(partition), 20_000));
+        expect(written.filter((value) => !read.has(value))).toEqual([]);
+      }
+      expect(cluster.events.filter(({ entry }) => entry.kind === 'node.refused')).toEqual([]);
+    },
+  );
 
-  it('keep out one that has another password, and the journal says why', async () => {
+  it('reject a node with the wrong password and record the reason in the journal', async () => {
     const cluster = new SimulatedCluster(3, 3, loggedIn, alice);
     await cluster.start(1, 2);
     const wrong = `${plain} required username="node" password="guessed" user_node="inside";`;
@@ -86,12 +89,12 @@ describe('nodes that log in to each other', () => {
         ) as string,
       })),
     );
-    // Told once each, however often it tried.
+    // One event per peer, regardless of the number of attempts.
     expect(refused).toHaveLength(2);
   });
 });
 
-it('users of `kafka-storage format --add-scram` are known before anybody could have made them', async () => {
+it('brokers can authenticate at first startup as users from `kafka-storage format --add-scram`', async () => {
   const [, mechanism] = scramMechanisms;
   if (mechanism === undefined) throw new Error('there is no SCRAM-SHA-512');
   const byScram = {

@@ -1,5 +1,5 @@
-// Who gets in by each listener, and how this node gets in by those of the others: TLS, logins, and the names that both
-// give. Each listener has its own of all that; connections to other nodes use what the listener of that name has here.
+// Sets up TLS and SASL for each of the node's listeners, and for its outgoing connections to other nodes. Each listener
+// is configured separately. An outgoing connection uses the settings of the local listener with the same name.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -21,10 +21,10 @@ export type NodeSecurityOptions = {
   readonly log: (text: string) => void;
 };
 
-/** What a request server needs to know who its clients are. */
+/** The authentication and TLS that a listener's server uses to identify its clients. */
 export type ServerSecurity = { readonly authentication: Authentication | null; readonly tls: ListenerTls | null };
 
-/** The way to one kind of listener of the other nodes, and as whom they know this one there. */
+/** How this node connects to one listener of its peers, and the principal that they see. */
 type Way = { readonly security: PeerSecurity; readonly principal: string };
 
 export class NodeSecurity {
@@ -33,7 +33,7 @@ export class NodeSecurity {
   readonly toBrokers: Way;
   readonly toControllers: Way;
 
-  /** Throws StartupError. */
+  /** Throws StartupError if the security settings are invalid. */
   constructor(options: NodeSecurityOptions) {
     this.#options = options;
     this.stores = new TlsStores(options);
@@ -42,7 +42,7 @@ export class NodeSecurity {
     this.toControllers = this.#wayTo(controller, 'sasl.mechanism.controller.protocol');
   }
 
-  /** Throws StartupError. */
+  /** Returns the server-side security of a listener. Throws StartupError if its SASL settings are invalid. */
   of(listener: NodeListener): ServerSecurity {
     return {
       authentication: asksForLogin(listener) ? saslAuthentication({ ...this.#options, listener }) : null,
@@ -62,7 +62,9 @@ export class NodeSecurity {
     };
   }
 
-  /** All nodes are taken to name theirs alike. */
+  /**
+   * The principal that peers derive from this node's certificate, assuming that all nodes use the same mapping rules.
+   */
   #nameByCertificate(listener: NodeListener): string {
     const server = this.stores.of(listener)?.server;
     if (server === undefined || server.context.clientAuth === 'none') return anonymousPrincipal;

@@ -1,4 +1,4 @@
-// The request servers of a node, one for each listener. Their limits and TLS stores follow the metadata while they run.
+// A node's request servers, one per listener. Their limits and TLS stores follow dynamic config changes.
 
 import type { BrokerId } from '../../core/ids.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -32,7 +32,7 @@ export class NodeServers {
   readonly ofClients: readonly RpcServer[];
   readonly #options: NodeServersOptions;
 
-  /** Opens nothing yet. Throws StartupError. */
+  /** Creates the servers without opening their ports. Throws StartupError. */
   constructor(options: NodeServersOptions) {
     this.#options = options;
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
@@ -61,12 +61,12 @@ export class NodeServers {
     return [...this.ofClients, this.ofControllers];
   }
 
-  /** Throws StartupError: a port is taken. */
+  /** Opens the controller listener. Throws StartupError if the port is in use. */
   openForControllers(): Promise<void> {
     return open(this.#options.runtime.clock, this.ofControllers, 'controller');
   }
 
-  /** Throws StartupError: a port is taken. */
+  /** Opens the client listeners whose protocol matches. Throws StartupError if a port is in use. */
   async openForClients(isWanted: (protocol: SecurityProtocol) => boolean): Promise<void> {
     for (const listener of this.#options.listeners.ofClients) {
       const server = this.#serverOf(listener);
@@ -94,7 +94,7 @@ export class NodeServers {
     };
   }
 
-  /** TLS stores are read anew whenever a setting of this broker is written, also when it stays as it was. */
+  /** Reloads the TLS stores whenever one of this broker's configs is written, even if its value is unchanged. */
   storesPublisher(): MetadataPublisher {
     const { nodeId, security } = this.#options;
     const own = { type: ConfigResourceType.BROKER, name: String(nodeId) };
@@ -126,7 +126,7 @@ export class NodeServers {
   }
 }
 
-/** Another cluster that looks for free ports holds each for a moment. */
+/** Binding is retried because another cluster that is probing for free ports holds each one briefly. */
 const portAttemptsMax = 20;
 const portPauseMs = 50;
 

@@ -1,5 +1,5 @@
-// SASL/OAUTHBEARER of a listener at the node's start. Which tokens are taken is said by the class that Kafka would call:
-// without one, unsecured tokens (KIP-255), with its OAuthBearerValidatorCallbackHandler signed ones (KIP-768).
+// Sets up SASL/OAUTHBEARER for a listener. The configured callback handler class selects the kind of token: unsecured
+// tokens by default (KIP-255), or signed tokens with Kafka's OAuthBearerValidatorCallbackHandler (KIP-768).
 
 import { oauthbearerMechanism, TokenRefused, type BearerToken } from '../../wire/net/sasl/oauthbearer-mechanism.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
@@ -11,9 +11,9 @@ import { WebKeys } from './web-keys.ts';
 
 export type OauthbearerStartup = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk' | 'network'>;
-  /** Of the mechanism on the listener, of the listener, or of all. */
+  /** Reads a setting, preferring the mechanism-specific value, then the listener's, then the broker-wide one. */
   readonly setting: (name: string) => string | null;
-  /** Of OAuthBearerLoginModule. */
+  /** The JAAS options of OAuthBearerLoginModule. */
   readonly options: ReadonlyMap<string, string>;
   readonly sessionMsMax: number;
   readonly log: (text: string) => void;
@@ -21,7 +21,7 @@ export type OauthbearerStartup = {
 
 const validatorClass = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler';
 
-/** Throws StartupError. */
+/** Throws StartupError if the settings are invalid. */
 export function oauthbearer(startup: OauthbearerStartup): SaslMechanism {
   const { sessionMsMax, log } = startup;
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';

@@ -1,5 +1,5 @@
-// Tells the log, and where other nodes are concerned the journal, that somebody was refused over a certificate or a
-// login. Whoever is refused comes back within moments: the same is told once a minute.
+// Logs TLS and SASL authentication failures, and records those between nodes in the journal. A rejected peer retries
+// almost immediately, so identical failures are reported only once a minute.
 
 import type { Journal } from '../../core/journal.ts';
 import type { Clock, NetworkError } from '../../runtime/runtime.ts';
@@ -11,7 +11,7 @@ export type RefusalReportsOptions = {
 };
 
 const againAfterMs = 60_000;
-/** So many different ones are kept in mind; one more and all are told anew. */
+/** The number of distinct failures to remember. When it is exceeded, all are forgotten and may be reported again. */
 const rememberedMax = 1000;
 
 export class RefusalReports {
@@ -22,7 +22,7 @@ export class RefusalReports {
     this.#options = options;
   }
 
-  /** This node and another could not agree on who they are when it wanted to reach it by `listener`. */
+  /** Returns a callback that reports authentication failures on outgoing connections to other nodes over `listener`. */
   towards(listener: string): (peer: number, error: NetworkError) => void {
     return (peer, { message: reason }) => {
       if (!this.#isNews(`${listener} ${peer} ${reason}`)) return;
@@ -31,7 +31,10 @@ export class RefusalReports {
     };
   }
 
-  /** Somebody who came by `listener` was refused here. `isForNodes`: mostly other nodes come there. */
+  /**
+   * Reports an incoming connection that failed authentication. Set `isForNodes` if the listener mainly serves other
+   * nodes, to record the failure in the journal too.
+   */
   here(listener: string, address: string, reason: string, isForNodes: boolean): void {
     if (!this.#isNews(`${listener} ${address} ${reason}`)) return;
     this.#options.log(`refused ${address} on ${listener}: ${reason}`);

@@ -1,5 +1,5 @@
-// SASL of a listener at the node's start: the enabled mechanisms with their users, from the settings (PLAIN) and from
-// the metadata (SCRAM); and as whom the node itself logs in to others' listeners of the same name.
+// Sets up SASL for a listener: the enabled mechanisms and their users, which come from the settings (PLAIN) or the
+// metadata (SCRAM). Also resolves the credentials that this node uses for the same listener on other nodes.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { principalName, tokenSecret } from '../metadata/delegation-tokens.ts';
@@ -39,7 +39,7 @@ const userPrefix = 'user_';
 const nonceBytes = 18;
 const tokenSaltBytes = 20;
 
-/** Throws StartupError for what this node does not serve, or can't read. */
+/** Throws StartupError for unsupported mechanisms and malformed settings. */
 export function saslAuthentication(startup: SaslStartup): Authentication {
   const { settings, listener, runtime } = startup;
   const { clock } = runtime;
@@ -83,7 +83,10 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
   });
 }
 
-/** A delegation token's HMAC is its password; it is as long as the keys, so that a salt of its own adds nothing lasting. */
+/**
+ * A delegation token's HMAC is its SCRAM password. It is as long as the derived keys, so a stored salt would add
+ * nothing, and a new salt is generated for each login.
+ */
 function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslStartup): TokenLogin | null {
   const { settings, runtime, image } = startup;
   const secret = tokenSecret(settings);
@@ -94,7 +97,7 @@ function tokenLogin(tokenId: string, mechanism: ScramMechanism, startup: SaslSta
   return { owner: principalName(token.owner), credential, endsMs: token.expirationTimestamp };
 }
 
-/** `user_NAME="password"` options of PlainLoginModule. */
+/** Reads the users from the `user_NAME="password"` options of PlainLoginModule. */
 function plainUsers(settings: BrokerSettings, listener: ListenerAddress): ReadonlyMap<string, string> {
   const options = loginOptions(settings, listener, {
     mechanism: 'PLAIN',
@@ -108,10 +111,13 @@ function plainUsers(settings: BrokerSettings, listener: ListenerAddress): Readon
   );
 }
 
-/** Of the setting that says who nodes are to each other: `sasl.mechanism.inter.broker.protocol` or that for controllers. */
+/** The settings that select the SASL mechanism for connections to other brokers and to controllers. */
 export type PeerMechanismSetting = 'sasl.mechanism.inter.broker.protocol' | 'sasl.mechanism.controller.protocol';
 
-/** `username` and `password` of the mechanism's login module on the listener, as Kafka has it. Throws StartupError. */
+/**
+ * Reads `username` and `password` from the listener's login module for the mechanism, as Kafka does. Throws
+ * StartupError.
+ */
 export function peerCredentials(
   startup: Pick<SaslStartup, 'settings' | 'listener'>,
   setting: PeerMechanismSetting,
@@ -152,7 +158,7 @@ function jaasSetting({ name }: ListenerAddress, mechanism: string): string {
   return `listener.name.${name.toLowerCase()}.${mechanism.toLowerCase()}.sasl.jaas.config`;
 }
 
-/** Options of the login modules of one class. `advice`: for a setting that is missing. */
+/** Returns the options of all login modules of one class. `advice` is shown if the JAAS setting is missing. */
 function loginOptions(
   settings: BrokerSettings,
   listener: ListenerAddress,

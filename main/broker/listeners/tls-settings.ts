@@ -1,5 +1,5 @@
-// What both sides of TLS share, from Kafka's settings: PEM as texts or as a file (KIP-651), or Java's key stores. What
-// can't be used is a StartupError that says which setting it is and what to do.
+// Reads the TLS settings that servers and clients share. Keys and certificates may be inline PEM, PEM files (KIP-651)
+// or Java key stores. An unusable setting throws a StartupError that names it and suggests a fix.
 
 import { openKeyStore, pemOf, trustedBy } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError, type KeyStore } from '../../wire/net/tls/key-stores/stored.ts';
@@ -14,7 +14,7 @@ import {
 } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
 
-/** Throws StartupError. */
+/** Throws StartupError if a setting is invalid. */
 export function tlsSettings(reader: SettingReader): TlsSettings & { readonly identity: TlsIdentity } {
   return {
     identity: identityOf(reader),
@@ -24,7 +24,7 @@ export function tlsSettings(reader: SettingReader): TlsSettings & { readonly ide
   };
 }
 
-/** For what the machine found wrong with them. */
+/** Converts an error from the runtime's TLS implementation into a StartupError that names the responsible setting. */
 export function tlsStartupError(
   error: TlsError,
   reader: SettingReader,
@@ -88,7 +88,7 @@ function identityOf(reader: SettingReader): TlsIdentity {
   return storedIdentity(reader, password);
 }
 
-/** Of the first key in the store; its password is that of the store, unless it has one. */
+/** Reads the first key in the key store. Its password is `ssl.key.password`, or else the store password. */
 function storedIdentity(reader: SettingReader, storePassword: string): TlsIdentity {
   const [key] = keyStore(reader, 'ssl.keystore').keys;
   if (key === undefined) {
@@ -135,7 +135,7 @@ function pemIdentity(reader: SettingReader, setting: string, keyText: string, ce
   return { certificateChain, privateKey, keyPassword };
 }
 
-/** Null: whom the platform trusts. */
+/** Returns the trusted certificates as PEM, or null to use the platform's trust store. */
 function trustedOf(reader: SettingReader): string | null {
   const certificates = reader.text('ssl.truststore.certificates');
   const location = reader.text('ssl.truststore.location');
@@ -167,7 +167,7 @@ function trustedOf(reader: SettingReader): string | null {
   return certificates ?? Buffer.from(reader.file('ssl.truststore.location')).toString('utf8');
 }
 
-/** JKS is Kafka's default. Java reads either kind of store under both names. */
+/** JKS is Kafka's default. Like Java, this accepts either store format under either type name. */
 function storeType(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststore'): 'PEM' | 'PKCS12' | 'JKS' {
   const setting = `${store}.type`;
   const type = reader.text(setting) ?? '';
@@ -179,9 +179,9 @@ function storeType(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststor
 }
 
 const versions: readonly TlsVersion[] = ['TLSv1.2', 'TLSv1.3'];
-/** Named by Java and switched off there and here. */
+/** Protocol names that Java recognizes but disables. They are disabled here too. */
 const oldVersions: readonly string[] = ['SSLv2Hello', 'SSLv3', 'TLSv1', 'TLSv1.1'];
-/** What Java calls a context. It bounds no versions where `ssl.enabled.protocols` does, which has a default. */
+/** Valid SSLContext names for `ssl.protocol`. The enabled versions come from `ssl.enabled.protocols` instead. */
 const contextProtocols: readonly string[] = [...versions, ...oldVersions, 'TLS', 'SSL', 'SSLv2', 'Default'];
 
 function versionsOf(reader: SettingReader): Pick<TlsSettings, 'oldestVersion' | 'newestVersion'> {
@@ -205,7 +205,9 @@ function ciphersOf(reader: SettingReader): string[] | null {
   return suites.length === 0 ? null : suites.map(openSslName);
 }
 
-/** Java's names are those of the standard; OpenSSL has its own for what is older than TLS 1.3. */
+/**
+ * Converts a cipher suite name from the IANA form that Java uses. OpenSSL has its own names for suites before TLS 1.3.
+ */
 function openSslName(suite: string): string {
   const match = /^TLS_(\w+?)_WITH_(\w+)$/.exec(suite);
   if (match === null) return suite;
@@ -217,7 +219,7 @@ function openSslName(suite: string): string {
   return `${exchange === 'RSA' ? '' : `${exchange}_`}${short}`.replaceAll('_', '-');
 }
 
-/** Settings as one listener has them. */
+/** Reads the settings of one listener, preferring listener-specific values. */
 export class SettingReader {
   readonly #settings: SettingSource;
   readonly #listener: NodeListener;
@@ -229,7 +231,7 @@ export class SettingReader {
     this.#disk = disk;
   }
 
-  /** Null: not set, or set to nothing. */
+  /** Returns null if the setting is absent or empty. */
   text(setting: string): string | null {
     return listenerSetting(this.#settings, this.#listener, setting) || null;
   }
@@ -258,7 +260,7 @@ export class SettingReader {
     }
   }
 
-  /** As it was written: of the listener, or of all. */
+  /** Returns the setting's name as it was configured, with the listener prefix if it has one. */
   nameOf(setting: string): string {
     return this.own(setting) === null ? setting : listenerSettingName(this.#listener.name, setting);
   }

@@ -1,4 +1,4 @@
-// TLS settings of a listener that stop a broker from starting: each error names the setting, and says the way out.
+// Tests a listener's TLS settings at startup. Every error must name the setting and suggest a fix.
 
 import { createPrivateKey } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -64,12 +64,12 @@ const store = (name: string): string => join(import.meta.dirname, '../../wire/ne
 const encrypted = (key: string, cipher = 'aes-256-cbc'): string =>
   createPrivateKey(key).export({ type: 'pkcs8', format: 'pem', cipher, passphrase: 'secret' }).toString();
 
-describe('a listener starts', () => {
-  it('with texts, and knows until when its certificate is good', () => {
+describe('a TLS listener starts', () => {
+  it('with inline PEM, and reports when its certificate expires', () => {
     expect(start(pem).context.certificateEndsMs).toBeGreaterThan(Date.now());
   });
 
-  it('with one file of both, and with settings of its own before those for all', () => {
+  it('with one PEM file for key and certificate, preferring listener-specific settings', () => {
     const location = file('both.pem', made.broker.privateKey + made.broker.certificate);
     start({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': location });
     const own = {
@@ -87,7 +87,7 @@ describe('a listener starts', () => {
     ['JKS, which nobody needs to name', { 'ssl.keystore.location': store('broker.jks'), 'ssl.key.password': 'other1' }],
     ['PKCS12', { 'ssl.keystore.location': store('broker.p12'), 'ssl.keystore.type': 'PKCS12' }],
     ['PKCS12 that is called JKS', { 'ssl.keystore.location': store('broker.p12') }],
-  ])('with a store: %s', (_kind, settings) => {
+  ])('with a key store: %s', (_kind, settings) => {
     const { context } = start({
       ...settings,
       'ssl.keystore.password': 'secret',
@@ -98,14 +98,14 @@ describe('a listener starts', () => {
     expect(context.isTrustedBy(context)).toBe(true);
   });
 
-  it('and says that its certificate has expired, as clients will', () => {
+  it('with an expired certificate, and logs a warning', () => {
     const log: string[] = [];
     const { certificate, privateKey } = made.expiredBroker;
     start({ ...pem, 'ssl.keystore.key': privateKey, 'ssl.keystore.certificate.chain': certificate }, {}, log);
     expect(log).toEqual([expect.stringMatching(/certificate of listener OUTSIDE expired \d+ days ago/)]);
   });
 
-  it('with Java’s names of cipher suites', () => {
+  it('with Java’s cipher suite names', () => {
     const suites = [
       'TLS_AES_128_GCM_SHA256',
       'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256',
@@ -118,7 +118,7 @@ describe('a listener starts', () => {
   });
 });
 
-describe('a listener does not start', () => {
+describe('a TLS listener fails to start', () => {
   it.each<[string, () => Record<string, string>, RegExp]>([
     ['without a key', () => ({}), /^ssl.keystore.location: is missing/],
     [

@@ -1,4 +1,4 @@
-// TLS of a listener at the node's start, and of the connections that lead to other nodes' listeners of the same name.
+// Sets up TLS for a listener, and for outgoing connections to the listener of the same name on other nodes.
 
 import { principalBy, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import { MappingRuleError, principalMapping } from '../../wire/net/tls/principal-mapping.ts';
@@ -11,10 +11,10 @@ const dayMs = 86_400_000;
 
 type Machine = { readonly disk: Disk; readonly network: Network; readonly clock: Clock };
 
-/** `client`: of connections to others, who are shown the certificate of this listener. */
+/** `client` is for connections to other nodes, and presents this listener's certificate. */
 export type NodeTls = { readonly server: ListenerTls; readonly client: ClientTlsContext };
 
-/** Throws StartupError. */
+/** Throws StartupError if the TLS settings are invalid. */
 export function nodeTls(
   settings: SettingSource,
   listener: NodeListener,
@@ -46,7 +46,10 @@ function checked<Context>(reader: SettingReader, tls: ReturnType<typeof tlsSetti
   }
 }
 
-/** On SASL_SSL only a setting of the listener itself counts, as in Kafka: who is asked for a password is known by it. */
+/**
+ * As in Kafka, a SASL_SSL listener honors only the listener-specific `ssl.client.auth`, because SASL already identifies
+ * its clients.
+ */
 function clientAuthOf(reader: SettingReader, { protocol }: NodeListener): ServerTls['clientAuth'] {
   const setting = 'ssl.client.auth';
   const value = ((protocol === 'SASL_SSL' ? reader.own(setting) : reader.text(setting)) ?? 'none').toLowerCase();

@@ -1,4 +1,4 @@
-// Certificates that a running broker takes up, and those that Kafka's rules keep away from it.
+// Tests which certificates a running broker reloads, and which ones Kafka's validation rules reject.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 
 const log: string[] = [];
 
-/** OUTSIDE is for clients only, INSIDE for brokers, too. */
+/** OUTSIDE serves only clients. INSIDE is also the inter-broker listener. */
 function stores(own: Record<string, string> = {}): TlsStores {
   const settings = new BrokerSettings({
     'node.id': '1',
@@ -65,8 +65,8 @@ async function renewed(
 const at = (listener: string, path: string): ReadonlyMap<string, string> =>
   new Map([[`listener.name.${listener}.ssl.keystore.location`, path]]);
 
-describe('a running listener', () => {
-  it('takes up another file, and the same file when it was written over', async () => {
+describe('TlsStores', () => {
+  it('reloads a key store from a new path, and from the same path after it was overwritten', async () => {
     const all = stores();
     const next = await renewed('CN=broker');
     const path = file('next.pem', next);
@@ -85,11 +85,11 @@ describe('a running listener', () => {
     });
     file('next.pem', later);
     expect(endOf(at('outside', path))[0]).toBeGreaterThan(after ?? Infinity);
-    // Without the setting it is as at the start.
+    // Removing the dynamic setting restores the original certificate.
     expect(endOf(new Map())[0]).toBe(before);
   });
 
-  it('keeps its certificate when the file has gone, and the log says so', () => {
+  it('keeps the current certificate and logs the error if the file is missing', () => {
     const all = stores();
     const [[, before] = []] = all.reload(new Map());
     const [[, after] = []] = all.reload(at('outside', join(directory, 'gone.pem')));
@@ -97,7 +97,7 @@ describe('a running listener', () => {
     expect(log.at(-1)).toMatch(/listener OUTSIDE keeps its certificate.*gone\.pem/);
   });
 
-  it('refuses another name, and fewer hosts, unless that is allowed', async () => {
+  it('rejects a changed distinguished name or fewer host names, unless the settings allow it', async () => {
     const other = at('outside', file('other.pem', await renewed('CN=other')));
     expect(stores().refusalOf(other)).toBe(
       'Keystore DistinguishedName does not match:  existing={alias=kafka, DN=CN=broker}, new={alias=kafka, DN=CN=other}',
@@ -108,11 +108,11 @@ describe('a running listener', () => {
     expect(stores({ 'listener.name.outside.ssl.allow.san.changes': 'true' }).refusalOf(fewer)).toBeNull();
   });
 
-  it('refuses what it can’t read', () => {
+  it('rejects an unreadable key store', () => {
     expect(stores().refusalOf(at('inside', join(directory, 'gone.pem')))).toMatch(/keystore.location: .*gone.pem/);
   });
 
-  it('over which brokers meet keeps to authorities that the others know', async () => {
+  it('rejects changes to the inter-broker listener that would break trust between nodes', async () => {
     const now = Date.now();
     const authority = await createAuthority('CN=New', { startsMs: now - dayMs, endsMs: now + dayMs });
     const foreign = file('foreign.pem', await renewed('CN=broker', hosts, authority));
