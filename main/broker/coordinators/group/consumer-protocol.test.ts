@@ -123,12 +123,12 @@ describe('a joining member', () => {
 
 describe('heartbeat validation', () => {
   it.each([
-    ['unknown', { memberId: 'x', memberEpoch: 2 }, ErrorCode.UNKNOWN_MEMBER_ID],
-    ['ahead of its epoch', { memberId: 'a', memberEpoch: 9 }, ErrorCode.FENCED_MEMBER_EPOCH],
-    ['behind it', { memberId: 'a', memberEpoch: 1 }, ErrorCode.FENCED_MEMBER_EPOCH],
+    ['with an unknown id', { memberId: 'x', memberEpoch: 2 }, ErrorCode.UNKNOWN_MEMBER_ID],
+    ['with a future epoch', { memberId: 'a', memberEpoch: 9 }, ErrorCode.FENCED_MEMBER_EPOCH],
+    ['with a stale epoch', { memberId: 'a', memberEpoch: 1 }, ErrorCode.FENCED_MEMBER_EPOCH],
     ['without a member id', { memberEpoch: 2 }, ErrorCode.INVALID_REQUEST],
     [
-      'of an assignor nobody knows',
+      'with an unknown assignor',
       { memberId: 'a', memberEpoch: 2, serverAssignor: 'mine' },
       ErrorCode.UNSUPPORTED_ASSIGNOR,
     ],
