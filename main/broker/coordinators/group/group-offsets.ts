@@ -1,5 +1,5 @@
-// Committed offsets: OffsetCommit, OffsetFetch, OffsetDelete, and their expiry (KIP-211). Works on one partition's
-// offsets and on names of topics; topic ids and existence are the handlers' business.
+// OffsetCommit, OffsetFetch, OffsetDelete and offset expiry (KIP-211) for one `__consumer_offsets` partition. Offsets
+// are keyed by topic name. The request handlers resolve topic ids and check that topics exist.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse } from '../../../wire/protocol/messages/offset-commit.ts';
@@ -16,12 +16,12 @@ import type { Group } from './group-registry.ts';
 import type { Layer, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
-/** One group's part of an OffsetFetch, whatever its version. */
+/** One group's part of an OffsetFetch request, in the same form for all versions. */
 export type OffsetQuery = {
   readonly groupId: string;
   readonly memberId: string | null;
   readonly memberEpoch: number;
-  /** Null: all that the group has. */
+  /** Null to fetch all of the group's offsets. */
   readonly topics:
     readonly { readonly name: string; readonly topicId: string; readonly partitionIndexes: readonly number[] }[] | null;
 };
@@ -42,7 +42,7 @@ export type FetchedTopic = {
 
 export type CommitTopics = OffsetCommitRequest['topics'];
 
-/** From here on a commit to a group that isn't there has an error of its own. */
+/** The first OffsetCommit version that returns GROUP_ID_NOT_FOUND for a missing group. */
 const groupNotFoundFrom = 9;
 const noRetentionTime = -1;
 
@@ -51,7 +51,7 @@ export class GroupOffsets {
   readonly #rebalance: GroupRebalance;
   readonly #store: OffsetStore;
 
-  /** Committed offsets of all groups. */
+  /** Returns the number of committed offsets across all groups. */
   count(): number {
     return this.#store.count();
   }
@@ -72,7 +72,7 @@ export class GroupOffsets {
     const { groupId, memberId } = request;
     const group = this.#context.groups.get(groupId);
     if (group === null) {
-      // Without a generation it is a group of offsets only, which replay makes.
+      // A commit without a generation is allowed: replaying its records creates a simple group.
       if (request.generationIdOrMemberEpoch >= 0) {
         throw new CoordinatorError(
           apiVersion >= groupNotFoundFrom ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
@@ -115,11 +115,11 @@ export class GroupOffsets {
 
   // ── OffsetFetch ──
 
-  /** `requireStable`: partitions with offsets in open transactions say so instead. */
+  /** With `requireStable`, partitions that have offsets in an open transaction return UNSTABLE_OFFSET_COMMIT. */
   fetch(query: OffsetQuery, layer: Layer, requireStable: boolean): FetchedTopic[] {
     const { groupId, memberId, memberEpoch } = query;
     const known = this.#context.groups.get(groupId);
-    // One that shares records has none here, and is answered like one that nobody knows.
+    // A share group has no committed offsets, so it is treated like an unknown group.
     const group = known instanceof ShareGroup ? null : known;
     if (group !== null && !(group instanceof ClassicGroup)) group.validateOffsetFetch(memberId, memberEpoch);
     if (query.topics === null) return group === null ? [] : this.#fetchAll(groupId, layer, requireStable);
@@ -127,7 +127,7 @@ export class GroupOffsets {
       const asked = topicId === zeroUuid ? this.#idOf(name) : topicId;
       const partitions = partitionIndexes.map((partition) => {
         const found = group === null ? null : this.#store.get(groupId, name, partition, layer);
-        // An offset of a topic of the same name that is gone says nothing about this one.
+        // Ignore an offset that was committed for an earlier topic with the same name.
         const isOther = found !== null && isMismatch(found.topicId, asked);
         return this.#answer(groupId, name, partition, isOther ? null : found, requireStable);
       });
@@ -135,7 +135,10 @@ export class GroupOffsets {
     });
   }
 
-  /** Offsets go with their topic, unless it was deleted while nobody coordinated their group. (Kafka then takes them for the new one's.) */
+  /**
+   * Returns the topic's current id, used to filter out stale offsets. Offsets are normally deleted with their topic,
+   * but not if the group had no coordinator at that time. Kafka would return them for a recreated topic.
+   */
   #idOf(topic: string): string {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
   }
@@ -202,7 +205,7 @@ export class GroupOffsets {
     );
   }
 
-  /** Tombstones for a group's offsets, all or those of some topics. */
+  /** Returns tombstones for a group's offsets, optionally only for the given topics. */
   tombstones(groupId: string, topics: ReadonlySet<string> | null = null): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const [topic, partition] of this.#store.all(groupId, 'newest')) {
@@ -215,7 +218,7 @@ export class GroupOffsets {
     return records;
   }
 
-  /** Of all groups. */
+  /** Returns tombstones for the given topics' offsets in all groups. */
   tombstonesOfTopics(topics: ReadonlySet<string>): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const { groupId } of this.#context.groups.values()) {
@@ -226,7 +229,7 @@ export class GroupOffsets {
 
   // ── expiry ──
 
-  /** Tombstones for what has expired, and whether that is all the group has. */
+  /** Returns tombstones for the group's expired offsets, and whether the group has no other offsets. */
   expired(group: Group): { readonly records: GroupCoordinatorRecord[]; readonly isAll: boolean } {
     const { groupId } = group;
     const records: GroupCoordinatorRecord[] = [];
@@ -251,27 +254,31 @@ export class GroupOffsets {
   }
 }
 
-/** From when on retention counts for a group's offsets; null while nothing may expire. */
+/**
+ * Returns a function that gives the start of an offset's retention period, or null if the group's offsets cannot expire
+ * in its current state.
+ */
 function retentionStart(group: Group): ((committed: OffsetAndMetadata) => number) | null {
   const sinceCommit = (committed: OffsetAndMetadata): number => committed.commitTimestampMs;
   if (!(group instanceof ClassicGroup)) return sinceCommit;
   if (group.protocolType === null) return sinceCommit;
   if (group.isEmpty) return (committed) => group.stateTimestampMs ?? committed.commitTimestampMs;
-  // In use, but perhaps no longer for this topic.
+  // The group is active. Offsets can only expire if its subscriptions are known, and only for topics that it no longer
+  // subscribes to.
   return group.hasConsumers && group.subscribedTopics !== null && group.state === 'Stable' ? sinceCommit : null;
 }
 
 function validateClassicCommit(group: ClassicGroup, request: OffsetCommitRequest): void {
   const { memberId, groupInstanceId, generationIdOrMemberEpoch: generationId } = request;
   if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-  // A consumer that manages its partitions itself, in a group without members.
+  // A consumer with manually assigned partitions may commit while the group has no members.
   if (generationId < 0 && group.isEmpty) return;
   if (generationId < 0 && memberId === '' && groupInstanceId === null) {
     throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID);
   }
   group.validateMember(memberId, groupInstanceId);
   if (generationId !== group.generationId) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
-  // Its partitions may be someone else's as soon as the leader has assigned.
+  // The member's partitions may move to another member once the leader sends the assignment.
   if (group.state === 'CompletingRebalance') throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
 }
 

@@ -1,6 +1,6 @@
-// Records every change of partition ownership in the journal, for the picture of a rebalance. A partition counts as
-// held until its member reports that it gave it up, or has left. Bounded by the members of the groups in one partition
-// of `__consumer_offsets`.
+// Journals every change of partition ownership, for the rebalance visualization. A member owns a partition until it
+// reports having revoked it, or leaves. Memory use is bounded by the number of group members in one
+// `__consumer_offsets` partition.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -23,7 +23,7 @@ type NewerGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 export class GroupOwnership {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
-  /** By group and member: what was told last, as text. */
+  /** The last journaled partition list as JSON, by group id and member id. */
   readonly #told = new Map<string, Map<string, string>>();
 
   constructor(journal: Journal, image: () => MetadataImage) {
@@ -31,7 +31,9 @@ export class GroupOwnership {
     this.#image = image;
   }
 
-  /** After a load: its members are no news, what they hold is told when it changes. */
+  /**
+   * Registers the members of a loaded group without journaling them. Their partitions are journaled at the next change.
+   */
   loaded(group: Group): void {
     for (const memberId of group.members.keys()) this.#of(group.groupId).set(memberId, '');
   }
@@ -52,9 +54,12 @@ export class GroupOwnership {
     if (known?.size === 0) this.#told.delete(groupId);
   }
 
-  // ── classic ──
+  // ── classic groups ──
 
-  /** Its JoinGroup says what it kept: nothing under an eager assignor, all it need not give up under a cooperative one. */
+  /**
+   * Journals the owned partitions from a JoinGroup: none with an eager assignor, and the retained ones with a
+   * cooperative assignor.
+   */
   rejoined(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
     this.#tell(group, member, group.generationId, 'rejoined', ownedBy(member.protocols[0]?.metadata));
@@ -65,15 +70,15 @@ export class GroupOwnership {
     this.#tell(group, member, group.generationId, 'assigned', partitionsOf(member.assignment));
   }
 
-  // ── the newer protocols ──
+  // ── consumer, share and streams groups ──
 
-  /** A record of the group was applied. */
+  /** Called after one of the group's records was applied. */
   applied(group: NewerGroup, record: GroupCoordinatorRecord): void {
     if (!('memberId' in record.key)) return;
     const { memberId } = record.key;
     const member = group.members.get(memberId);
     if (member === undefined) return this.removed(group.groupId, memberId);
-    // On its way out: that it is removed is told by who removes it.
+    // The member is being removed. The code that removes it journals that event.
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
@@ -92,7 +97,7 @@ export class GroupOwnership {
     }
     const member = group.members.get(memberId);
     if (member === undefined) return [];
-    // What it was asked to give up is its own until it says that it has.
+    // The member still owns partitions pending revocation until it reports that it has revoked them.
     const pending = namedPartitions(member.pendingRevocation, this.#image());
     return [...namedPartitions(member.assigned, this.#image()), ...pending];
   }
@@ -103,7 +108,7 @@ export class GroupOwnership {
     const text = JSON.stringify(partitions);
     const known = this.#of(group.groupId);
     const before = known.get(memberId);
-    // That nothing changed is news only of a member whose partitions nobody was told yet.
+    // Skip the event if nothing changed, or if a member that was never journaled with partitions still has none.
     if (before === text || (before === '' && held.length === 0)) return;
     known.set(memberId, text);
     const { groupId } = group;
@@ -131,7 +136,7 @@ function byTopic(held: readonly Partition[]): { topic: string; partitions: numbe
   }));
 }
 
-/** The version stands before the message; the first one knew no owned partitions. */
+/** Parses the owned partitions from a version-prefixed subscription. Version 0 does not have that field. */
 function ownedBy(metadata: Buffer | undefined): Partition[] {
   if (metadata === undefined || metadata.length < 2) return [];
   const version = Math.min(Math.max(metadata.readInt16BE(0), 0), consumerProtocolSubscription.versions.max);
@@ -139,7 +144,7 @@ function ownedBy(metadata: Buffer | undefined): Partition[] {
     const { ownedPartitions } = consumerProtocolSubscription.decodeFrom(metadata.subarray(2), version);
     return ownedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
   } catch (error) {
-    // What a client writes there is between it and its group.
+    // The metadata is opaque to the coordinator, so a parse failure is not an error.
     if (error instanceof ProtocolError) return [];
     throw error;
   }

@@ -1,5 +1,5 @@
-// Rebalances of classic groups: which members are awaited, for how long, and what happens if they do not rejoin. All
-// deadlines of classic groups are set here.
+// Rebalances of classic groups: which members the group waits for, how long it waits, and what happens to members that
+// do not rejoin. All timers of classic groups are set here.
 
 import { assert } from '../../../core/assert.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
@@ -23,14 +23,14 @@ export class GroupRebalance {
 
   // ── sessions ──
 
-  /** The member lives: from now on it has `timeoutMs` again. */
+  /** Restarts the member's session timer. */
   touch(group: ClassicGroup, member: ClassicGroupMember, timeoutMs = member.sessionTimeoutMs): void {
     const { groupId } = group;
     const { memberId } = member;
     this.#schedule(sessionKey(groupId, memberId), timeoutMs, () => this.#expireSession(groupId, memberId));
   }
 
-  /** A pending member must come back within its session timeout. */
+  /** Removes a pending member unless it joins within its session timeout. */
   awaitPendingMember(group: ClassicGroup, memberId: string, sessionTimeoutMs: number): void {
     const { groupId } = group;
     this.#schedule(sessionKey(groupId, memberId), sessionTimeoutMs, () => this.#expireSession(groupId, memberId));
@@ -57,7 +57,10 @@ export class GroupRebalance {
     return nothing;
   }
 
-  /** Takes a member out; a JoinGroup of its that waits is answered so that it starts over. */
+  /**
+   * Removes a member. Its pending JoinGroup or SyncGroup fails with UNKNOWN_MEMBER_ID, so that it joins again as a new
+   * member.
+   */
   removeMember(group: ClassicGroup, member: ClassicGroupMember, reason: string): void {
     this.endSession(group, member.memberId);
     group.answerJoin(member, { memberId: '', errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
@@ -76,7 +79,7 @@ export class GroupRebalance {
     return group.canRebalance ? this.prepare(group, reason) : this.completeIfAllJoined(group);
   }
 
-  /** After a member came or went: done, if that was the last one missing. The first rebalance waits for its timer. */
+  /** Completes the join phase if all members have rejoined. The initial rebalance always waits for its timer. */
   completeIfAllJoined(group: ClassicGroup): GroupDecision<null> {
     const isWaiting = group.state === 'PreparingRebalance' && group.previousState !== 'Empty';
     return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : nothing;
@@ -95,7 +98,7 @@ export class GroupRebalance {
     group.lastEvent = journal.record(entry, group.lastEvent);
     changed(groupId);
     if (isInitial) {
-      // A new group: more members are likely on their way.
+      // The group was empty, so wait for more members, which are likely to be starting too.
       const delayMs = config.groupInitialRebalanceDelayMs;
       this.#delayInitial(groupId, delayMs, Math.max(group.rebalanceTimeoutMs - delayMs, 0));
       return nothing;
@@ -122,7 +125,7 @@ export class GroupRebalance {
     return group === null ? nothing : this.completeJoin(group);
   }
 
-  /** Whoever has not rejoined by now is out (static members excepted), and the next generation begins. */
+  /** Removes the dynamic members that have not rejoined, and starts the next generation. */
   completeJoin(group: ClassicGroup): GroupDecision<null> {
     const { groupId } = group;
     this.#context.timers.cancel(joinKey(groupId));
@@ -131,7 +134,7 @@ export class GroupRebalance {
       if (!member.isStatic) this.removeMember(group, member, 'did not rejoin within the rebalance timeout');
     }
     if (!group.electJoinedLeader() && group.memberCount > 0) {
-      // Only absent static members are left: their sessions decide.
+      // Only static members that have not rejoined are left. Keep waiting until they rejoin or their sessions expire.
       this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
       return nothing;
     }
@@ -140,7 +143,7 @@ export class GroupRebalance {
     if (group.isEmpty) {
       const entry = { kind: 'group.empty', groupId, generation: group.generationId } as const;
       group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
-      // Failing to note this down is harmless: the members of the generation before would time out after a load.
+      // A failed write is harmless: after a reload, the previous generation's members would simply time out.
       return { records: [groupMetadataRecord(group, new Map())], response: null, isReplayed: false };
     }
     this.#answerJoins(group);
@@ -159,7 +162,7 @@ export class GroupRebalance {
     }
   }
 
-  /** The present generation as JoinGroup tells it; the leader also hears who the members are. */
+  /** Builds the JoinGroup response for the current generation. Only the leader receives the member list. */
   joinResponse(group: ClassicGroup, memberId: string): Writable<JoinGroupResponse> {
     return {
       errorCode: ErrorCode.NONE,
@@ -206,7 +209,7 @@ export class GroupRebalance {
     this.#propagate(group, errorCode);
   }
 
-  /** The assignments are committed: everyone who waits gets his, and the group is stable. */
+  /** Called once the assignments are committed. Completes the pending SyncGroup requests and makes the group Stable. */
   stabilize(group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): void {
     const { clock, journal, changed } = this.#context;
     for (const member of group.members.values()) {
@@ -221,7 +224,7 @@ export class GroupRebalance {
     changed(groupId);
   }
 
-  /** The leader's assignments could not be stored: all start over. */
+  /** Starts another rebalance, because the leader's assignments could not be stored. */
   assignmentFailed(group: ClassicGroup, errorCode: number, memberId: string): void {
     this.resetAssignments(group, errorCode);
     const reason = `Error ${errorName(errorCode)} when storing group assignment during SyncGroup (member: ${memberId})`;
@@ -238,14 +241,14 @@ export class GroupRebalance {
         protocolName: isFine ? group.protocolName : null,
         assignment: member.assignment,
       });
-      // While it waited for the leader its session could not end: it begins anew here.
+      // The member's session could not expire while it was waiting for the leader, so restart its timer now.
       if (isAnswered) this.touch(group, member);
     }
   }
 
-  // ── coming and going of the whole group ──
+  // ── loading and unloading ──
 
-  /** After a load: everyone gets a full session to find this coordinator. */
+  /** After a load, gives every member a full session timeout to find this coordinator. */
   loaded(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);
     const { groupMaxSize } = this.#context.config;
@@ -254,12 +257,15 @@ export class GroupRebalance {
     this.prepare(group, `Freshly-loaded group ${groupId} (size ${memberCount}) is over capacity ${groupMaxSize}`);
   }
 
-  /** The group was to become a consumer group, which could not be written down. */
+  /** Restarts the session timers after an upgrade to a consumer group was rolled back. */
   restored(group: ClassicGroup): void {
     for (const member of group.members.values()) this.touch(group, member);
   }
 
-  /** The group is no longer ours, or never came to be. */
+  /**
+   * Marks the group Dead, fails its pending requests and cancels its timers. Used when the group is unloaded or its
+   * creation is rolled back.
+   */
   dissolve(group: ClassicGroup, errorCode: number): void {
     group.transitionTo('Dead', this.#context.clock.wallMs());
     for (const member of [...group.members.values()]) {
@@ -277,7 +283,7 @@ export class GroupRebalance {
   }
 }
 
-// A group id may hold any character but not this one's place in a member id.
+// NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
 function sessionKey(groupId: string, memberId: string): string {
   return `session\0${groupId}\0${memberId}`;
 }

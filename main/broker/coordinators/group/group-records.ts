@@ -1,4 +1,4 @@
-// The records that group coordination writes, at the versions that Apache Kafka 4.3.1 writes.
+// Builders for classic group and offset records, at the versions that Apache Kafka 4.3.1 writes.
 
 import { present } from '../../../core/assert.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -9,23 +9,23 @@ import { noAssignment } from './classic-group-member.ts';
 
 export type GroupDecision<Response> = Decision<GroupCoordinatorRecord, Response>;
 
-/** Nothing to write, nothing to say: what was to be said went to the waiting members. */
+/** A decision without records or a response. Any responses have been sent through the members' reply callbacks. */
 export const nothing: GroupDecision<null> = { records: [], response: null };
 
 const groupMetadataVersion = 3;
 const offsetCommitVersion = 4;
-/** The last with a time of expiry of its own (OffsetCommit 2 to 4 could ask for one). */
+/** The only record version with an explicit expiry time, which OffsetCommit versions 2 to 4 can request. */
 const offsetCommitWithExpiryVersion = 1;
 const tombstoneVersion = -1;
 
-/** A committed offset as it is kept; the same in memory and in the log. */
+/** A committed offset, with the same fields in memory and in the log. */
 export type OffsetAndMetadata = {
   readonly offset: number;
   /** −1 when unknown. */
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: number;
-  /** −1: by the rules of retention. */
+  /** −1 if the normal retention rules apply. */
   readonly expireTimestampMs: number;
   readonly topicId: string;
 };
@@ -59,7 +59,7 @@ export function groupMetadataRecord(
   };
 }
 
-/** Notes that the group exists, before its first generation. */
+/** Builds the record that persists a new group before its first generation. */
 export function emptyGroupRecord(group: ClassicGroup): GroupCoordinatorRecord {
   return {
     name: 'GroupMetadata',
@@ -103,8 +103,9 @@ export function offsetCommitRecord(
 }
 
 /**
- * A record that says nothing: it removes the offset of a topic that can't be. Its commit proves that the in-sync
- * replicas still follow this leader; every Kafka replays it without effect, and compaction drops it.
+ * Builds a no-op record: an offset tombstone for the empty topic name, which cannot exist. Committing it proves that
+ * the in-sync replicas still follow this leader. Every Kafka version replays it without effect, and compaction removes
+ * it.
  */
 export function proofOfLeadership(groupId: string): GroupCoordinatorRecord {
   return offsetTombstone(groupId, '', 0);

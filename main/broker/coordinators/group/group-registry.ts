@@ -1,5 +1,5 @@
-// The groups of one partition by id. Changes whose records can't be appended are taken back, so each is kept with
-// its offset until that offset is committed.
+// The groups of one partition, keyed by id. A change must be rolled back if its record cannot be appended, so each one
+// is kept in an undo log until its offset is committed.
 
 import { assert } from '../../../core/assert.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -11,14 +11,14 @@ export type Group = ClassicGroup | ConsumerGroup | ShareGroup | StreamsGroup;
 
 type Undo =
   | { readonly offset: number; readonly groupId: string; readonly before: Group | null }
-  /** A change inside a group. */
+  /** A change within a group. */
   | { readonly offset: number; readonly groupId: string; readonly undo: () => void };
 
 export class GroupRegistry {
   readonly #groups = new Map<string, Group>();
-  /** By rising offset; as many as uncommitted records change which groups there are. */
+  /** Undo entries for the uncommitted changes, in offset order. */
   #undos: Undo[] = [];
-  /** False while loading: what stands in the log is never taken back. */
+  /** False while loading, because records that are already in the log are never rolled back. */
   isTracking = false;
 
   get size(): number {
@@ -43,7 +43,7 @@ export class GroupRegistry {
     return this.#groups.values();
   }
 
-  /** The group has changed inside by the record at `offset`. */
+  /** Registers the undo function for a change that the record at `offset` made within a group. */
   changed(groupId: string, offset: number, undo: () => void): void {
     this.#remember({ offset, groupId, undo });
   }
@@ -64,7 +64,7 @@ export class GroupRegistry {
     this.#undos = this.#undos.filter((undo) => undo.offset >= offset);
   }
 
-  /** Returns the groups that are gone by this. */
+  /** Rolls back all changes from `offset` on. Returns the group objects that this removed or replaced. */
   revertFrom(offset: number): Group[] {
     const gone = new Map<string, Group>();
     for (let undo = this.#undos.at(-1); undo !== undefined && undo.offset >= offset; undo = this.#undos.at(-1)) {

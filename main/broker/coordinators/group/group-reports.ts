@@ -1,4 +1,4 @@
-// The groups that changed since the last telemetry report. Marking a change is one Set.add.
+// Tracks the groups that changed since the last telemetry report. Marking a change costs one Set.add.
 
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
 import { ProtocolError } from '../../../wire/protocol/protocol-error.ts';
@@ -12,12 +12,12 @@ import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
 
 export type GroupChanges = { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
-/** One partition of the offsets topic. */
+/** The state of one partition of the offsets topic. */
 type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: OffsetStore };
 
 export class GroupReports {
   readonly #changed = new Set<string>();
-  /** Groups that telemetry has been told of and may have to be told are gone. */
+  /** Groups that were reported before, and whose removal must therefore be reported too. */
   readonly #told = new Set<string>();
 
   changed(groupId: string): void {
@@ -95,20 +95,20 @@ export function namedPartitions(
   });
 }
 
-/** Java prints an address without a name as `/127.0.0.1`. */
+/** Strips the leading slash from Java's address format, such as `/127.0.0.1`. */
 function hostOf(clientHost: string): string {
   return clientHost.startsWith('/') ? clientHost.slice(1) : clientHost;
 }
 
-/** As the leader of a classic group of consumers assigned them. */
+/** Parses the partitions from a classic consumer group's serialized assignment. */
 export function partitionsOf(assignment: Buffer): { topic: string; partition: number }[] {
   if (assignment.length < 2) return [];
   try {
-    // Version in front; version 0 is the beginning of all later ones.
+    // Skip the version prefix. Every later version starts with the fields of version 0.
     const { assignedPartitions } = consumerProtocolAssignment.decodeFrom(assignment.subarray(2), 0);
     return assignedPartitions.flatMap(({ topic, partitions }) => partitions.map((partition) => ({ topic, partition })));
   } catch (error) {
-    // What the leader hands out is between it and its members.
+    // The assignment is opaque to the coordinator, so a parse failure is not an error.
     if (error instanceof ProtocolError) return [];
     throw error;
   }

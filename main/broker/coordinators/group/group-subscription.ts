@@ -1,5 +1,5 @@
-// Which topics the members of a consumer group subscribe to between them, as it will be once a member has changed,
-// and the hash over these topics by which a group notices that they changed.
+// Computes a consumer group's combined subscription, including member changes that are not replayed yet, and the hash
+// that detects changes to the subscribed topics.
 
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import type { TopicImage } from '../../metadata/topics-image.ts';
@@ -8,13 +8,13 @@ import type { ConsumerGroupMember } from './consumer-group-member.ts';
 import type { ResolvedRegex } from './consumer-group-records.ts';
 import { xxh3 } from './xxh3.ts';
 
-/** A member that joins, changes or goes, not yet replayed. */
+/** A member that is joining, changing or leaving, before its records are replayed. */
 export type MemberChange = { readonly before: ConsumerGroupMember | null; readonly after: ConsumerGroupMember | null };
 
 export type Subscription = {
-  /** All topics, by name or by expression. */
+  /** All topics subscribed to by name or by regex. */
   readonly topicNames: ReadonlySet<string>;
-  /** How many members subscribe to an expression. */
+  /** The number of members that subscribe to each regex. */
   readonly regexCounts: ReadonlyMap<string, number>;
   readonly isHomogeneous: boolean;
 };
@@ -24,7 +24,7 @@ export function membersAfter(group: ConsumerGroup, changes: readonly MemberChang
   for (const { before, after } of changes) {
     if (before !== null) members.delete(before.memberId);
     if (after !== null) {
-      // A static member that came back under a new id takes its own place.
+      // A static member that rejoins with a new id replaces its previous incarnation.
       const replaced = group.staticMember(after.instanceId);
       if (replaced !== null) members.delete(replaced.memberId);
       members.set(after.memberId, after);
@@ -61,7 +61,7 @@ export function topicNamesOf(member: ConsumerGroupMember, regexes: ReadonlyMap<s
   return names;
 }
 
-/** Those that exist. */
+/** Returns the ids of those named topics that exist. */
 export function topicIdsOf(names: Iterable<string>, image: MetadataImage): Set<string> {
   const ids = new Set<string>();
   for (const name of names) {
@@ -71,17 +71,26 @@ export function topicIdsOf(names: Iterable<string>, image: MetadataImage): Set<s
   return ids;
 }
 
-/** Kept for as long as neither topic nor brokers change; more than this many topics are hashed anew. */
+/**
+ * The maximum number of cached topic hashes; the cache is cleared when it is full. An entry is valid until its topic or
+ * the brokers change.
+ */
 const topicHashesMax = 10_000;
 const hashFormat = 0;
 
 type KnownHash = { readonly topic: TopicImage; readonly cluster: MetadataImage['cluster']; readonly hash: bigint };
 
-/** As Kafka's: what is stored by one must compare equal at the other. */
+/**
+ * Computes topic metadata hashes exactly as Kafka does, so that a hash stored by either implementation is valid for the
+ * other.
+ */
 export class MetadataHashes {
   readonly #known = new Map<string, KnownHash>();
 
-  /** Over the topics that exist; 0 without any. Signed, as the records have it. */
+  /**
+   * Returns the combined hash of those named topics that exist, or 0 if none does. The value is signed, as in the
+   * records.
+   */
   of(names: ReadonlySet<string>, image: MetadataImage): bigint {
     const hashes: bigint[] = [];
     for (const name of [...names].sort()) {
@@ -105,7 +114,7 @@ export class MetadataHashes {
 }
 
 function topicHash({ id, name, partitions }: TopicImage, image: MetadataImage): bigint {
-  // The uuid as two numbers of 64 bits, each with its lowest byte first.
+  // The topic id is hashed as two little-endian 64-bit numbers.
   const chunks = [Buffer.from([hashFormat]), Buffer.from(id, 'base64url').swap64(), text(name), int32(partitions.size)];
   for (let partition = 0; partition < partitions.size; partition++) {
     chunks.push(int32(partition));
@@ -125,7 +134,7 @@ function int32(value: number): Buffer {
   return bytes;
 }
 
-/** Two bytes a character, then how many. */
+/** Encodes a string as UTF-16LE followed by its length. */
 function text(value: string): Buffer {
   return Buffer.concat([Buffer.from(value, 'utf16le'), int32(value.length)]);
 }

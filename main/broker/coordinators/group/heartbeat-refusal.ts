@@ -1,4 +1,4 @@
-// Requests of ConsumerGroupHeartbeat that make no sense whatever the group's state, with Kafka's words.
+// Validates ConsumerGroupHeartbeat requests independently of group state, with Kafka's error messages.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type {
@@ -9,10 +9,10 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { leaveEpoch, leaveStaticEpoch } from './consumer-group-member.ts';
 
 const space = 0x20;
-/** From here on members choose their ids themselves. */
+/** From this version on, members generate their own ids. */
 const ownMemberIdFrom = 1;
 
-/** Null when nothing speaks against it. */
+/** Returns an error response, or null if the request is valid. */
 export function heartbeatRefusal(
   request: ConsumerGroupHeartbeatRequest,
   apiVersion: number,
@@ -51,7 +51,10 @@ function joinMistake(request: ConsumerGroupHeartbeatRequest): string | null {
   return null;
 }
 
-/** As Java trims: whatever is not above a space is nothing, control characters too. */
+/**
+ * Like Java's `trim().isEmpty()`: all characters up to and including the space, such as control characters, count as
+ * blank.
+ */
 export function isBlank(text: string): boolean {
   for (let index = 0; index < text.length; index++) if (text.charCodeAt(index) > space) return false;
   return true;

@@ -1,5 +1,5 @@
-// Partitions of `__consumer_offsets` that Apache Kafka wrote: classic, consumer and share groups, and offsets inside
-// transactions.
+// Loads `__consumer_offsets` partitions written by Apache Kafka, with classic, consumer and share groups and
+// transactional offsets.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -41,8 +41,8 @@ function offsetsOf({ topics }: FetchedOffsets): string[] {
 
 const all = { statesFilter: [], typesFilter: [] };
 
-describe('a log that Kafka wrote', () => {
-  it('holds a classic group with the newest offsets', async () => {
+describe('loading a log written by Kafka', () => {
+  it('restores a classic group with its latest offsets', async () => {
     const harness = await load('billing');
     expect(harness.coordinator.listGroups(all).groups).toEqual([
       { groupId: 'billing', protocolType: 'consumer', groupState: 'Empty', groupType: 'classic' },
@@ -56,12 +56,12 @@ describe('a log that Kafka wrote', () => {
     ]);
   });
 
-  it('holds offsets of transactions that were committed, and not of those that were aborted', async () => {
+  it('restores offsets of committed transactions but not of aborted ones', async () => {
     const harness = await load('till-group');
     expect(offsetsOf(await fetchAll(harness, 'till-group'))).toEqual(['plain-0 11 from a transaction']);
   });
 
-  it('holds a consumer group that a classic member may take over', async () => {
+  it('restores an empty consumer group, which a joining classic member converts', async () => {
     const harness = await load('analytics');
     expect(harness.coordinator.listGroups(all).groups).toEqual([
       { groupId: 'analytics', protocolType: 'consumer', groupState: 'Empty', groupType: 'consumer' },
@@ -87,7 +87,7 @@ describe('a log that Kafka wrote', () => {
     expect(offsetsOf(await fetchAll(harness, 'analytics'))).toHaveLength(3);
   });
 
-  it('holds a share group, which no classic member may join', async () => {
+  it('restores a share group, which rejects classic members', async () => {
     const harness = await load('workers');
     expect(harness.coordinator.listGroups(all).groups).toEqual([
       { groupId: 'workers', protocolType: 'share', groupState: 'Empty', groupType: 'share' },
@@ -101,7 +101,7 @@ describe('a log that Kafka wrote', () => {
     expect(harness.coordinator.listGroups(all).groups).toEqual([]);
   });
 
-  it('keeps topic ids: an offset of another topic of the same name is not shown', async () => {
+  it('restores topic ids, so an offset is not returned for another topic with the same name', async () => {
     const harness = await load('billing');
     const ask = async (topicId: string): Promise<number | undefined> => {
       const topics = [{ name: 'plain', topicId, partitionIndexes: [0] }];
@@ -115,20 +115,20 @@ describe('a log that Kafka wrote', () => {
   });
 });
 
-describe('members of a consumer group that Kafka wrote', () => {
-  it('are let go after the session timeout, and the group is empty', async () => {
+describe('members of a consumer group written by Kafka', () => {
+  it('are removed after the session timeout, leaving the group Empty', async () => {
     const harness = await load('analytics');
     const log = harness.log;
     const stored = log.records();
     const memberRecords = stored.filter(({ name }) => name.startsWith('ConsumerGroup')).slice(0, 5);
     expect(memberRecords.map(({ name }) => name)).toContain('ConsumerGroupCurrentMemberAssignment');
-    // The log as it was while its member lived: its first batch.
+    // Restore only the first batch, when the group still had its member.
     const fresh = new GroupHarness({ 'group.consumer.session.timeout.ms': '45000' });
     fresh.log.restore(Buffer.concat(log.batches.slice(0, 1)));
     fresh.elect();
     await fresh.world.runFor(1);
     expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Stable', groupType: 'consumer' }]);
-    // A classic member may come in beside it: the group migrates.
+    // A classic member may join alongside it through online migration.
     expect((await fresh.settle(fresh.join({ groupId: 'analytics' }))).errorCode).toBe(ErrorCode.MEMBER_ID_REQUIRED);
     await fresh.world.runFor(46_000);
     expect(fresh.coordinator.listGroups(all).groups).toMatchObject([{ groupState: 'Empty', groupType: 'consumer' }]);

@@ -1,8 +1,8 @@
-// Creates member ids: a readable part and a random uuid.
+// Generates member ids from a readable prefix and a random UUID.
 
 import type { Random } from '../../../runtime/runtime.ts';
 
-/** `prefix-xxxxxxxx-xxxx-4xxx-xxxx-xxxxxxxxxxxx` */
+/** Returns an id of the form `prefix-xxxxxxxx-xxxx-4xxx-xxxx-xxxxxxxxxxxx`. */
 export function newMemberId(prefix: string, random: Random): string {
   const bytes = Buffer.from(random.bytes(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;

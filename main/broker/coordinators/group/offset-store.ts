@@ -1,12 +1,13 @@
-// Committed offsets of all groups of one partition, in two layers: the newest (what decisions rest on) and the
-// committed (what clients are shown). They differ by the records still on their way to the other replicas.
+// The committed offsets of all groups in one partition, kept in two layers. `newest` includes records that are not
+// replicated yet, and is used for decisions. `committed` includes only records below the high watermark, and is what
+// clients read.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
 
 type Entry = {
   newest: OffsetAndMetadata | null;
-  /** Offset of the record that `newest` came with. */
+  /** Log offset of the record that set `newest`. */
   newestOffset: number;
   committed: OffsetAndMetadata | null;
 };
@@ -30,11 +31,11 @@ export type Layer = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
-  /** By rising offset: as many as records are on their way. */
+  /** The uncommitted changes, in offset order. */
   #changes: Change[] = [];
   /** Offsets in open transactions, by producer id and group. */
   readonly #pending = new Map<number, Map<string, PendingTopics>>();
-  /** False while loading: what stands in the log counts at once. */
+  /** False while loading, when replayed records apply to both layers immediately. */
   isTracking = false;
 
   get(groupId: string, topic: string, partition: number, layer: Layer): OffsetAndMetadata | null {
@@ -50,12 +51,12 @@ export class OffsetStore {
     }
   }
 
-  /** Groups that have or lately had offsets. */
+  /** Returns the groups that have offsets in either layer. */
   groupIds(): IterableIterator<string> {
     return this.#groups.keys();
   }
 
-  /** Committed offsets of all groups. */
+  /** Returns the number of committed offsets across all groups. */
   count(): number {
     let count = 0;
     for (const topics of this.#groups.values()) {
@@ -66,7 +67,7 @@ export class OffsetStore {
     return count;
   }
 
-  /** Null removes. */
+  /** Sets an offset, or removes it if `value` is null. */
   set(groupId: string, topic: string, partition: number, value: OffsetAndMetadata | null, offset: number): void {
     const entry = this.#entry(groupId, topic, partition);
     if (this.isTracking) {
@@ -83,7 +84,7 @@ export class OffsetStore {
     if (value === null) this.#forgetPending(groupId, topic, partition);
   }
 
-  /** Returns the groups for which something became visible. */
+  /** Commits the changes below `offset`. Returns the groups whose committed offsets changed. */
   commitUpTo(offset: number): ReadonlySet<string> {
     const groups = new Set<string>();
     let count = 0;
@@ -105,7 +106,7 @@ export class OffsetStore {
       change.entry.newestOffset = change.beforeOffset;
       const { groupId, topic, partition, entry } = change;
       change = this.#changes.at(-1);
-      // An earlier change of the same entry may still be on its way.
+      // Drop the entry only if no changes remain, because an earlier uncommitted change may still refer to it.
       if (change === undefined) this.#dropIfVoid(groupId, topic, partition, entry);
     }
   }
@@ -130,7 +131,7 @@ export class OffsetStore {
     return false;
   }
 
-  /** Offsets that only open transactions hold. */
+  /** Iterates over the group's partitions that have offsets in open transactions. */
   *allPending(groupId: string): Generator<readonly [topic: string, partition: number]> {
     for (const groups of this.#pending.values()) {
       for (const [topic, partitions] of groups.get(groupId) ?? []) {
@@ -139,7 +140,10 @@ export class OffsetStore {
     }
   }
 
-  /** `markerOffset`: where the marker stands; a commit outside of the transaction that came later stays. */
+  /**
+   * Applies or discards a transaction's offsets. A plain commit that was written after the transactional one takes
+   * precedence. `markerOffset` is the log offset of the transaction marker.
+   */
   endTransaction(producerId: number, type: 'COMMIT' | 'ABORT', markerOffset: number): void {
     const groups = this.#pending.get(producerId);
     this.#pending.delete(producerId);
@@ -181,7 +185,7 @@ export class OffsetStore {
   }
 }
 
-/** The map under `key`, made when missing. */
+/** Returns the nested map under `key`, creating it if necessary. */
 function child<K, V extends Map<unknown, unknown>>(map: Map<K, V>, key: K): V {
   let value = map.get(key);
   if (value === undefined) {

@@ -1,5 +1,6 @@
-// Over many seeds: commits, reads and members while the log stalls, refuses, and moves to other leaders. What was
-// acknowledged or shown stays, every request is answered, and in the end the group works.
+// Randomized test: clients commit, fetch and join while the log stalls, rejects appends and changes leaders. Offsets
+// that were acknowledged or returned must never regress, every request must get a response, and the group must work
+// afterwards.
 
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -17,7 +18,7 @@ class Script {
   readonly #facts = new Map<string, GroupFacts>(
     groupIds.map((id) => [id, { attempted: 0, acknowledged: -1, shown: -1 }]),
   );
-  /** The end of what was ever committed: no new leader lacks it. */
+  /** The highest high watermark so far. Every new leader has the log up to this offset. */
   #committedEnd = 0;
   #open = 0;
   #members: { memberId: string; generationId: number; isLeader: boolean }[] = [];
@@ -61,7 +62,7 @@ class Script {
         if (log.leaderEpoch === null) return this.harness.elect();
         const least = this.#committedEnd;
         this.harness.resign(least + this.#random.below(log.logEndOffset - least + 1));
-        // The next leader hears only later how far the commits had come.
+        // The next leader starts with a high watermark that may lag behind.
         log.highWatermark = this.#random.below(this.#committedEnd + 1);
         return;
       }
@@ -184,6 +185,6 @@ async function play(seed: number): Promise<void> {
   expect(await harness.settle(harness.heartbeat(b, generationId))).toBe(ErrorCode.NONE);
 }
 
-it('what was acknowledged or shown stays, and every request is answered', async () => {
+it('acknowledged or returned offsets never regress, and every request gets a response', async () => {
   for (let seed = 1; seed <= 60; seed++) await play(seed);
 });

@@ -1,6 +1,8 @@
-// Brings one member of a consumer group nearer to its target (KIP-848): first it gives up what is no longer its own,
-// then it gets what nobody holds any more. A member stays at its epoch until it has given up what it must.
-// stable → unrevoked (told to give up) → stable or unreleased (waits for others) → stable.
+// Moves one consumer group member towards its target assignment (KIP-848). The member first revokes the partitions that
+// it must give up, and stays at its epoch until it has done so. It then receives its new partitions as their previous
+// owners release them.
+//
+// stable → unrevoked (must revoke) → stable, or unreleased (waiting for other members) → stable.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
@@ -12,7 +14,7 @@ import {
   type TopicPartitions,
 } from './consumer-group-member.ts';
 
-/** What the member says it holds; null: it did not say. */
+/** The partitions that the member reports as owned, or null if the heartbeat omits them. */
 export type ReportedPartitions = readonly { readonly topicId: string; readonly partitions: readonly number[] }[] | null;
 
 export type ReconcileInput = {
@@ -20,13 +22,13 @@ export type ReconcileInput = {
   readonly targetEpoch: number;
   readonly target: TopicPartitions;
   readonly subscribedTopicIds: ReadonlySet<string>;
-  /** Its subscription changed with this request: what it holds must follow at once. */
+  /** Whether this request changed the subscription. Partitions of unsubscribed topics are then revoked immediately. */
   readonly hasSubscriptionChanged: boolean;
   readonly isOwned: (topicId: string, partition: number) => boolean;
   readonly reported: ReportedPartitions;
 };
 
-/** The member as it is next; the same object when nothing moves. */
+/** Returns the member's next state, or the same object if nothing changes. */
 export function reconcile(input: ReconcileInput): ConsumerGroupMember {
   const { member, targetEpoch, hasSubscriptionChanged, reported } = input;
   switch (member.state) {
@@ -39,7 +41,7 @@ export function reconcile(input: ReconcileInput): ConsumerGroupMember {
     case 'unreleased':
       return advance(input, member.memberEpoch);
     case 'unknown':
-      // Written by a newer Kafka: it has to begin again, without partitions.
+      // The state was written by a newer Kafka version. The member must rejoin without partitions.
       if (reported === null || reported.length > 0) {
         throw new CoordinatorError(
           ErrorCode.FENCED_MEMBER_EPOCH,
@@ -50,7 +52,7 @@ export function reconcile(input: ReconcileInput): ConsumerGroupMember {
   }
 }
 
-/** Who does not say what it holds may hold anything. */
+/** Whether the member may still own any of the revoked partitions. Without a report, assume that it does. */
 function stillHolds(reported: ReportedPartitions, revoked: OwnedPartitions): boolean {
   if (reported === null) return true;
   return reported.some(({ topicId, partitions }) => {
@@ -59,7 +61,10 @@ function stillHolds(reported: ReportedPartitions, revoked: OwnedPartitions): boo
   });
 }
 
-/** Only what is no longer subscribed to goes: less work than a whole step, and never a step further. */
+/**
+ * Revokes only the partitions of unsubscribed topics. This is cheaper than a full step and does not advance the member
+ * epoch.
+ */
 function dropUnsubscribed({ member, subscribedTopicIds, reported }: ReconcileInput): ConsumerGroupMember {
   const gone = [...member.assigned].filter(([topicId]) => !subscribedTopicIds.has(topicId));
   if (gone.length === 0) return member;
@@ -90,7 +95,7 @@ function advance(input: ReconcileInput, memberEpoch: number): ConsumerGroupMembe
       epochs.set(partition, epoch);
     }
     const missing = [...(wanted ?? [])].filter((partition) => held?.has(partition) !== true);
-    // What the member itself is giving up is free for it.
+    // A partition that this member itself is revoking can be assigned back to it.
     const ownRevoked = member.pendingRevocation.get(topicId);
     const free = missing.filter((partition) => !isOwned(topicId, partition) || ownRevoked?.has(partition) === true);
     if (free.length < missing.length) isWaiting = true;

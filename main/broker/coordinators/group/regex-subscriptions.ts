@@ -1,5 +1,6 @@
-// Subscriptions by regular expression (KIP-848): resolved by the coordinator, off the heartbeat that brings them, all
-// of a group together so that they cause one rebalance, and again when there are new topics or after some time.
+// Regex subscriptions (KIP-848). The coordinator resolves them asynchronously, outside the heartbeat that introduces
+// them. All of a group's regexes are resolved together, so that they cause a single rebalance. They are resolved again
+// when topics are created, and periodically.
 
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -14,15 +15,18 @@ import { type GroupDecision, nothing } from './group-records.ts';
 import { membersAfter, type MetadataHashes, subscriptionOf } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
-/** changed: the member's expression is another one, not resolved yet; resolved: its topics are known already. */
+/**
+ * `changed`: the member has a new regex that is not resolved yet. `resolved`: its regex changed, and the matching
+ * topics are already known.
+ */
 export type RegexChange = 'none' | 'changed' | 'resolved';
 
-/** A group's expressions are not resolved more often than this; Kafka's. */
+/** The minimum interval between two resolutions of a group's regexes, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
-/** After this the coordinator serves others before it matches on. */
+/** Matching yields to the event loop after this long. */
 const turnMs = 20;
 
-/** All expressions of a group against all topics, as far as they were matched. */
+/** The progress of matching all of a group's regexes against all topic names. */
 type Matching = {
   readonly groupId: string;
   readonly mayDescribe: ClientIdentity['mayDescribe'];
@@ -32,7 +36,7 @@ type Matching = {
     readonly topics: string[];
   }[];
   readonly names: readonly string[];
-  /** Of the metadata that the names are from: topics that came while it went on are looked for again. */
+  /** The metadata offset that `names` was taken at. Topics created after it trigger another resolution. */
   readonly version: number;
   at: number;
 };
@@ -41,7 +45,7 @@ export class RegexSubscriptions {
   readonly #context: GroupContext;
   readonly #membership: ConsumerMembership;
   readonly #hashes: MetadataHashes;
-  /** Offset of the metadata in which a topic was last seen for the first time. */
+  /** The metadata offset at which a topic was most recently created. */
   #newTopicsVersion = 0;
 
   constructor(context: GroupContext, membership: ConsumerMembership, hashes: MetadataHashes) {
@@ -54,7 +58,10 @@ export class RegexSubscriptions {
     this.#newTopicsVersion = version;
   }
 
-  /** `mayDescribe`: topics that the member may find; null: all. Throws INVALID_REGULAR_EXPRESSION. */
+  /**
+   * Handles a change of the member's regex. `mayDescribe` filters the topics that it may match; null allows all. Throws
+   * INVALID_REGULAR_EXPRESSION.
+   */
   update(progress: Progress, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
     const { group, before, after, records } = progress;
     const was = before.subscribedTopicRegex;
@@ -108,7 +115,7 @@ export class RegexSubscriptions {
     this.#matchOn({ groupId, mayDescribe, expressions, names: [...topics.byName.keys()], version, at: 0 });
   }
 
-  /** In events of their own, between which others are served: many topics against many expressions take their time. */
+  /** Matches in time slices, so that many topics and regexes do not block other requests. */
   #matchOn(matching: Matching): void {
     const { clock, timers } = this.#context;
     const { groupId, mayDescribe, expressions, names } = matching;
@@ -122,11 +129,14 @@ export class RegexSubscriptions {
     const timerKey = `regex\0${groupId}`;
     if (matching.at < names.length) timers.schedule(timerKey, 0, () => this.#matchOn(matching));
     else if (group === null || wantedBy(group).every(isKnown)) this.#context.run(() => this.#resolveAll(matching));
-    // Somebody came with another expression meanwhile.
+    // A member subscribed to another regex in the meantime, so start over.
     else timers.schedule(timerKey, 0, () => this.#begin(groupId, mayDescribe));
   }
 
-  /** With the rights of the member whose heartbeat made it due, as in Kafka. */
+  /**
+   * Writes the results. As in Kafka, topics are filtered by the permissions of the member whose heartbeat triggered the
+   * resolution.
+   */
   #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupDecision<null> {
     const group = this.#context.groups.consumer(groupId);
     if (group === null) return nothing;
@@ -136,7 +146,7 @@ export class RegexSubscriptions {
     const resolved = new Map<string, ResolvedRegex>();
     let hasChanged = false;
     for (const { regex, topics: matched } of expressions) {
-      // Its last subscriber may have gone meanwhile.
+      // The regex's last subscriber may have left in the meantime.
       if (countOf(group, regex) === 0) continue;
       const topics = matched
         .filter((name) => image.topics.byName.has(name) && (mayDescribe === null || mayDescribe(name)))

@@ -4,7 +4,7 @@ import { noTasks, storedTasks, type Tasks, type TaskSet } from './tasks.ts';
 
 const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
 
-/** Each its own process, unless `processOf` says otherwise. */
+/** Creates members, each in its own process unless `processOf` is given. */
 function members(
   ids: readonly string[],
   targets: ReadonlyMap<string, Tasks> = new Map(),
@@ -22,14 +22,14 @@ const active = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => li
 const standby = (targets: ReadonlyMap<string, Tasks>, id: string): number[] => listed(targets.get(id)?.standby);
 
 describe('active tasks', () => {
-  it('are spread evenly, each once', () => {
+  it('are spread evenly and assigned exactly once', () => {
     const targets = assignSticky(members(['a', 'b', 'c']), parts(7), 0);
     const all = ['a', 'b', 'c'].map((id) => active(targets, id));
     expect(all.map(({ length }) => length).sort()).toEqual([2, 2, 3]);
     expect(all.flat().sort()).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
-  it('stay where they are when a member comes or goes, as far as that is even', () => {
+  it('stay with their member when others join or leave, as far as balance allows', () => {
     const two = assignSticky(members(['a', 'b']), parts(6), 0);
     const three = assignSticky(members(['a', 'b', 'c'], two), parts(6), 0);
     for (const id of ['a', 'b']) {
@@ -41,7 +41,7 @@ describe('active tasks', () => {
     expect([...active(again, 'a'), ...active(again, 'c')].sort()).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  it('of every subtopology are spread evenly: no member gets all that have state', () => {
+  it('are spread evenly per subtopology, so that no member gets all stateful tasks', () => {
     const subtopologies = new Map([
       ['0', { taskCount: 6, isStateful: false }],
       ['1', { taskCount: 6, isStateful: true }],
@@ -53,7 +53,7 @@ describe('active tasks', () => {
     }
   });
 
-  it('that have to move go to a standby first', () => {
+  it('that must move go to a member with a standby first', () => {
     const of = (activeTasks: readonly number[], standbys: readonly number[]): Tasks => ({
       active: new Map([['0', new Set(activeTasks)]]),
       standby: new Map([['0', new Set(standbys)]]),
@@ -67,7 +67,7 @@ describe('active tasks', () => {
     expect(active(after, 'c')).toContain(2);
   });
 
-  it('go to where a standby has the state ready', () => {
+  it('are all reassigned when a member with stateful tasks is replaced', () => {
     const before = assignSticky(members(['a', 'b']), parts(2, true), 1);
     const [lost] = active(before, 'a');
     expect(standby(before, 'b')).toEqual([lost]);
@@ -78,7 +78,7 @@ describe('active tasks', () => {
 });
 
 describe('standby tasks', () => {
-  it('are in another process than the active task', () => {
+  it('are placed in a different process than the active task', () => {
     const processOf = (id: string): string => id.slice(0, 1);
     const targets = assignSticky(members(['a1', 'a2', 'b1', 'b2'], undefined, processOf), parts(8, true), 1);
     const tasksOf = (process: string, which: typeof active): number[] =>
@@ -87,7 +87,7 @@ describe('standby tasks', () => {
     expect(tasksOf('b', standby)).toEqual(tasksOf('a', active));
   });
 
-  it('are fewer than asked for with too few processes, and none without state', () => {
+  it('are limited by the number of processes, and not created for stateless tasks', () => {
     const alone = assignSticky(members(['a']), parts(2, true), 2);
     expect(standby(alone, 'a')).toEqual([]);
     const stateless = assignSticky(members(['a', 'b']), parts(2), 1);

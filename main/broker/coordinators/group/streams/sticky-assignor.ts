@@ -1,13 +1,13 @@
-// The assignor of streams groups (KIP-1071, Kafka's StickyTaskAssignor): tasks stay where they are as far as members
-// come to have equally many; the others go to processes with the least to do. A standby is on another process than its
-// active task. Pure and deterministic.
+// The assignor for streams groups (KIP-1071, Kafka's StickyTaskAssignor). Tasks stay with their member as far as
+// balance allows, and the rest go to the least loaded processes. A standby is never in the same process as its active
+// task. Pure and deterministic.
 
 import type { Tasks } from './tasks.ts';
 
 export type StreamingMember = {
   readonly memberId: string;
   readonly processId: string;
-  /** Its target so far. */
+  /** The member's current target assignment. */
   readonly target: Tasks;
 };
 
@@ -22,7 +22,7 @@ type Share = {
 };
 type Process = { readonly shares: Share[]; readonly tasks: Set<string> };
 
-/** Targets by member id. */
+/** Returns the new target assignment of each member, keyed by member id. */
 export function assignSticky(
   members: readonly StreamingMember[],
   subtopologies: ReadonlyMap<string, TaskSource>,
@@ -72,9 +72,12 @@ function compareSubtopologies(a: Task, b: Task): number {
   return a.subtopologyId < b.subtopologyId ? -1 : 1;
 }
 
-/** What stays where it is. */
+/** The order in which tasks are considered for staying with their member. */
 const byPartition = (a: Task, b: Task): number => a.partition - b.partition || compareSubtopologies(a, b);
-/** What is dealt out: each member gets its part of every subtopology, of those with state, too. */
+/**
+ * The order in which the remaining tasks are distributed, so that each member gets a share of every subtopology,
+ * including stateful ones.
+ */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 
 function previousHolders(members: readonly StreamingMember[], shares: readonly Share[]): Previous {
@@ -96,7 +99,10 @@ function previousHolders(members: readonly StreamingMember[], shares: readonly S
   return { active, standby };
 }
 
-/** So many for each, the first members one more, counted anew with each member that has its part. */
+/**
+ * The task limit per member: remaining tasks divided by remaining members, rounded up. It is recomputed whenever a
+ * member reaches it.
+ */
 class Quota {
   #perMember: number;
   #tasks: number;
@@ -113,7 +119,7 @@ class Quota {
     return count < this.#perMember;
   }
 
-  /** A member has so many now. */
+  /** Reports that a member now has `count` tasks. */
   taken(count: number): void {
     if (count !== this.#perMember) return;
     this.#members--;
@@ -133,7 +139,7 @@ function assignActive(tasks: readonly Task[], shares: readonly Share[], before: 
     share.process.tasks.add(keyOf(task));
     quota.taken(share.active.length);
   };
-  /** Those that found nobody. */
+  /** Gives each task to the member that `holderOf` returns, if that member has room. Returns the tasks left over. */
   const keep = (open: readonly Task[], holderOf: (key: string) => Share | undefined): readonly Task[] =>
     open.filter((task) => {
       const holder = holderOf(keyOf(task));
@@ -142,7 +148,7 @@ function assignActive(tasks: readonly Task[], shares: readonly Share[], before: 
       return false;
     });
   const moving = keep(tasks, (key) => before.active.get(key));
-  // Where a standby has the state ready nothing needs to be restored.
+  // Prefer a member that had a standby of the task, because it does not need to restore the state.
   const left = keep(moving, (key) => leastLoaded(before.standby.get(key) ?? []));
   for (const task of [...left].sort(bySubtopology)) {
     const share = leastLoaded(shares);
@@ -182,14 +188,14 @@ function assignStandbys(
   left.sort((a, b) => bySubtopology(b.task, a.task));
   for (const { task, replicas: open } of left) {
     for (let replica = 0; replica < open; replica++) {
-      // With too few processes there are fewer standbys than were asked for.
+      // With too few processes, a task gets fewer standbys than configured.
       const share = leastLoaded(shares.filter(({ process }) => !process.tasks.has(keyOf(task))));
       if (share !== undefined) give(share, task);
     }
   }
 }
 
-/** Of the process with the least to do for each of its members, the member with the least. */
+/** Returns the least loaded member of the process with the lowest average load per member. */
 function leastLoaded(shares: readonly Share[]): Share | undefined {
   let best: Share | undefined;
   for (const share of shares) if (best === undefined || compareLoad(share, best) < 0) best = share;

@@ -1,5 +1,5 @@
-// The broker settings of streams groups (KIP-1071), by Kafka's names with the dots taken out, and what one group may
-// set for itself within the broker's limits.
+// The broker settings for streams groups (KIP-1071), named after Kafka's configs in camel case, and the per-group
+// overrides within the broker's limits.
 
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
@@ -23,7 +23,7 @@ export type StreamsGroupSettings = {
   readonly initialRebalanceDelayMs: number;
 };
 
-/** With `image`, including what was changed at run time. */
+/** Pass `image` to include dynamic config changes. */
 export function streamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
   const number = (name: string): number => settings.number(`group.streams.${name}`, image);
   const limited = limitedBy(number);

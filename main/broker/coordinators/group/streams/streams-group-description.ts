@@ -1,4 +1,4 @@
-// StreamsGroupDescribe: a streams group as administrators see it.
+// Builds the StreamsGroupDescribe response for one group.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { StreamsGroupDescribeResponse } from '../../../../wire/protocol/messages/streams-group-describe.ts';
@@ -44,7 +44,9 @@ function describedTasks({ active, standby, warmup }: Tasks | HeldTasks) {
   return { activeTasks: storedTasks(active), standbyTasks: storedTasks(standby), warmupTasks: storedTasks(warmup) };
 }
 
-/** With the numbers of partitions it has here, once it can run; as its members brought it before. */
+/**
+ * Describes the topology with its resolved partition counts once it is ready, and until then as the members sent it.
+ */
 function describedTopology({ topology, configured }: StreamsGroup): DescribedTopology | null {
   if (configured?.problem === null && configured.subtopologies !== null) {
     return {

@@ -1,5 +1,5 @@
-// One member of a streams group (KIP-1071): a thread of an application, and how far it has come towards its target.
-// Immutable; records make the next one.
+// A member of a streams group (KIP-1071), which is one thread of an application, and its progress towards the target
+// assignment. Members are immutable; replaying a record creates a new object.
 
 import type {
   StreamsGroupCurrentMemberAssignmentValue,
@@ -8,8 +8,11 @@ import type {
 import { type HeldTasks, noHeldTasks, taskSet, type TaskEpochs } from './tasks.ts';
 
 /**
- * stable: at the epoch of its target, nothing open · unrevoked: must give up tasks before it may go on · unreleased:
- * waits for tasks that others still have · unknown: written by a newer Kafka.
+ * The reconciliation state of a member:
+ * - `stable`: it has reached the target assignment of its epoch.
+ * - `unrevoked`: it must revoke tasks before it can move to the next epoch.
+ * - `unreleased`: it is waiting for tasks that other members still own.
+ * - `unknown`: the state was written by a newer Kafka version.
  */
 export type StreamsMemberState = 'stable' | 'unrevoked' | 'unreleased' | 'unknown';
 
@@ -23,9 +26,9 @@ export type StreamsGroupMember = {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: number;
   readonly topologyEpoch: number;
-  /** Members of one process share its memory and disk. */
+  /** Members with the same process id share memory and disk. */
   readonly processId: string;
-  /** Where the application answers questions about its state; null: nowhere. */
+  /** The application's endpoint for interactive queries, or null if it has none. */
   readonly userEndpoint: Endpoint | null;
   readonly clientTags: readonly { readonly key: string; readonly value: string }[];
   readonly memberEpoch: number;
@@ -67,12 +70,12 @@ export function isReconciledTo({ state, memberEpoch }: StreamsGroupMember, epoch
   return state === 'stable' && memberEpoch === epoch;
 }
 
-/** Of what it told about itself: nothing changed. */
+/** Whether the metadata that the member reports about itself is unchanged. */
 export function isSameMetadata(a: StreamsGroupMember, b: StreamsGroupMember): boolean {
   return JSON.stringify(metadataOf(a)) === JSON.stringify(metadataOf(b));
 }
 
-/** As records have it. */
+/** Returns the member's metadata as a record value. */
 export function metadataOf(member: StreamsGroupMember): StreamsGroupMemberMetadataValue {
   const { instanceId, rackId, clientId, clientHost, rebalanceTimeoutMs, topologyEpoch, processId } = member;
   const { userEndpoint, clientTags } = member;
@@ -127,7 +130,7 @@ function stateOf(code: number): StreamsMemberState {
   return code === stateCodes.unreleased ? 'unreleased' : 'unknown';
 }
 
-/** Kafka before 4.3 wrote no epochs of tasks: the member's own stands for them. */
+/** Kafka before 4.3 did not store per-task assignment epochs. The member epoch is used in that case. */
 function epochsOf(stored: StreamsGroupCurrentMemberAssignmentValue['activeTasks'], memberEpoch: number): TaskEpochs {
   return new Map(
     stored.map(({ subtopologyId, partitions, assignmentEpochs }) => [

@@ -95,7 +95,7 @@ function withEpochs(tasks: TaskEpochs) {
   });
 }
 
-/** What the member has, what it was meant to have, who it is. */
+/** Returns the tombstones for a member's current assignment, target assignment and metadata. */
 export function streamsMemberTombstones(groupId: string, memberId: string): GroupCoordinatorRecord[] {
   const key = { groupId, memberId };
   return [
@@ -105,7 +105,10 @@ export function streamsMemberTombstones(groupId: string, memberId: string): Grou
   ];
 }
 
-/** Removes a group with these members: its own record last, since with it the group is gone. */
+/**
+ * Returns the tombstones for a whole group. The group's own tombstone comes last, because replaying it removes the
+ * group.
+ */
 export function streamsGroupTombstones(groupId: string, memberIds: readonly string[]): GroupCoordinatorRecord[] {
   const key = { groupId };
   const each = (name: 'CurrentMemberAssignment' | 'TargetAssignmentMember' | 'MemberMetadata') =>

@@ -1,6 +1,10 @@
-// A streams group (KIP-1071) as its records describe it: members, topology, target assignment. Every change returns its
-// undo, for records that could not be appended. Decides nothing: see streams-heartbeat.ts.
-// State: Empty · NotReady (the topology can't run yet) · Assigning (epoch beyond the target's) · Reconciling · Stable.
+// The state of a streams group (KIP-1071), built from its records: members, topology and target assignment. Every
+// mutation returns an undo function, used if the record cannot be appended. The decisions are made in
+// streams-heartbeat.ts.
+//
+// The group state is derived: Empty without members, NotReady until the topology is validated, Assigning while the
+// group epoch is ahead of the assignment epoch, Reconciling while any member has not reached its target, and otherwise
+// Stable.
 
 import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -26,9 +30,9 @@ export type StreamsRecord = Extract<GroupCoordinatorRecord, { name: `StreamsGrou
 
 type CommitTopics = OffsetCommitRequest['topics'];
 
-/** From here on a member of the new protocol may commit. */
+/** The first OffsetCommit version that streams group members may use. */
 const streamsCommitsFrom = 9;
-/** Kafka's groups begin here: the first member brings the second epoch. */
+/** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
 const firstEpoch = 1;
 
 export class StreamsGroup {
@@ -37,22 +41,22 @@ export class StreamsGroup {
   readonly groupId: string;
   epoch = firstEpoch;
   metadataHash = 0n;
-  /** −1: none was found able to run. */
+  /** The epoch of the topology that was found ready to run, or −1 if it is not ready. */
   validatedTopologyEpoch = -1;
   assignmentConfigs: ReadonlyMap<string, string> = new Map();
-  /** The group epoch that the target assignment was made for. */
+  /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
   topology: Topology | null = null;
-  // ── not in the log ──
-  /** What the topology comes to on this cluster; null: to be found out. */
+  // ── not persisted ──
+  /** The topology resolved against this cluster's topics, or null if that has not been done yet. */
   configured: ConfiguredTopology | null = null;
   metadataRefreshAtMs = 0;
-  /** Counts changes of where members answer questions. */
+  /** Incremented when the mapping from user endpoints to partitions changes. */
   endpointEpoch = 0;
-  /** Who asked that the whole application ends. */
+  /** The id of the member that requested a shutdown of the whole application. */
   shutdownRequestedBy: string | null = null;
-  /** The state that whoever watches was last told of. */
+  /** The state that was last seen when journaling, used to detect transitions. */
   reportedState: StreamsGroupState = 'Empty';
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, StreamsGroupMember>();
@@ -62,7 +66,7 @@ export class StreamsGroup {
     this.groupId = groupId;
   }
 
-  // ── questions ──
+  // ── queries ──
 
   get members(): ReadonlyMap<string, StreamsGroupMember> {
     return this.#members;
@@ -86,7 +90,7 @@ export class StreamsGroup {
     return 'Stable';
   }
 
-  /** Throws UNKNOWN_MEMBER_ID. */
+  /** Returns the member, or throws UNKNOWN_MEMBER_ID. */
   member(memberId: string): StreamsGroupMember {
     const member = this.#members.get(memberId);
     if (member !== undefined) return member;
@@ -104,12 +108,15 @@ export class StreamsGroup {
     return !this.isEmpty && this.requires(topic);
   }
 
-  /** Also while no member is there: the topology stays for those to come. */
+  /**
+   * Whether the topology needs this topic. This also applies to an empty group, which keeps its topology for future
+   * members.
+   */
   requires(topic: string): boolean {
     return this.topology !== null && requiredTopics(this.topology).has(topic);
   }
 
-  /** The partitions that these tasks read. */
+  /** Returns the topic partitions that these tasks read. */
   readBy(tasks: TaskSet | TaskEpochs): { topic: string; partition: number }[] {
     return [...tasks].flatMap(([id, numbers]) => {
       const topics = this.topology === null ? [] : topicsReadBy(this.topology, id);
@@ -117,7 +124,7 @@ export class StreamsGroup {
     });
   }
 
-  /** As the members but one have them: that one is about to change. */
+  /** Returns the task ownership lookups used to reconcile the given member. */
   holdersBeside(memberId: string): TaskHolders {
     const others = [...this.#members.values()].filter((member) => member.memberId !== memberId);
     const has = (tasks: HeldTasks, kind: keyof HeldTasks, id: string, partition: number): boolean =>
@@ -125,7 +132,8 @@ export class StreamsGroup {
     const holds = (member: StreamsGroupMember, kind: keyof HeldTasks, id: string, partition: number): boolean =>
       has(member.assigned, kind, id, partition) || has(member.pendingRevocation, kind, id, partition);
     const own = this.#members.get(memberId);
-    // What the member itself is giving up as one kind it may take up as another, once it has said so.
+    // The member's own assigned tasks count as owned by its process, but those pending revocation do not. It can
+    // therefore take a task in another role once it has reported the revocation.
     const ownRevoked = (kind: keyof HeldTasks, id: string, partition: number): boolean =>
       own !== undefined && has(own.assigned, kind, id, partition);
     return {
@@ -146,16 +154,16 @@ export class StreamsGroup {
 
   // ── offsets ──
 
-  /** Throws when a commit with this member epoch can't be taken. */
+  /** Throws if an offset commit from this member and epoch must be rejected. */
   validateOffsetCommit(memberId: string, memberEpoch: number, apiVersion: number, topics: CommitTopics): void {
-    // An admin client, or a consumer that assigns itself.
+    // The commit comes from an admin client or from a consumer with manually assigned partitions.
     if (memberEpoch < 0 && this.isEmpty) return;
     const member = this.member(memberId);
     if (apiVersion < streamsCommitsFrom) throw new CoordinatorError(ErrorCode.UNSUPPORTED_VERSION);
     this.validateCommitEpoch(member, memberEpoch, topics);
   }
 
-  /** An older epoch will do for tasks that the member has had since then. */
+  /** An older epoch is accepted for tasks that the member has owned since that epoch. */
   validateCommitEpoch(member: StreamsGroupMember, memberEpoch: number, topics: CommitTopics): void {
     if (memberEpoch === member.memberEpoch) return;
     if (memberEpoch > member.memberEpoch) throw stale();
@@ -172,7 +180,10 @@ export class StreamsGroup {
     }
   }
 
-  /** No member id and epoch: an admin client, or one that does not tell. */
+  /**
+   * A request without a member id and epoch is always allowed. It comes from an admin client, or from a client that
+   * does not send them.
+   */
   validateOffsetFetch(memberId: string | null, memberEpoch: number): void {
     if (memberId === null && memberEpoch < 0) return;
     if (this.member(memberId ?? '').memberEpoch !== memberEpoch) throw stale();
@@ -182,9 +193,12 @@ export class StreamsGroup {
     return streamsGroupTombstones(this.groupId, [...this.#members.keys()]);
   }
 
-  // ── changes ──
+  // ── mutations ──
 
-  /** Everything but the group's own tombstone, with which the group as a whole goes. */
+  /**
+   * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
+   * the whole group.
+   */
   apply(record: StreamsRecord): Undo {
     switch (record.name) {
       case 'StreamsGroupMetadata': {
@@ -201,7 +215,7 @@ export class StreamsGroup {
       }
       case 'StreamsGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // That it is gone is its metadata's tombstone to say.
+        // This tombstone only releases the member's tasks. The member itself is removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, withStreamsAssignment(this.#memberOrNew(memberId), record.value));
       }
@@ -233,7 +247,7 @@ export class StreamsGroup {
     const { assignmentEpoch, assignmentTimestampMs } = this;
     const epochs = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs };
     Object.assign(this, values);
-    // Topics whose change did not get into the log are to be looked at again.
+    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
     return () =>
       void Object.assign(this, {
         ...epochs,

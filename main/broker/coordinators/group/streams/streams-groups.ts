@@ -1,4 +1,4 @@
-// Streams groups at their coordinator (KIP-1071): one method per request.
+// The group coordinator's API for streams groups (KIP-1071), with one method per request type.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';

@@ -1,6 +1,6 @@
-// StreamsGroupHeartbeat (KIP-1071): takes up what a member says of itself and of its topology, lets the group begin a
-// new epoch when that matters, and brings the member nearer to its target. Internal topics that the topology misses
-// are named to the caller, who has them made; the members are told why they wait.
+// Handles StreamsGroupHeartbeat (KIP-1071). It stores the member's metadata and topology, bumps the group epoch if
+// needed, and moves the member towards its target assignment. Missing internal topics are returned to the caller, which
+// creates them; the response status tells members why they are waiting.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -40,11 +40,11 @@ import { userEndpoints } from './user-endpoints.ts';
 
 export type StreamsHeartbeatOutcome = {
   readonly response: Writable<StreamsGroupHeartbeatResponse>;
-  /** Topics that the topology needs and the cluster lacks. */
+  /** Internal topics that the topology needs and that do not exist yet. */
   readonly missingTopics: readonly InternalTopic[];
 };
 
-/** Topics are looked at anew after this time even when nothing is known to have changed; Kafka's. */
+/** The topology's topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
 const metadataRefreshIntervalMs = 2_147_483_647;
 const leaveEpoch = -1;
 const notValidated = -1;
@@ -64,7 +64,7 @@ export class StreamsHeartbeat {
     this.#targets = new StreamsTargets(context);
   }
 
-  /** Errors come as an answer: their messages belong to it. */
+  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
   heartbeat(client: ClientIdentity, request: Request): GroupDecision<StreamsHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
@@ -93,7 +93,7 @@ export class StreamsHeartbeat {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new StreamsGroup(groupId);
     if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#existing(groupId);
-    // An empty classic group makes room for any other.
+    // An empty classic group is replaced by the new streams group.
     records.push(groupTombstone(groupId));
     return new StreamsGroup(groupId);
   }
@@ -121,7 +121,7 @@ export class StreamsHeartbeat {
     return { records, response: { response, missingTopics: configured.missingTopics } };
   }
 
-  // ── the steps ──
+  // ── heartbeat steps ──
 
   #newEpochIfDue(
     progress: StreamsProgress,
@@ -152,11 +152,14 @@ export class StreamsHeartbeat {
     return { epoch, configured };
   }
 
-  /** The first member brings it; later ones bring the same, or an older one. */
+  /**
+   * Returns the group's topology. The first member sets it; later members must send the same topology or one with an
+   * older epoch.
+   */
   #topologyAfter({ group, after, records, status }: StreamsProgress, brought: Topology | null): Topology {
     const { groupId, topology } = group;
     if (topology === null) {
-      // Only who joins brings one, and the first one did.
+      // This cannot happen: the first member had to send a topology when it joined.
       if (brought === null) throw new CoordinatorError(ErrorCode.UNKNOWN_SERVER_ERROR);
       records.push(streamsTopologyRecord(groupId, brought));
       return brought;
@@ -171,7 +174,7 @@ export class StreamsHeartbeat {
     return topology;
   }
 
-  /** What the topology comes to here; found out once, and again when its topics have changed. */
+  /** Resolves the topology against the cluster's topics. The result is cached until those topics change. */
   #configure(group: StreamsGroup, topology: Topology): { configured: ConfiguredTopology; metadataHash: bigint } {
     const { clock, image } = this.#context;
     const known = group.topology === null ? null : group.configured;
@@ -218,7 +221,7 @@ export class StreamsHeartbeat {
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
       ...(tellsTasks ? responseTasks(member.assigned) : {}),
-      // A group that is only now being made can't count its changes yet.
+      // A group that this request is creating has no endpoint epoch yet.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
       partitionsByUserEndpoint: tellsEndpoints
         ? userEndpoints([...others, member], configured, this.#context.image())
@@ -251,7 +254,7 @@ function reportedTasks({ activeTasks, standbyTasks, warmupTasks }: Request): Tas
 function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, reported: Tasks | null): void {
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const isGreater = memberEpoch > member.memberEpoch;
-  // The answer that told the last epoch may have been lost.
+  // The response with the latest epoch may have been lost, so the previous epoch can still be valid.
   const mayBeLate = memberEpoch === member.previousMemberEpoch && reported !== null;
   if (!isGreater && mayBeLate && isWithin(reported, member.assigned)) return;
   throw new CoordinatorError(

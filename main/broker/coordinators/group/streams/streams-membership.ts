@@ -1,5 +1,4 @@
-// Who belongs to a streams group (KIP-1071): leaving, being let go when a session is over or tasks are not given up,
-// and the deadlines of members.
+// Membership of streams groups (KIP-1071): leaving, member timers, and removal after a session or revocation timeout.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
@@ -11,7 +10,7 @@ import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 
-/** After a member could not be taken out. */
+/** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
 
 export class StreamsMembership {
@@ -30,7 +29,7 @@ export class StreamsMembership {
     );
   }
 
-  /** Takes a member out; the group begins a new epoch. */
+  /** Removes a member and bumps the group epoch. */
   remove(group: StreamsGroup, { memberId }: StreamsGroupMember, reason: string): GroupDecision<null> {
     const { groupId } = group;
     const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
@@ -44,7 +43,7 @@ export class StreamsMembership {
     };
   }
 
-  /** `reason` is for who watches. */
+  /** Returns the next group epoch, and journals the rebalance with `reason`. */
   nextEpoch(group: StreamsGroup, reason: string): number {
     const { groupId } = group;
     const generation = group.epoch + 1;
@@ -53,13 +52,13 @@ export class StreamsMembership {
     return generation;
   }
 
-  // ── deadlines ──
+  // ── timers ──
 
   get #timers() {
     return consumerTimers(this.#context.timers);
   }
 
-  /** The member lives. */
+  /** Restarts the member's session timer. */
   touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () =>
       this.#removeLater(groupId, memberId, `no heartbeat within ${timeoutMs} ms`),
@@ -70,7 +69,7 @@ export class StreamsMembership {
     return streamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId).sessionTimeoutMs;
   }
 
-  /** It has as long as this to give up tasks. */
+  /** Removes the member unless it revokes its tasks within its rebalance timeout. */
   awaitRevocation(groupId: string, { memberId, memberEpoch, rebalanceTimeoutMs }: StreamsGroupMember): void {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const group = this.#context.groups.get(groupId);
@@ -91,7 +90,7 @@ export class StreamsMembership {
       if (!(group instanceof StreamsGroup) || member === undefined) return nothing;
       return {
         ...this.remove(group, member, reason),
-        // It could not be written down: the member is still there, and must not stay for ever.
+        // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
@@ -99,7 +98,7 @@ export class StreamsMembership {
     });
   }
 
-  /** After a load: everyone gets a full session to find this coordinator. */
+  /** After a load, gives every member a full session timeout to find this coordinator. */
   loaded(group: StreamsGroup): void {
     for (const member of group.members.values()) {
       this.touch(group.groupId, member.memberId);
@@ -107,7 +106,7 @@ export class StreamsMembership {
     }
   }
 
-  /** The group is no longer ours, or no longer this. */
+  /** Cancels the members' timers when the group is unloaded. */
   unloaded(group: StreamsGroup): void {
     for (const memberId of group.members.keys()) this.#timers.cancelAll(group.groupId, memberId);
   }

@@ -1,5 +1,5 @@
-// Streams groups of KIP-1071 through the coordinator's door: topologies, members, tasks that move, fencing, and what a
-// new coordinator makes of the log.
+// Tests KIP-1071 streams groups through the coordinator's public interface: topologies, membership, task movement,
+// fencing and failover.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -7,7 +7,7 @@ import type { StreamsGroupHeartbeatRequest } from '../../../../wire/protocol/mes
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 import type { StreamsHeartbeatOutcome } from './streams-heartbeat.ts';
 
-/** So that no test waits for members that do not come. */
+/** Disables the initial rebalance delay and the assignment interval, so that tests do not have to wait for them. */
 const atOnce = { 'group.streams.initial.rebalance.delay.ms': '0', 'group.streams.assignment.interval.ms': '0' };
 const client = { clientId: 'app', clientHost: '/127.0.0.1', apiVersion: 0, mayDescribe: null };
 
@@ -35,7 +35,7 @@ const stateful = {
 type Request = Partial<StreamsGroupHeartbeatRequest>;
 type Response = StreamsHeartbeatOutcome['response'];
 
-/** A thread of an application, which gives up and takes up tasks as it is told. */
+/** Simulates a stream thread that revokes and takes over tasks as the coordinator instructs. */
 class Member {
   readonly #harness: GroupHarness;
   readonly memberId: string;
@@ -107,8 +107,8 @@ async function stateOf(harness: GroupHarness): Promise<string | undefined> {
   return (await harness.settle(harness.coordinator.streams?.describe('app') ?? null))?.groupState;
 }
 
-describe('a member that joins', () => {
-  it('begins the group at epoch 2, brings the topology and gets all tasks', async () => {
+describe('a joining member', () => {
+  it('moves a new group to epoch 2, sets the topology and gets all tasks', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     expect(await a.join()).toMatchObject({ memberId: 'a', memberEpoch: 2, heartbeatIntervalMs: 5000, status: [] });
@@ -126,7 +126,7 @@ describe('a member that joins', () => {
     expect(harness.log.records()).toHaveLength(6);
   });
 
-  it('gets its tasks only when the others have given them up', async () => {
+  it('gets its tasks only after the previous owner has revoked them', async () => {
     const harness = await withWords(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
@@ -134,7 +134,7 @@ describe('a member that joins', () => {
     expect(b.tasks).toEqual([]);
     await a.beat();
     expect(a.tasks).toHaveLength(2);
-    // Not yet: the coordinator does not know that they are given up.
+    // `a` has not reported the revocation yet.
     await b.beat();
     expect(b.tasks).toEqual([]);
     await a.beat();
@@ -143,7 +143,7 @@ describe('a member that joins', () => {
     expect(await stateOf(harness)).toBe('Stable');
   });
 
-  it('waits for others when the group was empty, and is told so', async () => {
+  it('gets ASSIGNMENT_DELAYED during the initial rebalance delay of an empty group', async () => {
     const harness = await withWords(4, { 'group.streams.initial.rebalance.delay.ms': '3000' });
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     const delayed = {
@@ -159,8 +159,8 @@ describe('a member that joins', () => {
   });
 });
 
-describe('a topology', () => {
-  it('that misses topics keeps its members waiting, names them, and goes on once they are there', async () => {
+describe('topologies', () => {
+  it('the group is NotReady and reports missing internal topics until they exist', async () => {
     const harness = await withWords(2);
     const a = new Member(harness, 'a');
     const nothing = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
@@ -176,7 +176,7 @@ describe('a topology', () => {
     expect(await stateOf(harness)).toBe('Stable');
   });
 
-  it('is the same for all members', async () => {
+  it('rejects a member with a different topology', async () => {
     const harness = await withWords(2);
     await new Member(harness, 'a').join();
     expect(await new Member(harness, 'b').join({ topology: stateful })).toEqual({
@@ -185,7 +185,7 @@ describe('a topology', () => {
     });
   });
 
-  it('of a source that grows has more tasks', async () => {
+  it('adding partitions to a source topic adds tasks', async () => {
     const harness = await withWords(2);
     const a = new Member(harness, 'a');
     await a.join();
@@ -195,7 +195,7 @@ describe('a topology', () => {
   });
 });
 
-it('an application that starts again finds topics that changed while it was stopped', async () => {
+it('a restarted application sees partitions that were added while it was stopped', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();
@@ -207,7 +207,7 @@ it('an application that starts again finds topics that changed while it was stop
   expect(a.tasks).toEqual([0, 1, 2, 3]);
 });
 
-it('a topic that grew while nothing could be written is seen later', async () => {
+it('a partition count change is detected again after its records could not be written', async () => {
   const harness = await withWords(2);
   const a = new Member(harness, 'a');
   await a.join();
@@ -219,8 +219,8 @@ it('a topic that grew while nothing could be written is seen later', async () =>
   expect(a.tasks).toEqual([0, 1, 2, 3, 4]);
 });
 
-describe('a member that goes', () => {
-  it('leaves its tasks to the others', async () => {
+describe('a departing member', () => {
+  it('releases its tasks to the other members', async () => {
     const harness = await withWords(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
@@ -230,7 +230,7 @@ describe('a member that goes', () => {
     expect(a.tasks).toEqual([0, 1, 2, 3]);
   });
 
-  it('is let go when its session is over, and has to come again', async () => {
+  it('is removed when its session expires, and then gets UNKNOWN_MEMBER_ID', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     await a.join();
@@ -239,7 +239,7 @@ describe('a member that goes', () => {
     expect(await a.beat()).toMatchObject({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
   });
 
-  it('is let go when it does not give up what it is to give up', async () => {
+  it('is removed if it does not revoke its tasks within the rebalance timeout', async () => {
     const harness = await withWords(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join({ rebalanceTimeoutMs: 1000 });
@@ -253,7 +253,7 @@ describe('a member that goes', () => {
     expect(b.tasks).toEqual([0, 1, 2, 3]);
   });
 
-  it('may ask that all others go, too', async () => {
+  it('can request a shutdown of the whole application', async () => {
     const harness = await withWords(4);
     const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
     await a.join();
@@ -269,8 +269,8 @@ describe('a member that goes', () => {
   });
 });
 
-describe('who is out of step', () => {
-  it('is fenced', async () => {
+describe('heartbeat validation', () => {
+  it('rejects a wrong member epoch or an unknown member id', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     await a.join();
@@ -286,7 +286,7 @@ describe('who is out of step', () => {
     });
   });
 
-  it('is heard with its last epoch, since the answer that told the next may have been lost', async () => {
+  it('accepts the previous epoch if the member reports only tasks assigned to it', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     await a.join();
@@ -301,7 +301,7 @@ describe('who is out of step', () => {
     });
   });
 
-  it('may not say what it has of tasks that are not there', async () => {
+  it('rejects reported tasks that are not in the topology', async () => {
     const harness = await withWords(4);
     const a = new Member(harness, 'a');
     await a.join();
@@ -311,7 +311,7 @@ describe('who is out of step', () => {
     });
   });
 
-  it('finds no group of another kind under its name', async () => {
+  it('returns GROUP_ID_NOT_FOUND if the id belongs to a group of another type', async () => {
     const harness = await withWords(4);
     harness.createTopics({ orders: 1 });
     await harness.enter('c', { groupId: 'app' });
@@ -322,7 +322,7 @@ describe('who is out of step', () => {
   });
 });
 
-it('a new coordinator knows members, tasks and topology from the log', async () => {
+it('a new coordinator restores members, tasks and topology from the log', async () => {
   const harness = await withWords(4);
   const [a, b] = [new Member(harness, 'a'), new Member(harness, 'b')];
   await a.join({ userEndpoint: { host: 'here', port: 7070 } });
@@ -347,7 +347,7 @@ it('a new coordinator knows members, tasks and topology from the log', async () 
 });
 
 it.each(Array.from({ length: 20 }, (_, seed) => seed))(
-  'no task is ever at work twice, and none stays without; seed %i',
+  'no task is ever active on two members, and all are assigned in the end (seed %i)',
   async (seed) => {
     const taskCount = 7;
     const harness = await GroupHarness.create(atOnce, seed);

@@ -1,19 +1,21 @@
-// Brings one member of a streams group nearer to its target (KIP-1071): first it gives up tasks, then it gets those that
-// nobody has any more. No task is at work twice, and no process has the same task twice, be it as a standby.
-// stable → unrevoked (told to give up) → stable or unreleased (waits for others) → stable.
+// Moves one streams group member towards its target assignment (KIP-1071). The member first revokes tasks, and then
+// receives new ones as their previous owners release them. A task is never active on two members, and a process never
+// has the same task twice in any role.
+//
+// stable → unrevoked (must revoke) → stable, or unreleased (waiting for other members) → stable.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { hasAnyOf, type HeldTasks, isNoTask, noHeldTasks, type TaskEpochs, type Tasks, type TaskSet } from './tasks.ts';
 
-/** Who has a task now. */
+/** Lookups for the current ownership of a task. */
 export type TaskHolders = {
-  /** Some member is at work on it. */
+  /** Whether another member has the task as an active task. */
   readonly isActive: (subtopologyId: string, partition: number) => boolean;
-  /** The process is at work on it. */
+  /** Whether the given process has the task as an active task. */
   readonly isActiveAt: (subtopologyId: string, partition: number, processId: string) => boolean;
-  /** The process keeps its state ready. */
+  /** Whether the given process has the task as a standby or warm-up task. */
   readonly isReadyAt: (subtopologyId: string, partition: number, processId: string) => boolean;
 };
 
@@ -22,11 +24,11 @@ export type StreamsReconcileInput = {
   readonly targetEpoch: number;
   readonly target: Tasks;
   readonly holders: TaskHolders;
-  /** What the member says it has; null: it did not say. */
+  /** The tasks that the member reports as owned, or null if the heartbeat omits them. */
   readonly reported: Tasks | null;
 };
 
-/** The member as it is next; the same object when nothing moves. */
+/** Returns the member's next state, or the same object if nothing changes. */
 export function reconcileTasks(input: StreamsReconcileInput): StreamsGroupMember {
   const { member, targetEpoch, reported } = input;
   switch (member.state) {

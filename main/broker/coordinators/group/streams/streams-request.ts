@@ -1,4 +1,4 @@
-// Requests of StreamsGroupHeartbeat that make no sense whatever the group's state, with Kafka's words.
+// Validates StreamsGroupHeartbeat requests independently of group state, with Kafka's error messages.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { StreamsGroupHeartbeatRequest } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
@@ -7,7 +7,7 @@ export type StreamsRefusal = { readonly errorCode: number; readonly errorMessage
 
 const leaveStaticEpoch = -2;
 
-/** Null when nothing speaks against it. */
+/** Returns an error, or null if the request is valid. */
 export function streamsRefusal(request: StreamsGroupHeartbeatRequest): StreamsRefusal | null {
   const mistake = unsupported(request) ?? identityMistake(request) ?? epochMistake(request) ?? taskMistake(request);
   if (mistake !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: mistake };

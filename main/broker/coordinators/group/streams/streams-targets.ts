@@ -1,5 +1,5 @@
-// When a streams group (KIP-1071) computes who is to have which tasks, and the records of what changes. A group that
-// was empty waits a while first, so that an application that starts in many places is assigned once.
+// Decides when a streams group (KIP-1071) computes a new target assignment, and builds its records. A previously empty
+// group first waits for the initial rebalance delay, so that instances that start together are assigned in one step.
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { GroupContext } from '../group-context.ts';
@@ -37,12 +37,12 @@ export class StreamsTargets {
     return streamsGroupSettings(this.#context.config.streams, this.#context.image(), groupId);
   }
 
-  /** Those that the assignor goes by: a change of them is a reason to assign anew. */
+  /** Returns the configs that affect the assignor. A change to them triggers a new assignment. */
   assignmentConfigs(groupId: string): Map<string, string> {
     return new Map([[standbyConfig, String(this.settingsOf(groupId).standbyReplicas)]]);
   }
 
-  /** The first to come to an empty group: others may be about to. */
+  /** Starts the initial rebalance delay when the first member joins an empty group. */
   awaitOthers({ groupId, isEmpty }: StreamsGroup): void {
     const { timers, run } = this.#context;
     const { initialRebalanceDelayMs } = this.settingsOf(groupId);
@@ -54,14 +54,17 @@ export class StreamsTargets {
   #delayedTarget(groupId: string): GroupDecision<null> {
     const group = this.#context.groups.get(groupId);
     if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return nothing;
-    // The time between two assignments counts for this one, too.
+    // The assignment interval applies to the delayed assignment too.
     if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return nothing;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
     return { records, response: null };
   }
 
-  /** The member's part of the target, computed anew when the group's epoch is beyond it. */
+  /**
+   * Returns the member's target assignment, after computing a new one if the group epoch is ahead of the assignment
+   * epoch.
+   */
   ofMember(
     { group, after, records, status }: StreamsProgress,
     epoch: number,

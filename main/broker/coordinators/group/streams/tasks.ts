@@ -1,13 +1,15 @@
-// Tasks of a streams group (KIP-1071): a subtopology's work on one number of partition. Pure.
+// Types and set operations for streams tasks (KIP-1071). A task is one subtopology's work on one partition index.
 
-/** Numbers of partitions by subtopology id. */
+/** Partition indexes keyed by subtopology id. */
 export type TaskSet = ReadonlyMap<string, ReadonlySet<number>>;
-/** The same, each with the member epoch at which it was given out. */
+/** Maps subtopology id and partition index to the member epoch at which the task was assigned. */
 export type TaskEpochs = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
-/** What a member is to have, or says it has. */
+/** A member's target tasks or reported tasks, by role. */
 export type Tasks = { readonly active: TaskSet; readonly standby: TaskSet; readonly warmup: TaskSet };
-/** What a member has; active tasks remember since when, for commits that come late. */
+/**
+ * A member's current tasks. Active tasks include their assignment epoch, which is used to validate late offset commits.
+ */
 export type HeldTasks = { readonly active: TaskEpochs; readonly standby: TaskSet; readonly warmup: TaskSet };
 
 export type StoredTasks = readonly { readonly subtopologyId: string; readonly partitions: readonly number[] }[];
@@ -19,7 +21,7 @@ export function taskSet(stored: StoredTasks): TaskSet {
   return new Map(stored.map(({ subtopologyId, partitions }) => [subtopologyId, new Set(partitions)]));
 }
 
-/** Sorted. */
+/** Converts tasks to the record and wire format, sorted by subtopology id and partition. */
 export function storedTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: string; partitions: number[] }[] {
   return [...tasks]
     .map(([subtopologyId, partitions]) => ({
@@ -41,7 +43,7 @@ export function sameHeldTasks(a: HeldTasks, b: HeldTasks): boolean {
   return sameEpochs(a.active, b.active) && sameSet(a.standby, b.standby) && sameSet(a.warmup, b.warmup);
 }
 
-/** Whether a member still has any of what it is to give up. */
+/** Whether the reported tasks include any of `held`, in the same role. */
 export function hasAnyOf(reported: Tasks, held: HeldTasks): boolean {
   return (
     overlaps(reported.active, held.active) ||
@@ -50,7 +52,7 @@ export function hasAnyOf(reported: Tasks, held: HeldTasks): boolean {
   );
 }
 
-/** Whether a member has nothing but what it was given. */
+/** Whether all reported tasks are in `held`, in the same role. */
 export function isWithin(reported: Tasks, held: HeldTasks): boolean {
   return (
     isSubset(reported.active, held.active) &&

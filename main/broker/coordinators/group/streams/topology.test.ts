@@ -34,7 +34,7 @@ function configured(topology: Topology, topics: Readonly<Record<string, number>>
   return configureTopology(topology, harness.image);
 }
 
-/** Words are counted: by way of a repartition topic, with a changelog. */
+/** A word count topology with a repartition topic and a changelog. */
 const counting = topologyOf(
   { sourceTopics: ['words'], repartitionSinkTopics: ['app-repartition'] },
   {
@@ -43,8 +43,8 @@ const counting = topologyOf(
   },
 );
 
-describe('what a topology comes to', () => {
-  it('internal topics have as many partitions as what flows into them; missing ones are named', () => {
+describe('configureTopology', () => {
+  it('derives the partition counts of internal topics from their inputs and lists the missing ones', () => {
     const { subtopologies, missingTopics, problem } = configured(counting, { words: 6 });
     expect(subtopologies?.get('1')).toMatchObject({ taskCount: 6, isStateful: true });
     expect(subtopologies?.get('0')).toMatchObject({ taskCount: 6, isStateful: false });
@@ -58,33 +58,33 @@ describe('what a topology comes to', () => {
     });
   });
 
-  it('with all topics there it can run', () => {
+  it('reports no problem when all topics exist', () => {
     const { problem, missingTopics } = configured(counting, { words: 2, 'app-repartition': 2, 'app-changelog': 2 });
     expect(problem).toBeNull();
     expect(missingTopics).toEqual([]);
   });
 
-  it('sources that are missing are named first', () => {
+  it('reports missing source topics before anything else', () => {
     const { problem, subtopologies } = configured(counting, {});
     expect(problem).toEqual({ statusCode: 1, statusDetail: 'Source topics words are missing.' });
     expect(subtopologies).toBeNull();
   });
 
-  it('more than three missing topics are counted', () => {
+  it('names three missing topics and counts the rest', () => {
     const sourceTopics = ['a', 'b', 'c', 'd', 'e'];
     expect(configured(topologyOf({ sourceTopics }), {}).problem?.statusDetail).toBe(
       'Source topics a, b, c and 2 additional topics are missing.',
     );
   });
 
-  it('an existing internal topic of another size is an error', () => {
+  it('reports an existing internal topic with the wrong partition count', () => {
     expect(configured(counting, { words: 6, 'app-repartition': 4 }).problem).toEqual({
       statusCode: 2,
       statusDetail: 'Existing topic app-repartition has different number of partitions: expected 6, found 4',
     });
   });
 
-  it('joined sources have equally many partitions, and what is repartitioned for a join takes their number', () => {
+  it('requires equal partition counts for co-partitioned sources, and sizes repartition topics to match', () => {
     const join = topologyOf({ sourceTopics: ['a', 'b'], copartitionGroups: [joined([0, 1], [])] });
     expect(configured(join, { a: 2, b: 3 }).problem).toEqual({
       statusCode: 2,
@@ -101,12 +101,12 @@ describe('what a topology comes to', () => {
     expect(configured(flexible, { big: 8, small: 3 }).missingTopics).toMatchObject([{ name: 'app-r', partitions: 3 }]);
   });
 
-  it('a repartition topic that nobody writes to is no topology for any cluster', () => {
+  it('throws if a repartition source topic is never used as a sink', () => {
     const broken = topologyOf({ repartitionSourceTopics: [internal('app-r')] });
     expect(() => configured(broken, {})).toThrow(/a repartition source topic is never used as a sink topic/);
   });
 
-  it('the order of its parts is none of a topology', () => {
+  it('sameTopology ignores the order of subtopologies', () => {
     const reversed = { ...counting, subtopologies: [...counting.subtopologies].reverse() };
     expect(sameTopology(counting, reversed)).toBe(true);
     expect(sameTopology(counting, topologyOf({ sourceTopics: ['words'] }))).toBe(false);
