@@ -14,7 +14,7 @@ import { includesVersion, parseVersions } from './versions.ts';
 import { WireReader } from './wire-reader.ts';
 import { referenceBytesMin } from './wire-writer.ts';
 
-/** A value in which every field that the version has differs from its default. */
+/** Builds a value in which every field of the version has a non-default value. */
 function sample(fields: Readonly<Record<string, Field>>, version: number): Record<string, unknown> {
   const values: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(fields)) {
@@ -61,7 +61,7 @@ const hostile: readonly Message<unknown>[] = [
   streamsGroupHeartbeatApi.request,
 ];
 
-/** Decodes and demands that the outcome is a value or a ProtocolError. */
+/** Decodes the bytes and asserts that the only possible error is a ProtocolError, which it returns. */
 function decodeAnything(message: Message<unknown>, version: number, bytes: Buffer): ProtocolError | null {
   try {
     message.decodeFrom(bytes, version);
@@ -72,9 +72,9 @@ function decodeAnything(message: Message<unknown>, version: number, bytes: Buffe
   }
 }
 
-describe('hostile bytes', () => {
+describe('decoding malformed input', () => {
   for (const message of hostile) {
-    test(`${message.name}: cut at any byte is a ProtocolError in every version`, () => {
+    test(`${message.name}: throws ProtocolError when truncated at any byte, in every version`, () => {
       for (let version = message.versions.min; version <= message.versions.max; version++) {
         const whole = message.encodeToBuffer(version, sample(message.fields, version));
         expect(decodeAnything(message, version, whole)).toBeNull();
@@ -84,7 +84,7 @@ describe('hostile bytes', () => {
       }
     });
 
-    test(`${message.name}: any byte replaced by 0x00, 0x7f, 0x80 or 0xff is a value or a ProtocolError`, () => {
+    test(`${message.name}: throws nothing but ProtocolError when any byte is replaced by 0x00, 0x7f, 0x80 or 0xff`, () => {
       for (let version = message.versions.min; version <= message.versions.max; version++) {
         const whole = message.encodeToBuffer(version, sample(message.fields, version));
         for (let index = 0; index < whole.length; index++) {
@@ -98,7 +98,7 @@ describe('hostile bytes', () => {
     });
   }
 
-  test('every API decodes an empty body and a body of 0xff to a value or a ProtocolError', () => {
+  test('no API throws anything but ProtocolError for an empty body or one filled with 0xff or 0x7f', () => {
     for (const api of apis) {
       for (const message of [api.request, api.response]) {
         for (let version = api.versions.min; version <= api.versions.max; version++) {
@@ -110,18 +110,18 @@ describe('hostile bytes', () => {
     }
   });
 
-  test('an array that announces more than the bytes left can hold is refused before it is allocated', () => {
-    // Metadata 0: an array of topics with two-byte lengths, announced as 2^31−1.
+  test('rejects an array length that exceeds the remaining bytes before allocating', () => {
+    // A version 0 Metadata request that declares 2^31−1 topics of at least two bytes each.
     const error = decodeAnything(metadataApi.request, 0, Buffer.from('7fffffff0000', 'hex'));
     expect(error?.message).toBe('topics: array of 2147483647 elements does not fit in the 2 bytes left');
   });
 
-  test('a count of tagged fields that cannot fit is refused', () => {
+  test('rejects a tagged field count that exceeds the remaining bytes', () => {
     const body = Buffer.concat([Buffer.from('010000', 'hex'), Buffer.from('ffffffff0f', 'hex')]);
     expect(decodeAnything(metadataApi.request, 12, body)?.message).toContain('tagged fields do not fit');
   });
 
-  test('an error names the field with its place', () => {
+  test('reports the path of the failing field', () => {
     const body = offsetCommitApi.request.encodeToBuffer(7, {
       groupId: 'g',
       topics: [{ name: 'a' }, { name: 'b', partitions: [{ partitionIndex: 1, committedMetadata: 'x' }] }],
@@ -131,13 +131,13 @@ describe('hostile bytes', () => {
     expect(error?.message).toBe('topics[1].partitions[0].committedMetadata: needs 1 bytes, 0 are left');
   });
 
-  test('null where the schema forbids it is refused', () => {
+  test('rejects null in a non-nullable field', () => {
     expect(decodeAnything(offsetCommitApi.request, 7, Buffer.from('ffff', 'hex'))?.message).toBe(
       'groupId: must not be null',
     );
   });
 
-  test('a tagged field that does not end where it says is refused', () => {
+  test('rejects a tagged field whose declared size is wrong', () => {
     const body = fetchApi.request.encodeToBuffer(15, { replicaState: { replicaId: 1, replicaEpoch: 2 } });
     const at = body.indexOf(Buffer.from('010d', 'hex'));
     expect(at).toBeGreaterThan(0);
@@ -157,14 +157,14 @@ describe('64-bit integers', () => {
     return body;
   }
 
-  test('a fetch offset beyond 2^53−1 is clamped, both ways', () => {
+  test('clamps fetch offsets outside ±(2^53−1)', () => {
     const offsets = ['7fffffffffffffff', '8000000000000000', 'ffe0000000000000', 'ffffffffffffffff'].map(
       (hex) => fetchApi.request.decodeFrom(withOffset(hex), 4).topics[0]?.partitions[0]?.fetchOffset,
     );
     expect(offsets).toEqual([Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, -1]);
   });
 
-  test('the borders of ±(2^53−1) are read and the next value is refused', () => {
+  test('reads ±(2^53−1) and rejects values beyond it', () => {
     const read = (hex: string) => new WireReader(Buffer.from(hex, 'hex')).int64();
     expect(read('001fffffffffffff')).toBe(Number.MAX_SAFE_INTEGER);
     expect(read('ffe0000000000001')).toBe(Number.MIN_SAFE_INTEGER);
@@ -173,7 +173,7 @@ describe('64-bit integers', () => {
     }
   });
 
-  test('in wide mode what a number cannot hold is a bigint', () => {
+  test('returns a bigint in wide mode for values that a number cannot hold', () => {
     const reader = new WireReader(Buffer.from('7fffffffffffffff0000000000000005', 'hex'), { wide: true });
     expect(reader.int64()).toBe(0x7fffffffffffffffn);
     expect(reader.int64()).toBe(5);
@@ -185,25 +185,25 @@ describe('64-bit integers', () => {
   });
 });
 
-describe('writing', () => {
-  test('a field left out takes its default', () => {
+describe('encoding', () => {
+  test('writes the default for an omitted field', () => {
     const body = fetchApi.request.encodeToBuffer(18, {});
     const decoded = fetchApi.request.decodeFrom(body, 18);
     expect(decoded).toEqual(defaultsOf(fetchApi.request.fields));
     expect(decoded.maxBytes).toBe(0x7fffffff);
   });
 
-  test('a value that the version cannot carry is refused unless it may be dropped', () => {
+  test('rejects a field that the version lacks unless it is ignorable', () => {
     const write = () => produceApi.request.encodeToBuffer(2, {});
     expect(write).toThrow(UnsupportedVersionError);
     expect(() => fetchApi.request.encodeToBuffer(15, { replicaId: 3 })).toThrow(
       /replicaId: version 15 cannot carry it/,
     );
-    // Ignorable: dropped.
+    // An ignorable field is dropped silently.
     expect(fetchApi.request.encodeToBuffer(4, { rackId: 'a' })).toEqual(fetchApi.request.encodeToBuffer(4, {}));
   });
 
-  test('big byte fields go out by reference, in one piece or several', () => {
+  test('encodes a byte field given as a list of large and small pieces', () => {
     const pieces = [Buffer.alloc(referenceBytesMin, 1), Buffer.alloc(3, 2), Buffer.alloc(referenceBytesMin, 3)];
     const value = { responses: [{ partitions: [{ records: pieces }] }] };
     const body = fetchApi.response.encodeToBuffer(12, value);
@@ -211,7 +211,7 @@ describe('writing', () => {
     expect(decoded.responses[0]?.partitions[0]?.records).toEqual(Buffer.concat(pieces));
   });
 
-  test('decoded records are a view on the frame', () => {
+  test('decodes records as a view of the frame without copying', () => {
     const body = produceApi.request.encodeToBuffer(9, {
       topicData: [{ name: 't', partitionData: [{ index: 0, records: Buffer.from('batch') }] }],
     });
@@ -219,7 +219,7 @@ describe('writing', () => {
     expect(records?.buffer).toBe(body.buffer);
   });
 
-  test('unknown tagged fields are kept, in order with the known ones', () => {
+  test('round-trips unknown tagged fields alongside known ones', () => {
     const value = {
       clusterId: 'c',
       replicaState: { replicaId: 1, replicaEpoch: 1 },
@@ -234,7 +234,7 @@ describe('writing', () => {
     );
   });
 
-  test('a number that its type cannot hold and a text too long name the field', () => {
+  test('names the field when a number is out of range, a string is too long or a uuid is invalid', () => {
     expect(() => fetchApi.response.encodeToBuffer(7, { errorCode: 40_000 })).toThrow(/^errorCode: /);
     expect(() => fetchApi.response.encodeToBuffer(7, { errorCode: 40_000 })).toThrow(ProtocolError);
     expect(() => joinGroupApi.request.encodeToBuffer(6, { groupId: 'x'.repeat(32_768) })).toThrow(

@@ -1,6 +1,7 @@
-// Composes the codec of one (message, version) from those of its fields. What a version does not have costs
-// nothing when reading. Errors carry the path of the field; every length is checked before anything is allocated.
-// Fields are gone through by index: an iterator is garbage until the code is optimised, and a broker at rest never gets there.
+// Builds the codec for one version of a message from the codecs of its fields. Fields that the version lacks cost
+// nothing to read. Errors carry the path of the field, and every length is checked before anything is allocated.
+//
+// Loops use indexes because iterators allocate until V8 has optimized the code, which never happens on an idle broker.
 
 import { locate, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
@@ -19,7 +20,7 @@ import type { WireReader } from './wire-reader.ts';
 import { bytesLength, WireWriter, type Bytes } from './wire-writer.ts';
 
 export type Codec = {
-  /** Fewest bytes an encoded value can take. */
+  /** The minimum encoded size of a value. */
   readonly bytesMin: number;
   readonly read: (reader: WireReader) => Values;
   readonly write: (writer: WireWriter, value: Values) => void;
@@ -33,13 +34,13 @@ function isStructFields(element: Field['element']): element is Fields {
   return element !== null && typeof element !== 'string';
 }
 
-/** What stands for the field when it is absent. Shared between messages, hence frozen where it is an object. */
+/** The value of an absent field. Object defaults are frozen because messages share them. */
 export function defaultOf(field: Field): unknown {
   if (field.kind !== 'struct' || field.default === null) return field.default;
   return Object.freeze(defaultsOf(isStructFields(field.element) ? field.element : {}));
 }
 
-/** A struct of which every field stands at its default. */
+/** Returns a struct with every field set to its default. */
 export function defaultsOf(fields: Fields): Values {
   const values: Values = {};
   for (const [name, field] of Object.entries(fields)) values[name] = defaultOf(field);
@@ -48,13 +49,13 @@ export function defaultsOf(fields: Fields): Values {
 
 type IsDefault = (value: unknown) => boolean;
 
-/** Tells whether writing a value would say nothing that leaving the field out does not. */
+/** Returns a predicate that checks whether a value equals the field's default, in which case it can be omitted. */
 export function compileIsDefault(field: Field): IsDefault {
   const isDefault = isDefaultPresent(field);
   return (value) => value === undefined || (value === null ? field.default === null : isDefault(value));
 }
 
-/** For a value that is there. */
+/** The default check for a value that is neither undefined nor null. */
 function isDefaultPresent({ kind, element, default: standard }: Field): IsDefault {
   if (standard === null) return () => false;
   switch (kind) {
@@ -67,7 +68,7 @@ function isDefaultPresent({ kind, element, default: standard }: Field): IsDefaul
       return isDefaultStruct(isStructFields(element) ? element : {});
     case 'int64':
     case 'int64Saturating':
-      // 2^53−1 is how the engine writes Kafka's 2^63−1, the only default beyond a safe integer.
+      // The engine represents Kafka's 2^63−1, the only default beyond the safe integers, as 2^53−1.
       return (value) => value === standard || (value === 0x7fffffffffffffffn && standard === Number.MAX_SAFE_INTEGER);
     case 'float64':
       return (value) => Object.is(value, standard);
@@ -85,7 +86,7 @@ function isDefaultStruct(fields: Fields): IsDefault {
   };
 }
 
-/** Codec of a struct or message body in one version. */
+/** Builds the codec for one version of a struct or message body. */
 export function compileCodec(fields: Fields, version: number, flexible: boolean): Codec {
   const all: StructField[] = [];
   const tagged: TaggedCodec[] = [];
@@ -171,7 +172,7 @@ function writeTagged(writer: WireWriter, values: Values, tagged: readonly Tagged
     return;
   }
   const present = tagged.filter((field) => isPresent(field, values));
-  // Tags must rise, wherever they come from.
+  // Known and unknown tags must be written together in ascending order.
   const steps: { tag: number; run: () => void }[] = [
     ...present.map((field) => ({ tag: field.tag, run: () => writeKnownTag(writer, field, values) })),
     ...unknown.map((field) => ({ tag: field.tag, run: () => writeUnknownTag(writer, field) })),
@@ -185,7 +186,7 @@ function isPresent({ name, isDefault }: OptionalField, values: Values): boolean 
 }
 
 function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: Values): void {
-  // The size stands before the value: write it aside, then append.
+  // The size precedes the value, so encode the value into a separate writer first.
   const aside = new WireWriter(64);
   try {
     tagged.codec.write(aside, values[tagged.name]);
@@ -228,7 +229,10 @@ function requireValues(value: unknown): Values {
   return value as Values;
 }
 
-/** A struct that may be null is led by one signed byte, −1 or 1; inside a tag by a varint, 0 or 1. */
+/**
+ * A nullable struct is prefixed with a signed byte (−1 for null, otherwise 1). Inside a tag the prefix is a varint (0
+ * or 1).
+ */
 function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
   return {
     bytesMin: 1,
@@ -246,7 +250,7 @@ function nullableStruct(codec: Codec, inTag: boolean): ValueCodec {
 
 const mayBeNull: ReadonlySet<PrimitiveKind> = new Set<PrimitiveKind>(['string', 'bytes', 'records']);
 
-/** On the wire these can be null in any version; where the schema does not allow it, it is an error. */
+/** Strings and bytes can encode null in any version. This rejects null where the schema does not allow it. */
 function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
   if (!mayBeNull.has(kind)) return nullable;
   const codec = asFunctions(nullable);
@@ -266,7 +270,7 @@ function refuseNull(nullable: ValueCodec, kind: PrimitiveKind): ValueCodec {
 
 function compileArray(field: Field, version: number, flexible: boolean, nullable: boolean): ValueCodec {
   const element = asFunctions(elementCodec(field.element, version, flexible));
-  // An element may take no bytes at all in old versions; Kafka counts it as one.
+  // In old versions an element can be empty. Like Kafka, count it as at least one byte.
   const elementBytesMin = Math.max(1, element.bytesMin);
   const readElement = element.read;
   const writeElement = element.write;
@@ -278,7 +282,8 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
         if (nullable) return null;
         throw new ProtocolError('must not be null');
       }
-      // One that grows takes room for sixteen more, and metadata keep several for each partition.
+      // Allocate the exact size: a growing array reserves sixteen extra slots, and metadata keeps several arrays per
+      // partition.
       const values = new Array<unknown>(count);
       let index = 0;
       try {

@@ -1,12 +1,12 @@
-// How coordinators keep records in their topics: key = int16 type + body (always version 0), value = int16
-// version + body, or null for a tombstone. The families themselves: messages/*-coordinator-records.ts.
+// The framing of records in coordinator topics. The key is an int16 type followed by a version 0 body. The value is an
+// int16 version followed by the body, or null for a tombstone. The schemas are in messages/*-coordinator-records.ts.
 
 import { ProtocolError } from './protocol-error.ts';
 import type { RecordMessage, Writable } from './schema.ts';
 import { WireReader, type WireReaderOptions } from './wire-reader.ts';
 import { WireWriter } from './wire-writer.ts';
 
-/** What every family's record looks like. */
+/** The shape shared by the records of all coordinators. */
 export type CoordinatorRecordShape = {
   readonly name: string;
   readonly key: object;
@@ -14,12 +14,12 @@ export type CoordinatorRecordShape = {
   readonly value: object | null;
 };
 
-/** The same, to be written: fields may be left out. */
+/** A coordinator record to be encoded. Omitted fields take their defaults. */
 export type WritableCoordinatorRecord<R extends CoordinatorRecordShape> = R extends CoordinatorRecordShape
   ? {
       readonly name: R['name'];
       readonly key: Writable<R['key']>;
-      /** −1 with a null value. */
+      /** −1 if the value is null. */
       readonly valueVersion: number;
       readonly value: Writable<R['value']>;
     }
@@ -46,7 +46,7 @@ export class CoordinatorRecordFamily<R extends CoordinatorRecordShape> {
     this.#byName = new Map(types.map((type) => [type.name, type]));
   }
 
-  /** Null for a record type that this version does not know: Kafka skips those. Throws ProtocolError on bad bytes. */
+  /** Returns null for an unknown record type, which Kafka skips. Throws ProtocolError on malformed bytes. */
   decode(key: Buffer, value: Buffer | null, options?: WireReaderOptions): R | null {
     const keyReader = new WireReader(key, options);
     const type = this.#byNumber.get(keyReader.int16());

@@ -1,4 +1,4 @@
-// Kafka's error codes: what a response says, whether trying again can help, whether the client must refresh metadata.
+// Kafka's error codes, including which are retriable and which require a metadata refresh.
 
 export const ErrorCode = {
   UNKNOWN_SERVER_ERROR: -1,
@@ -195,7 +195,7 @@ const invalidatingMetadata: ReadonlySet<number> = new Set<number>([
   ErrorCode.INCONSISTENT_TOPIC_ID,
 ]);
 
-/** Kafka's name of a code; a code nobody knows is read as Kafka's clients do, with the number kept visible. */
+/** Returns Kafka's name for an error code, or `UNKNOWN_ERROR_CODE_<code>` if it has none. */
 export function errorName(code: number): string {
   return namesByCode.get(code) ?? `UNKNOWN_ERROR_CODE_${code}`;
 }
@@ -204,7 +204,7 @@ export function isRetriable(code: number): boolean {
   return retriable.has(code);
 }
 
-/** Whether the code tells a client that its picture of the cluster is stale. */
+/** Whether the error means that the client's metadata is stale. */
 export function invalidatesMetadata(code: number): boolean {
   return invalidatingMetadata.has(code);
 }

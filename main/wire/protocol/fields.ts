@@ -1,4 +1,4 @@
-// The fields of the schema DSL: a builder per wire type, and the TypeScript types that follow from them.
+// The field builders of the schema DSL, one per wire type, and the TypeScript types derived from them.
 
 import { zeroUuid } from './uuid.ts';
 import type { Bytes } from './wire-writer.ts';
@@ -23,34 +23,34 @@ export type FieldKind = PrimitiveKind | 'array' | 'struct';
 
 declare const decoded: unique symbol;
 
-/** One field of a message in all its versions. `T` is what decoding yields. */
+/** One field of a message across all its versions. `T` is its decoded type. */
 export type Field<T = unknown> = {
   readonly kind: FieldKind;
   readonly versions: string;
   readonly nullable: string | null;
   readonly tagged: string | null;
   readonly tag: number;
-  /** What stands for the field when it is absent; for a struct null or its own defaults (undefined here). */
+  /** The value of an absent field. For a struct it is null, or undefined to use the defaults of the struct's fields. */
   readonly default: unknown;
   readonly ignorable: boolean;
-  /** Where the field's own lengths become compact, when that differs from the message. */
+  /** The versions in which this field uses compact lengths, if they differ from those of the message. */
   readonly flexible: string | null;
-  /** What an array holds, or a struct's fields. */
+  /** The element type of an array, or the fields of a struct. */
   readonly element: PrimitiveKind | Fields | null;
   readonly [decoded]?: T;
 };
 
 export type Fields = { readonly [name: string]: Field };
 
-/** A tagged field that this schema does not know: kept and written again. */
+/** A tagged field that the schema does not define. It is preserved and written back when encoding. */
 export type UnknownTaggedField = { readonly tag: number; readonly data: Buffer };
 
-/** The decoded form: every field of the newest shape is there, those the version lacks at their default. */
+/** A decoded struct. Every field is present, and those that the decoded version lacks have their defaults. */
 export type Struct<F extends Fields> = {
   readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never;
 } & { readonly unknownTaggedFields?: readonly UnknownTaggedField[] | undefined };
 
-/** The form to write: every field may be left out and then takes its default; bytes may be a list of pieces. */
+/** The input for encoding. Any field may be omitted to use its default, and bytes may be given as a list of pieces. */
 export type Writable<T> = T extends Uint8Array
   ? Bytes
   : T extends readonly (infer E)[]
@@ -133,17 +133,17 @@ export function uint32(versions: string, options?: Options<number>): Field<numbe
   return field('uint32', versions, options, null, 0);
 }
 
-/** A number; beyond ±(2^53−1) decoding fails. */
+/** Decodes to a number, and fails for values outside ±(2^53−1). */
 export function int64(versions: string, options?: Options<number>): Field<number> {
   return field('int64', versions, options, null, 0);
 }
 
-/** A number; what a client may legally send beyond ±(2^53−1) is clamped. */
+/** Decodes to a number clamped to ±(2^53−1), for fields in which clients may legally send larger values. */
 export function int64Saturating(versions: string, options?: Options<number>): Field<number> {
   return field('int64Saturating', versions, options, null, 0);
 }
 
-/** A bigint, for hashes: all 64 bits matter and nobody counts with them. */
+/** Decodes to a bigint. Used for hashes, which need all 64 bits but no arithmetic. */
 export function int64Exact(versions: string, options?: Options<bigint>): Field<bigint> {
   return field('int64Exact', versions, options, null, 0n);
 }
@@ -152,7 +152,7 @@ export function float64(versions: string, options?: Options<number>): Field<numb
   return field('float64', versions, options, null, 0);
 }
 
-/** 22 characters of url-safe base64. */
+/** Decodes to 22 characters of URL-safe base64. */
 export function uuid(versions: string, options?: Options<string>): Field<string> {
   return field('uuid', versions, options, null, zeroUuid);
 }
@@ -161,12 +161,12 @@ export function string<const O extends Options<string>>(versions: string, option
   return field('string', versions, options, null, '');
 }
 
-/** A view on the frame. */
+/** Decodes to a view of the frame, without copying. */
 export function bytes<const O extends Options<Buffer>>(versions: string, options?: O): Field<OrNull<Buffer, O>> {
   return field('bytes', versions, options, null, Buffer.alloc(0));
 }
 
-/** Record batches: a view on the frame, opaque here. */
+/** Record batches, decoded as an opaque view of the frame. */
 export function records<const O extends Options<Buffer>>(versions: string, options?: O): Field<OrNull<Buffer, O>> {
   return field('records', versions, options, null, options?.nullable === undefined ? Buffer.alloc(0) : null);
 }

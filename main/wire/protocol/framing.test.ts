@@ -11,7 +11,7 @@ function frame(body: Buffer): Buffer {
 const bodies = ['', 'a', 'hello', 'x'.repeat(300)].map((text) => Buffer.from(text));
 const stream = Buffer.concat(bodies.map(frame));
 
-test('frames come out whole whatever the borders of the chunks', () => {
+test('reassembles frames for every chunk size', () => {
   for (let chunkBytes = 1; chunkBytes <= stream.length; chunkBytes++) {
     const splitter = new FrameSplitter({ frameBytesMax: 300 });
     const frames: Buffer[] = [];
@@ -23,7 +23,7 @@ test('frames come out whole whatever the borders of the chunks', () => {
   }
 });
 
-test('a frame keeps its bytes when the memory of its chunk is used again', () => {
+test('copies a frame out of its chunk, so that the chunk can be reused', () => {
   const chunk = frame(Buffer.from('hello'));
   const frames: Buffer[] = [];
   new FrameSplitter({ frameBytesMax: 10 }).push(chunk, (one) => frames.push(one));
@@ -31,7 +31,7 @@ test('a frame keeps its bytes when the memory of its chunk is used again', () =>
   expect(frames.map(String)).toEqual(['hello']);
 });
 
-test('what is read into the room of a large frame is taken as it lies there, whole or in parts', () => {
+test('accepts data read directly into the buffer of a large frame', () => {
   const body = Buffer.from(Array.from({ length: 3_000_000 }, (_, index) => index % 251));
   const bytes = frame(body);
   const frames: Buffer[] = [];
@@ -52,7 +52,7 @@ test('what is read into the room of a large frame is taken as it lies there, who
   expect(splitter.room).toBe(null);
 });
 
-test('a frame larger than its first memory grows to its size', () => {
+test('grows the buffer for a frame larger than the initial allocation', () => {
   const body = Buffer.alloc(5 * 1024 * 1024, 7);
   const bytes = frame(body);
   const splitter = new FrameSplitter({ frameBytesMax: body.length });
@@ -63,7 +63,7 @@ test('a frame larger than its first memory grows to its size', () => {
   expect(frames[0]?.equals(body)).toBe(true);
 });
 
-test('a negative or oversized length is refused at the prefix, after the frames before it', () => {
+test('rejects a negative or oversized length after delivering the earlier frames', () => {
   for (const size of [-1, -0x80000000, 301, 0x7fffffff]) {
     const bad = Buffer.alloc(4);
     bad.writeInt32BE(size);
@@ -74,14 +74,14 @@ test('a negative or oversized length is refused at the prefix, after the frames 
   }
 });
 
-test('an announced frame holds no more memory than twice what has arrived, beyond the first megabyte', () => {
+test('accepts a declared length of 2 GB and counts only the received bytes as pending', () => {
   const splitter = new FrameSplitter({ frameBytesMax: 0x7fffffff });
   const prefix = Buffer.from('7fffffff', 'hex');
   splitter.push(Buffer.concat([prefix, Buffer.alloc(10)]), () => expect.unreachable());
   expect(splitter.pendingBytes).toBe(14);
 });
 
-test('an answer of a node that is trusted finds all its memory at once, and is not copied as it grows', () => {
+test('allocates the whole frame at once if it is within eagerFrameBytesMax', () => {
   const frameBytes = 5 * 1024 * 1024;
   const splitter = new FrameSplitter({ frameBytesMax: frameBytes, eagerFrameBytesMax: frameBytes });
   const prefix = Buffer.alloc(4);

@@ -1,16 +1,16 @@
-// Cuts a stream of bytes into frames (int32 length, then that many bytes). The length is checked before anything
-// is kept, so a hostile prefix costs its connection and no memory.
+// Splits a byte stream into frames, each an int32 length followed by that many bytes. The length is validated before
+// anything is allocated, so an invalid prefix cannot exhaust memory.
 
 import { int32At } from '../../core/big-endian.ts';
 import { FrameSizeError } from './protocol-error.ts';
 
 const prefixBytes = 4;
 const eagerFrameBytesMax = 1024 * 1024;
-/** For less than this a read of its own costs more than the copy that it saves. */
+/** Below this size, a separate read into the frame costs more than the copy that it saves. */
 const roomBytesMin = 16 * 1024;
 
 export class FrameSplitter {
-  /** May change: holds for the frames that begin from then on. */
+  /** The maximum frame size. A change applies to frames that start afterwards. */
   frameBytesMax: number;
   readonly #eagerFrameBytesMax: number;
   readonly #prefix = Buffer.alloc(prefixBytes);
@@ -21,33 +21,36 @@ export class FrameSplitter {
   #frameFilled = 0;
 
   /**
-   * `frameBytesMax` is `socket.request.max.bytes` on a server. A frame announced larger than `eagerFrameBytesMax` gets its
-   * memory as its bytes arrive, not when it is announced, and is copied as it grows.
+   * On a server, `frameBytesMax` is `socket.request.max.bytes`. A frame larger than `eagerFrameBytesMax` is not
+   * allocated in full up front. Its buffer grows as bytes arrive, at the cost of copying.
    */
   constructor(options: { readonly frameBytesMax: number; readonly eagerFrameBytesMax?: number }) {
     this.frameBytesMax = options.frameBytesMax;
     this.#eagerFrameBytesMax = options.eagerFrameBytesMax ?? eagerFrameBytesMax;
   }
 
-  /** Bytes held of a frame that is not complete yet. */
+  /** The bytes received so far of an incomplete frame, including its prefix. */
   get pendingBytes(): number {
     return this.#frame === null ? this.#prefixFilled : prefixBytes + this.#frameFilled;
   }
 
-  /** Size of the frame that has begun and is not complete; 0 between frames. */
+  /** The declared size of the incomplete frame, or 0 between frames. */
   get announcedBytes(): number {
     return this.#frame === null ? 0 : this.#frameBytes;
   }
 
-  /** Where the rest of the frame that is being collected belongs: what is read into it is not copied. Null: nowhere. */
+  /**
+   * The unfilled part of the current frame's buffer. Reading directly into it avoids a copy. Null if there is no frame
+   * in progress or too little space is left.
+   */
   get room(): Buffer | null {
     const frame = this.#frame;
     return frame === null || frame.length - this.#frameFilled < roomBytesMin ? null : frame.subarray(this.#frameFilled);
   }
 
   /**
-   * Takes one chunk and hands out each frame it completes, without the prefix, in memory of its own. Throws
-   * FrameSizeError at a bad length, after the frames before it; then the stream is lost.
+   * Consumes a chunk and calls `onFrame` for each completed frame, without its prefix and in its own buffer. On an
+   * invalid length it throws FrameSizeError after delivering the earlier frames, and the stream cannot be resumed.
    */
   push(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     let position = 0;

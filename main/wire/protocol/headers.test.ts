@@ -12,7 +12,7 @@ import { isReservedUuid, isUuid, randomUuid, zeroUuid } from './uuid.ts';
 import { WireReader } from './wire-reader.ts';
 
 describe('headers', () => {
-  test('a request reads back with its header', () => {
+  test('round-trips a request and its header', () => {
     const { chunks, size } = encodeRequest(metadataApi, 12, { correlationId: 7, clientId: 'c' }, { topics: null });
     const frame = Buffer.concat(chunks);
     expect(frame.length).toBe(size);
@@ -28,7 +28,7 @@ describe('headers', () => {
     expect(readRequestHeader(new WireReader(Buffer.concat(chunks).subarray(4))).clientId).toBe('');
   });
 
-  test('a key that was removed or never was is refused', () => {
+  test('rejects removed and unknown API keys', () => {
     for (const key of [4, 7, 999, -1]) {
       const bytes = Buffer.alloc(20);
       bytes.writeInt16BE(key);
@@ -38,21 +38,21 @@ describe('headers', () => {
     }
   });
 
-  test('an ApiVersions request from the future is readable and its response has no tags in the header', () => {
+  test('reads an ApiVersions header of an unknown version, and writes the response header without tags', () => {
     const bytes = Buffer.from('0012006300000007000163' + '00', 'hex');
     expect(readRequestHeader(new WireReader(bytes))).toMatchObject({ apiVersion: 99, correlationId: 7, clientId: 'c' });
     const { chunks } = encodeResponse(apiVersionsApi, 0, 7, {
       errorCode: ErrorCode.UNSUPPORTED_VERSION,
       apiKeys: [{ apiKey: ApiKey.ApiVersions, minVersion: 0, maxVersion: 4 }],
     });
-    // What a live broker answered, byte for byte.
+    // The exact bytes that a real Kafka broker returned.
     expect(Buffer.concat(chunks).subarray(4).toString('hex')).toBe('00000007002300000001001200000004');
     const reader = new WireReader(Buffer.concat(encodeResponse(apiVersionsApi, 3, 9, {}).chunks).subarray(4));
     expect(readResponseHeader(reader, apiVersionsApi, 3)).toEqual({ correlationId: 9 });
     expect(apiVersionsApi.response.decode(reader, 3).errorCode).toBe(0);
   });
 
-  test('record sets leave by reference, and the length counts them', () => {
+  test('encodes records by reference and includes them in the frame length', () => {
     const records = Buffer.alloc(100_000, 1);
     const { chunks, size } = encodeResponse(fetchApi, 12, 1, { responses: [{ partitions: [{ records }] }] });
     expect(chunks.some((chunk) => chunk.buffer === records.buffer && chunk.length === records.length)).toBe(true);
@@ -61,21 +61,21 @@ describe('headers', () => {
   });
 });
 
-describe('tables', () => {
-  test('keys are unique, in order, and named', () => {
+describe('API and error tables', () => {
+  test('lists every API once, in key order and under its name', () => {
     expect(apis.map((api) => api.key)).toEqual([...apis.map((api) => api.key)].sort((a, b) => a - b));
     expect(Object.entries(ApiKey)).toEqual(apis.map(({ name, key }) => [name, key]));
     expect(latestStableVersion(apiOf(ApiKey.InitProducerId))).toBe(5);
   });
 
-  test('Kafka advertises Produce from 0, and no client APIs on the controller', () => {
+  test('Kafka advertises Produce from version 0, Metadata only on brokers and Vote only on controllers', () => {
     const broker = advertisedByKafka('broker');
     expect(broker[0]).toMatchObject({ versions: { min: 0, max: 13 } });
     expect(advertisedByKafka('controller').some((range) => range.api.key === ApiKey.Metadata)).toBe(false);
     expect(broker.some((range) => range.api.key === ApiKey.Vote)).toBe(false);
   });
 
-  test('error codes know their name and what a client may do', () => {
+  test('maps error codes to their name, retriability and effect on metadata', () => {
     expect(errorName(ErrorCode.NOT_LEADER_OR_FOLLOWER)).toBe('NOT_LEADER_OR_FOLLOWER');
     expect(errorName(12_345)).toBe('UNKNOWN_ERROR_CODE_12345');
     expect(isRetriable(ErrorCode.NOT_LEADER_OR_FOLLOWER)).toBe(true);
@@ -85,7 +85,7 @@ describe('tables', () => {
 });
 
 describe('stored records', () => {
-  test('a metadata record survives its frame; unknown types, versions and left-over bytes are refused', () => {
+  test('round-trips a metadata record and rejects unknown types, unknown versions and trailing bytes', () => {
     const stored = encodeMetadataRecord({ name: 'TopicRecord', version: 0, value: { name: 't', topicId: zeroUuid } });
     expect(decodeMetadataRecord(stored)).toEqual({
       name: 'TopicRecord',
@@ -98,7 +98,7 @@ describe('stored records', () => {
     expect(() => decodeMetadataRecord(Buffer.concat([stored, Buffer.of(0)]))).toThrow(/1 bytes are left/);
   });
 
-  test('a coordinator record survives, a tombstone too, and an unknown type is null', () => {
+  test('round-trips a coordinator record and a tombstone, and decodes an unknown type as null', () => {
     const key = { group: 'g', topic: 't', partition: 3 };
     const { key: keyBytes, value } = groupCoordinatorRecords.encode({
       name: 'OffsetCommit',
@@ -119,10 +119,10 @@ describe('stored records', () => {
   });
 });
 
-test('random uuids are version 4, never reserved, never lead with a dash', () => {
+test('randomUuid retries an id that starts with a dash and returns an unreserved one', () => {
   let drawn = 0;
   const random = {
-    // First sixteen bytes that print as "-…", then others.
+    // The first draw encodes to an id that starts with "-". Later draws do not.
     bytes: (count: number) => new Uint8Array(count).fill(drawn++ === 0 ? 0xfb : 0x11),
   };
   const id = randomUuid(random);

@@ -1,6 +1,7 @@
-// Request and response headers, and whole frames (length, header, body). Which header version goes with which API
-// version: 2 and 1 from the flexible versions on, else 1 and 0; an ApiVersions response always has 0, since its
-// sender may not know the version yet.
+// Reads and writes request and response headers, and encodes complete frames (length, header, body).
+//
+// Flexible API versions use request header 2 and response header 1. Older versions use 1 and 0. An ApiVersions response
+// always uses header 0, because the client may not yet know which versions the server supports.
 
 import { int32At } from '../../core/big-endian.ts';
 import { ApiKey, findApi } from './api-keys.ts';
@@ -14,11 +15,11 @@ export type RequestHeader = {
   readonly api: Api;
   readonly apiVersion: number;
   readonly correlationId: number;
-  /** Null on the wire is read as the empty string, as Kafka does. */
+  /** A null client id is read as the empty string, as in Kafka. */
   readonly clientId: string;
 };
 
-/** Also right beyond the newest version: an ApiVersions request from the future must stay readable. */
+/** Also valid for versions newer than the schema, because an ApiVersions header must be readable in any version. */
 export function requestHeaderVersion(api: Api, apiVersion: number): number {
   return api.request.isFlexible(apiVersion) ? 2 : 1;
 }
@@ -27,7 +28,7 @@ export function responseHeaderVersion(api: Api, apiVersion: number): number {
   return api.key !== ApiKey.ApiVersions && api.response.isFlexible(apiVersion) ? 1 : 0;
 }
 
-/** Reads the header and leaves the reader at the body. The version may still be one that nobody serves. */
+/** Reads the header and leaves the reader at the body. It does not check that the API version is supported. */
 export function readRequestHeader(reader: WireReader): RequestHeader {
   const start = reader.position;
   const apiKey = reader.int16();
@@ -39,7 +40,7 @@ export function readRequestHeader(reader: WireReader): RequestHeader {
   return { api, apiVersion, correlationId: header.correlationId, clientId: header.clientId ?? '' };
 }
 
-/** The correlation id alone, from a frame of any response: it comes first in both header versions. */
+/** Reads a response's correlation id, which comes first in both header versions. */
 export function peekCorrelationId(frame: Buffer): number {
   if (frame.length < 4) throw new ProtocolError(`response of ${frame.length} bytes has no correlation id`);
   return int32At(frame, 0);
@@ -57,7 +58,7 @@ function finish(writer: WireWriter): EncodedChunks {
   return { chunks: writer.chunks(), size };
 }
 
-/** A whole request frame, length first. Byte fields in `body` are sent by reference: leave them alone until sent. */
+/** Encodes a request frame with its length prefix. Large byte fields are not copied and must not change until sent. */
 export function encodeRequest<Q, P>(
   api: Api<Q, P>,
   apiVersion: number,
@@ -76,7 +77,7 @@ export function encodeRequest<Q, P>(
   return finish(writer);
 }
 
-/** A whole response frame, length first. Byte fields in `body` are sent by reference: leave them alone until sent. */
+/** Encodes a response frame with its length prefix. Large byte fields are not copied and must not change until sent. */
 export function encodeResponse<Q, P>(
   api: Api<Q, P>,
   apiVersion: number,

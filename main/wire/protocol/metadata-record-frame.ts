@@ -1,5 +1,5 @@
-// How a record stands in the KRaft metadata log and its snapshots: frame version, type number and version as
-// unsigned varints, then the body. The record types: messages/metadata-records.ts.
+// The framing of records in the KRaft metadata log and its snapshots: the frame version, type number and record version
+// as unsigned varints, followed by the body. The schemas are in messages/metadata-records.ts.
 
 import { metadataRecords, type MetadataRecord } from './messages/metadata-records.ts';
 import { ProtocolError } from './protocol-error.ts';
@@ -11,7 +11,7 @@ export type { MetadataRecord };
 export type MetadataRecordName = MetadataRecord['name'];
 export type MetadataRecordValue<Name extends MetadataRecordName> = Extract<MetadataRecord, { name: Name }>['value'];
 
-/** A metadata record to be written: fields may be left out and then stand at their default. */
+/** A metadata record to be encoded. Omitted fields take their defaults. */
 export type WritableMetadataRecord = {
   [Name in MetadataRecordName]: {
     readonly name: Name;
@@ -39,7 +39,7 @@ export function encodeMetadataRecord(record: WritableMetadataRecord): Buffer {
   return writer.toBuffer();
 }
 
-/** Throws ProtocolError on an unknown frame, type or version, bad bytes, and bytes left over. */
+/** Throws ProtocolError on an unknown frame version, type or record version, and on malformed or trailing bytes. */
 export function decodeMetadataRecord(buffer: Buffer, options?: WireReaderOptions): MetadataRecord {
   const reader = new WireReader(buffer, options);
   const frame = reader.unsignedVarint();

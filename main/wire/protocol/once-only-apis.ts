@@ -1,5 +1,5 @@
-// Changes that must not be sent again while nobody knows what became of the first attempt: carried out twice, either the
-// cluster is changed twice, or the second answer speaks of what the first did (TOPIC_ALREADY_EXISTS of a new topic).
+// The APIs that are not idempotent and must not be retried while the outcome of the first attempt is unknown. A retry
+// would either change the cluster twice or fail because of the first attempt, for example with TOPIC_ALREADY_EXISTS.
 
 import { addRaftVoterApi } from './messages/add-raft-voter.ts';
 import { alterPartitionReassignmentsApi } from './messages/alter-partition-reassignments.ts';
@@ -33,7 +33,7 @@ const onceOnlyKeys: ReadonlySet<number> = new Set([
   removeRaftVoterApi.key,
 ]);
 
-/** False: settings that are set, and everything that only reads. */
+/** Returns false for idempotent APIs, such as reads and those that set a configuration value. */
 export function isOnceOnly(api: { readonly key: number }): boolean {
   return onceOnlyKeys.has(api.key);
 }

@@ -1,6 +1,7 @@
-// Who gets a key: murmur2 for record keys (Kafka's default partitioner), Java's string hash for coordinators.
+// Kafka's partitioning functions: murmur2 for record keys (the default partitioner) and Java's string hash for
+// coordinators.
 
-/** Java's `String.hashCode`: over UTF-16 units, wrapping at 32 bits. */
+/** Java's `String.hashCode`, computed over UTF-16 code units with 32-bit overflow. */
 export function javaStringHash(text: string): number {
   let hash = 0;
   for (let index = 0; index < text.length; index++) hash = (Math.imul(hash, 31) + text.charCodeAt(index)) | 0;
@@ -10,11 +11,11 @@ export function javaStringHash(text: string): number {
 /** Partition of `__consumer_offsets` or `__transaction_state` that a group or transactional id belongs to. */
 export function coordinatorPartition(id: string, partitionCount: number): number {
   const hash = javaStringHash(id);
-  // Kafka's abs maps the one value without a positive twin to 0.
+  // Kafka's abs maps the smallest int32, which has no positive counterpart, to 0.
   return (hash === -0x80000000 ? 0 : Math.abs(hash)) % partitionCount;
 }
 
-/** The key by which `__share_group_state` is spread. */
+/** The key that determines the partition of `__share_group_state`. */
 export function shareCoordinatorKey(groupId: string, topicId: string, partition: number): string {
   return `${groupId}:${topicId}:${partition}`;
 }
@@ -22,7 +23,7 @@ export function shareCoordinatorKey(groupId: string, topicId: string, partition:
 const multiplier = 0x5bd1e995;
 const seed = 0x9747b28c;
 
-/** 32-bit murmur2 as Kafka's clients compute it, of the first `length` bytes; signed. */
+/** The signed 32-bit murmur2 hash of the first `length` bytes, as Kafka's clients compute it. */
 export function murmur2(key: Uint8Array, length = key.length): number {
   let hash = seed ^ length;
   const wholeBytes = length & ~3;
@@ -51,7 +52,7 @@ export function partitionOfKey(key: Uint8Array, partitionCount: number): number 
   return partitionOfHash(murmur2(key), partitionCount);
 }
 
-/** For who asks about many partition counts: the hash of a key is always the same. */
+/** Maps a murmur2 hash to a partition, so that callers can hash a key once and try several partition counts. */
 export function partitionOfHash(hash: number, partitionCount: number): number {
   return (hash & 0x7fffffff) % partitionCount;
 }

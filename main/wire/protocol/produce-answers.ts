@@ -1,8 +1,8 @@
-// Which answers to a Produce request say what of the batch.
+// Classifies the error codes of Produce responses by what they imply about the batch.
 
 import { ErrorCode } from './errors.ts';
 
-/** Answers that leave it open whether the leader has appended the batch. */
+/** Errors after which the leader may or may not have appended the batch. */
 export const mayHaveAppended: ReadonlySet<number> = new Set([
   ErrorCode.REQUEST_TIMED_OUT,
   ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,

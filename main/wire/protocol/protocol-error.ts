@@ -1,12 +1,12 @@
-// The errors of the wire edge. ProtocolError: the bytes (or a value to write) do not fit the schema.
-// UnsupportedVersionError: the schema is fine, the version lacks what was asked of it.
+// The errors of encoding and decoding. ProtocolError means that bytes or a value do not match the schema.
+// UnsupportedVersionError means that the requested version does not exist or lacks a field.
 
-/** Bad bytes from outside, or a value that cannot be written. Kafka closes the connection on these. */
+/** Malformed input, or a value that cannot be encoded. Kafka closes the connection in these cases. */
 export class ProtocolError extends Error {
   override readonly name: string = 'ProtocolError';
-  /** What is wrong, without the place. */
+  /** The error message without the field path. */
   readonly detail: string;
-  /** Path of the field, as `topics[3].partitions[0].fetchOffset`; empty outside a message. */
+  /** The path of the field, such as `topics[3].partitions[0].fetchOffset`. Empty outside a message. */
   field = '';
 
   constructor(detail: string, options?: ErrorOptions) {
@@ -14,7 +14,7 @@ export class ProtocolError extends Error {
     this.detail = detail;
   }
 
-  /** Prepends one step of the path while the error travels up through the codec. */
+  /** Prepends one path segment as the error propagates up through the codec. */
   within(step: string): this {
     this.field = this.field === '' ? step : this.field.startsWith('[') ? step + this.field : `${step}.${this.field}`;
     this.message = `${this.field}: ${this.detail}`;
@@ -38,7 +38,7 @@ export class UnsupportedVersionError extends ProtocolError {
   override readonly name: string = 'UnsupportedVersionError';
 }
 
-/** Adds a path step to whatever a codec threw; RangeError and TypeError of Buffer writes become ProtocolError. */
+/** Adds a path segment to an error from a codec. RangeError and TypeError from Buffer writes become ProtocolError. */
 export function locate(error: unknown, step: string): unknown {
   if (error instanceof ProtocolError) return error.within(step);
   if (error instanceof RangeError || error instanceof TypeError) {

@@ -1,5 +1,5 @@
-// The DSL in which Kafka's messages are written down: one literal for all versions, TypeScript types inferred
-// from it, codecs composed from it at first use (codec.ts). It reads as the specification does.
+// The DSL for Kafka's message schemas, which mirrors the protocol specification. One literal describes all versions of
+// a message. TypeScript types are inferred from it, and codecs are built from it on first use (codec.ts).
 
 import { compileCodec, type Codec } from './codec.ts';
 import type { Fields, Struct, Writable } from './fields.ts';
@@ -21,7 +21,7 @@ export type MessageSpec<F extends Fields> = {
   readonly fields: F;
 };
 
-/** A message with its codecs, one per version, composed at first use and kept (the only state, and a cache). */
+/** A message schema. It builds the codec for each version on first use and caches it, and is otherwise immutable. */
 export class Message<T> {
   readonly name: string;
   readonly versions: VersionRange;
@@ -62,12 +62,14 @@ export class Message<T> {
     this.#codec(version).write(writer, value as Record<string, unknown>);
   }
 
-  /** Reads a body that fills `buffer` from its start; bytes after it are ignored, as Kafka does. */
+  /** Decodes a body from the start of `buffer`. Trailing bytes are ignored, as in Kafka. */
   decodeFrom(buffer: Buffer, version: number, options?: WireReaderOptions): T {
     return this.decode(new WireReader(buffer, options), version);
   }
 
-  /** The body as one buffer; for records and tests. Requests and responses go out through headers.ts, in chunks. */
+  /**
+   * Encodes the body into a single buffer, for stored records and tests. Requests and responses use headers.ts instead.
+   */
   encodeToBuffer(version: number, value: Writable<T>): Buffer {
     const writer = new WireWriter();
     this.encode(writer, version, value);
@@ -75,14 +77,14 @@ export class Message<T> {
   }
 }
 
-/** What a message decodes to: `DecodedOf<typeof topicRecord>`. */
+/** The decoded type of a message, as in `DecodedOf<typeof topicRecord>`. */
 export type DecodedOf<M> = M extends Message<infer T> ? T : never;
 
 export function message<const F extends Fields>(spec: MessageSpec<F>): Message<Struct<F>> {
   return new Message<Struct<F>>(spec);
 }
 
-/** A message that stands in a log under a type number (`key`). */
+/** A message that is stored in a log and identified by a type number (`key`). */
 export class RecordMessage<T, Key extends number = number, Name extends string = string> extends Message<T> {
   readonly key: Key;
   override readonly name: Name;
@@ -107,7 +109,7 @@ export type Api<Request = unknown, Response = unknown> = {
   readonly key: number;
   readonly name: string;
   readonly versions: VersionRange;
-  /** The newest version is defined but neither advertised nor accepted. */
+  /** True if the latest version is defined but neither advertised nor accepted. */
   readonly latestVersionUnstable: boolean;
   readonly listeners: readonly ListenerKind[];
   readonly request: Message<Request>;

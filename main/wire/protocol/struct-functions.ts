@@ -1,6 +1,6 @@
-// Makes the functions that read and write one struct in one version, from source text. One function for all structs would look up
-// each field by a name that differs from call to call, which V8 can't optimise. The text holds nothing but names of the schemas
-// and of methods: nothing that came over the wire.
+// Generates source code for a reader and a writer per struct and version. A single generic function would access fields
+// by varying names, which V8 cannot optimize. The generated code contains only field and method names from the schemas,
+// and never data from the network.
 
 import { locate } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
@@ -10,9 +10,9 @@ export type Values = Record<string, unknown>;
 type Read<T = unknown> = (reader: WireReader) => T;
 type Write<T = unknown> = (writer: WireWriter, value: T) => void;
 
-/** Of one value: the names of the reader's and the writer's method, or functions of its own. */
+/** The codec for one value: either method names of WireReader and WireWriter, or custom functions. */
 export type ValueCodec = {
-  /** Fewest bytes that it takes. */
+  /** The minimum encoded size. */
   readonly bytesMin: number;
   readonly read: Read | keyof WireReader;
   readonly write: Write | keyof WireWriter;
@@ -23,16 +23,16 @@ export type FunctionCodec = { readonly bytesMin: number; readonly read: Read; re
 export type StructField = {
   readonly name: string;
   readonly default: unknown;
-  /** Null: it has no place of its own, since this version lacks it or has it in a tag. */
+  /** Null if the field is not encoded inline, because this version lacks it or stores it as a tagged field. */
   readonly codec: ValueCodec | null;
 };
 
 export type Struct = {
-  /** In the order of the schema, which is that of the bytes. */
+  /** The fields in schema order, which is also their order on the wire. */
   readonly fields: readonly StructField[];
-  /** Null in versions without tagged fields. Called when there is at least one. */
+  /** Reads the tagged fields, and is called only if there are any. Null in versions without tagged fields. */
   readonly readTagged: ((reader: WireReader, values: Values, count: number) => void) | null;
-  /** Refuses what the version can't carry, and writes the tagged fields. Called when a field without a place is given. */
+  /** Rejects fields that the version lacks and writes the tagged fields. Called only if a non-inline field is set. */
   readonly writeRest: Write<Values>;
 };
 
@@ -82,7 +82,9 @@ export function structWriter({ fields, readTagged, writeRest }: Struct): Write<V
   }`);
 }
 
-/** For a value that is not a struct's field: an element of an array, the content of a tag. */
+/**
+ * Converts method names to functions, for values that are not inline struct fields, such as array elements and tags.
+ */
 export function asFunctions(codec: ValueCodec): FunctionCodec {
   const { bytesMin, read, write } = codec;
   if (typeof read !== 'string' && typeof write !== 'string') return { bytesMin, read, write };
@@ -91,11 +93,11 @@ export function asFunctions(codec: ValueCodec): FunctionCodec {
   return source.compile(text);
 }
 
-/** What the text of one function refers to. */
+/** Builds one generated function and collects the constants that its source refers to. */
 class Source {
   readonly #constants: unknown[] = [];
 
-  /** Its name in the text. */
+  /** Registers a constant and returns its name in the generated source. */
   constant(value: unknown): string {
     return `constant${this.#constants.push(value) - 1}`;
   }

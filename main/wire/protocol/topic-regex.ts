@@ -1,14 +1,17 @@
-// Regular expressions in the syntax of RE2, as Kafka takes them for topics (KIP-848), transactional ids and client metrics;
-// filters of messages use them, too. RE2JS matches in time linear in text and expression, so that none can hold up a
-// broker. It is 260 KB of source that takes 20 ms and 7 MB: it is loaded with the first expression, and most processes
-// never see one.
+// RE2 regular expressions, which Kafka uses for topics (KIP-848), transactional ids and client metrics. Message filters
+// use them too. RE2JS matches in linear time, so no expression can stall a broker.
+//
+// The library is 260 KB of source and costs 20 ms and 7 MB to load. Most processes never need it, so it is loaded on
+// first use.
 
 import { createRequire } from 'node:module';
 import type * as Re2 from 're2js';
 
 const load = createRequire(import.meta.url);
 
-/** Characters and groups, each as often as it is repeated: what an expression costs at every character of a text. */
+/**
+ * Limit on the size of an expression with its repetitions expanded, which bounds the matching cost per input character.
+ */
 const stepsMax = 2000;
 
 export class InvalidRegex extends Error {
@@ -16,13 +19,13 @@ export class InvalidRegex extends Error {
 }
 
 export type TopicRegex = {
-  /** Whether it fits the whole text. */
+  /** Whether the expression matches the whole text. */
   matches(text: string): boolean;
-  /** Whether it fits any part of the text. */
+  /** Whether the expression matches any part of the text. */
   isIn(text: string): boolean;
 };
 
-/** Throws InvalidRegex in RE2's words. */
+/** Throws InvalidRegex with RE2's error message. */
 export function compileTopicRegex(source: string): TopicRegex {
   const { RE2JS, RE2JSSyntaxException } = load('re2js') as typeof Re2;
   if (stepsOf(source) > stepsMax) throw new InvalidRegex('expression is too large');
@@ -39,11 +42,11 @@ const parts =
   /\\[pP](?:\{[^}]*\}|.)|\\Q[^]*?(?:\\E|$)|\\[^]|\[\^?\]?(?:\\[^]|\[:\^?\w+:\]|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|[^]/g;
 
 /**
- * How long the compiled expression gets, at most: `a{1000}` is a thousand steps, and 300 of them take seconds to compile.
- * An expression that is none is RE2's to refuse.
+ * Estimates an upper bound on the compiled size. `a{1000}` is a thousand steps, and 300 such terms take seconds to
+ * compile. Syntax errors are left for RE2 to report.
  */
 function stepsOf(source: string): number {
-  /** Of the groups that are open, the innermost last. */
+  /** The step count of each open group, innermost last. */
   const groups = [0];
   let last = 0;
   const add = (steps: number): void => {

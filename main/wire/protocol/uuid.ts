@@ -30,8 +30,8 @@ export function isReservedUuid(text: string): boolean {
 }
 
 /**
- * A version 4 uuid. Like Kafka, never one of the reserved ids and never one that prints with a leading dash,
- * which command lines would take for an option.
+ * Returns a version 4 uuid. As in Kafka, it is never a reserved id and never starts with a dash, which command-line
+ * tools would parse as an option.
  */
 export function randomUuid(random: { bytes(count: number): Uint8Array }): string {
   for (;;) {
@@ -43,7 +43,7 @@ export function randomUuid(random: { bytes(count: number): Uint8Array }): string
   }
 }
 
-/** `Uuid.hashCode` of Kafka's clients: both halves folded to 32 bits. */
+/** Kafka's `Uuid.hashCode`, which folds both halves into 32 bits. */
 export function uuidHash(text: string): number {
   const bytes = uuidToBytes(text);
   return bytes.readInt32BE(0) ^ bytes.readInt32BE(4) ^ bytes.readInt32BE(8) ^ bytes.readInt32BE(12);

@@ -1,8 +1,8 @@
-// Version ranges as the schemas write them.
+// Version ranges in the notation of the schemas.
 
 export type VersionRange = { readonly min: number; readonly max: number };
 
-/** `3-9`, `4+`, `2` or `none` (an empty range). */
+/** Parses `3-9`, `4+`, `2` or `none` (an empty range). */
 export function parseVersions(text: string): VersionRange {
   if (text === 'none') return { min: 0, max: -1 };
   const match = /^(\d+)(?:(\+)|-(\d+))?$/.exec(text);

@@ -1,18 +1,18 @@
-// Reads Kafka's wire types from one frame. The only place, with wire-writer.ts, that sees 64-bit integers:
-// they become numbers, and what a number cannot hold is refused, clamped (saturating) or, in wide mode, a bigint.
+// Reads Kafka's wire types from a frame. 64-bit integers become numbers. A value that a number cannot hold is rejected,
+// clamped (by the saturating reader) or, in wide mode, returned as a bigint.
 
 import { int16At, int32At, int64At, int8At, uint32At } from '../../core/big-endian.ts';
 import { readBase128 } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 
-/** Kafka's own limit for strings, compact ones too. */
+/** Kafka's limit on the size of a string, including a compact one. */
 export const stringBytesMax = 0x7fff;
 
 const highMax = 0x1fffff;
 const highMin = -0x200000;
 
 export type WireReaderOptions = {
-  /** 64-bit integers beyond ±(2^53−1) become bigint instead of an error. For the conformance runner. */
+  /** Returns 64-bit integers outside ±(2^53−1) as bigint instead of throwing. Used by the conformance runner. */
   readonly wide?: boolean;
 };
 
@@ -30,7 +30,7 @@ export class WireReader {
     return this.buffer.length - this.position;
   }
 
-  /** Claims `count` bytes and returns where they start. */
+  /** Advances by `count` bytes and returns their start position. */
   take(count: number): number {
     const start = this.position;
     const end = start + count;
@@ -76,7 +76,7 @@ export class WireReader {
     return this.#int64BeyondHigh(start);
   }
 
-  /** As int64, but what does not fit becomes ±(2^53−1): a fetch offset of 2^63−1 is out of range, not a broken frame. */
+  /** Like `int64`, but clamps to ±(2^53−1). A fetch offset of 2^63−1 is out of range, but the frame is still valid. */
   int64Saturating(): number {
     const start = this.take(8);
     if (this.wide) return this.#wideSaturating(start);
@@ -87,7 +87,7 @@ export class WireReader {
     return value < Number.MIN_SAFE_INTEGER ? Number.MIN_SAFE_INTEGER : value;
   }
 
-  /** All 64 bits, for hashes and other values that are no quantity. */
+  /** Reads all 64 bits, for hashes and other values that are not quantities. */
   int64Exact(): bigint {
     return this.buffer.readBigInt64BE(this.take(8));
   }
@@ -100,15 +100,15 @@ export class WireReader {
     throw new ProtocolError(`64-bit integer ${value} is outside ±(2^53−1)`);
   }
 
-  // In wide mode ±(2^53−1) itself becomes a bigint too, so that the default of a saturating field (which the
-  // engine writes as 2^53−1) stays apart from a value that really was sent.
+  // In wide mode, ±(2^53−1) itself also becomes a bigint. This distinguishes a value that was really sent from the
+  // default of a saturating field, which the engine represents as 2^53−1.
   #wideSaturating(start: number): number {
     const value = this.buffer.readBigInt64BE(start);
     const narrow = Number(value);
     return Math.abs(narrow) < Number.MAX_SAFE_INTEGER ? narrow : (value as unknown as number);
   }
 
-  /** Unsigned LEB128 of at most 5 bytes, as 0 … 2^32−1. */
+  /** Reads an unsigned LEB128 value of at most 5 bytes, in the range 0 to 2^32−1. */
   unsignedVarint(): number {
     const buffer = this.buffer;
     let position = this.position;
@@ -143,7 +143,7 @@ export class WireReader {
     return value;
   }
 
-  /** Zigzag varlong; range as int64. */
+  /** Reads a zigzag varlong, with the same range limits as `int64`. */
   varlong(): number {
     const raw = this.unsignedVarlong();
     const value = (raw >> 1n) ^ -(raw & 1n);
@@ -159,12 +159,12 @@ export class WireReader {
     return this.buffer.toString('base64url', start, start + 16);
   }
 
-  /** Two-byte length; below 0 is null. */
+  /** Reads a string with a two-byte length. A negative length means null. */
   string(): string | null {
     return this.#text(this.int16());
   }
 
-  /** Varint length + 1; 0 is null. */
+  /** Reads a string whose length plus one is stored as a varint. Zero means null. */
   compactString(): string | null {
     return this.#text(this.unsignedVarint() - 1);
   }
@@ -177,12 +177,12 @@ export class WireReader {
     return this.buffer.toString('utf8', start, start + length);
   }
 
-  /** Four-byte length; below 0 is null. A view on the frame, never a copy. */
+  /** Reads bytes with a four-byte length, as a view of the frame. A negative length means null. */
   bytes(): Buffer | null {
     return this.#view(this.int32());
   }
 
-  /** Varint length + 1; 0 is null. A view on the frame, never a copy. */
+  /** Reads bytes whose length plus one is stored as a varint, as a view of the frame. Zero means null. */
   compactBytes(): Buffer | null {
     return this.#view(this.unsignedVarint() - 1);
   }
@@ -197,7 +197,7 @@ export class WireReader {
     return this.buffer.subarray(start, start + length);
   }
 
-  /** Number of elements of an array, or −1 for null; never more than the bytes left can hold. */
+  /** Reads an array length, or −1 for null. Throws if that many elements cannot fit in the remaining bytes. */
   arrayCount(elementBytesMin: number): number {
     return this.#count(this.int32(), elementBytesMin);
   }

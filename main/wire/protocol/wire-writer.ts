@@ -1,18 +1,18 @@
-// Writes Kafka's wire types into a list of chunks. Small values go into blocks of our own; big byte fields
-// (record sets) are appended by reference and never copied: they must not change until the bytes are sent.
+// Writes Kafka's wire types into a list of chunks. Small values are copied into the writer's own blocks. Large byte
+// fields, such as records, are appended by reference and must not change until they have been sent.
 
 import { putInt16, putInt32, putInt64 } from '../../core/big-endian.ts';
 import { base128 } from '../../core/base-128.ts';
 import { ProtocolError } from './protocol-error.ts';
 import { stringBytesMax } from './wire-reader.ts';
 
-/** Byte fields from this size on are appended by reference. */
+/** Byte fields of at least this size are appended by reference. */
 export const referenceBytesMin = 1024;
 
 const firstBlockBytes = 256;
 const blockBytesMax = 64 * 1024;
 
-/** Bytes to write: one view, or several that stand one after another (a fetch over several segments). */
+/** Bytes to write, as one view or as consecutive pieces (for example, a fetch that spans several segments). */
 export type Bytes = Uint8Array | readonly Uint8Array[];
 
 function asBuffer(bytes: Uint8Array): Buffer {
@@ -30,7 +30,7 @@ export class WireWriter {
   readonly #chunks: Buffer[] = [];
   #chunksBytes = 0;
   #block: Buffer;
-  /** Start of the part of the block that no chunk holds yet. */
+  /** Start of the part of the current block that has not been added to the chunks yet. */
   #start = 0;
   #position = 0;
 
@@ -43,13 +43,13 @@ export class WireWriter {
     return this.#chunksBytes + this.#position - this.#start;
   }
 
-  /** All chunks in order; the writer may be written to further afterwards. */
+  /** Returns all chunks in order. Writing may continue afterwards. */
   chunks(): readonly Buffer[] {
     this.#flush();
     return this.#chunks;
   }
 
-  /** All bytes in one buffer: a view when there is one chunk, else a copy. */
+  /** Returns all bytes in one buffer, copying only if there are several chunks. */
   toBuffer(): Buffer {
     this.#flush();
     const [only] = this.#chunks;
@@ -57,7 +57,7 @@ export class WireWriter {
     return this.#chunks.length === 1 ? only : Buffer.concat(this.#chunks, this.#chunksBytes);
   }
 
-  /** Overwrites the 4 bytes at the very start, which must have been written as one int32: the frame's length. */
+  /** Overwrites the frame length in the first four bytes, which must have been written as a single int32. */
   patchFirstInt32(value: number): void {
     (this.#chunks[0] ?? this.#block).writeInt32BE(value, 0);
   }
@@ -69,7 +69,7 @@ export class WireWriter {
     this.#start = this.#position;
   }
 
-  /** Makes room for `count` bytes in one piece and returns where they start in the block. */
+  /** Reserves `count` contiguous bytes and returns their position in the current block. */
   #reserve(count: number): number {
     if (this.#position + count > this.#block.length) {
       this.#flush();
@@ -211,7 +211,7 @@ export class WireWriter {
     this.raw(value);
   }
 
-  /** Bytes without a length: copied when small, else by reference. */
+  /** Writes bytes without a length prefix. Small pieces are copied and large ones are referenced. */
   raw(value: Bytes): void {
     if (value instanceof Uint8Array) this.#part(value);
     else for (const part of value) this.#part(part);
@@ -228,7 +228,7 @@ export class WireWriter {
     this.#chunksBytes += part.length;
   }
 
-  /** Appends all that another writer holds. */
+  /** Appends the contents of another writer. */
   append(other: WireWriter): void {
     for (const chunk of other.chunks()) this.#part(chunk);
   }

@@ -1,19 +1,22 @@
-// What a leader's validation has to know: the topic's configuration, the log's end and the time.
+// The inputs to a leader's batch validation: the topic configuration, the log end offset and the current time.
 
 import type { CompressionType } from './compression-type.ts';
 
-/** Who appends. Only a client's batches are distrusted; a raft leader must have stamped its epoch itself. */
+/**
+ * The source of an append. Only client batches are untrusted. A raft leader must already have set its epoch in the
+ * batch.
+ */
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 
 export type LeaderAppendSettings = {
-  /** For messages only. */
+  /** Used only in error messages. */
   readonly topicPartition: string;
   readonly origin: AppendOrigin;
   readonly leaderEpoch: number;
-  /** The offset that the first record gets. */
+  /** The offset to assign to the first record. */
   readonly nextOffset: number;
   readonly nowMs: number;
-  /** `compression.type`: 'producer' keeps what the client chose. */
+  /** `compression.type`. The value 'producer' keeps the client's compression. */
   readonly compressionType: CompressionType | 'producer';
   readonly compressionLevel?: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
@@ -23,7 +26,7 @@ export type LeaderAppendSettings = {
   readonly messageBytesMax: number;
   /** `segment.bytes`. */
   readonly segmentBytesMax: number;
-  /** `cleanup.policy` contains compact. */
+  /** True if `cleanup.policy` contains `compact`. */
   readonly isCompacted: boolean;
   readonly decompressedBytesMax?: number;
 };

@@ -3,7 +3,7 @@ import { BatchBuilder, buildBatch, buildEmptyBatch } from './batch-builder.ts';
 import { RecordBatch } from './record-batch.ts';
 import { RecordCursor, recordsOf } from './record.ts';
 
-test('timestamps over the whole range of a double come back', () => {
+test('round-trips timestamps across the safe integer range', () => {
   const timestamps = [
     0,
     -1,
@@ -36,7 +36,7 @@ const farApart = [5, '1767225600123456789', -62_198_755_200_001, '-9223372036854
 test.each([
   ['a small one first', farApart],
   ['a large one first', farApart.toReversed()],
-])('timestamps of any 64 bits come back digit for digit, also from a batch that is built anew: %s', (_, timestamps) => {
+])('preserves 64-bit timestamps exactly, including in a rebuilt batch: %s', (_, timestamps) => {
   const records = timestamps.map((timestamp) => ({ key: null, value: null, timestamp }));
   const source = new RecordBatch(buildBatch({}, records));
   const builder = new BatchBuilder({ deleteHorizonMs: 7 });
@@ -72,7 +72,7 @@ test('a batch grows beyond its first buffer and keeps keys, values and headers',
   ]);
 });
 
-test('the size bound of a record holds', () => {
+test('sizeOfRecordMax is an upper bound on the size of a record', () => {
   const record = { key: Buffer.alloc(200), value: Buffer.alloc(20_000), timestamp: 2 ** 45, headers: [] };
   const builder = new BatchBuilder();
   builder.append({ key: null, value: null, timestamp: 0 });
@@ -81,7 +81,7 @@ test('the size bound of a record holds', () => {
   expect(builder.sizeInBytes - before).toBeLessThanOrEqual(BatchBuilder.sizeOfRecordMax(record));
 });
 
-test('a batch may cover offsets that no record has', () => {
+test('builds a batch whose offset range extends beyond its records', () => {
   const builder = new BatchBuilder({ baseOffset: 10 });
   builder.append({ key: null, value: null, timestamp: 0, offset: 12 });
   const batch = new RecordBatch(builder.build(20));
@@ -89,7 +89,7 @@ test('a batch may cover offsets that no record has', () => {
   expect([...recordsOf(batch)].map((record) => record.offset)).toEqual([12]);
 });
 
-test('an empty batch is its header alone', () => {
+test('builds an empty batch that consists of only the header', () => {
   const batch = new RecordBatch(
     buildEmptyBatch({ baseOffset: 5, producerId: 9, producerEpoch: 1, baseSequence: 3 }, 7),
   );
@@ -98,12 +98,12 @@ test('an empty batch is its header alone', () => {
   expect([...recordsOf(batch)]).toEqual([]);
 });
 
-test('log append time replaces the records’ own times', () => {
+test('uses the log append time in place of the record timestamps', () => {
   const batch = new RecordBatch(buildBatch({ logAppendTimeMs: 77 }, [{ key: null, value: null, timestamp: 5 }]));
   expect([batch.timestampType, batch.maxTimestamp, batch.baseTimestamp]).toEqual(['LogAppendTime', 77, 77]);
 });
 
-test('records taken over from a cursor keep the bytes of their headers', () => {
+test('appendFrom copies header bytes unchanged, even if they are not valid UTF-8', () => {
   const header = { key: Buffer.from([0xff, 0xfe]), value: Buffer.from('x') };
   const source = new RecordBatch(buildBatch({}, [{ key: null, value: null, timestamp: 1, headers: [header] }]));
   const builder = new BatchBuilder({ baseOffset: 9 });

@@ -1,4 +1,4 @@
-// Writes format 2 batches: byte for byte what Kafka's own builder writes when nothing is compressed.
+// Builds record batches in format 2. Uncompressed batches are byte-identical to those of Kafka's builder.
 
 import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
@@ -16,7 +16,7 @@ export type NewRecord = {
   readonly value: Uint8Array | null;
   readonly headers?: readonly NewRecordHeader[];
   readonly timestamp: Timestamp;
-  /** Absolute; the one after the last record's when left out. */
+  /** The absolute offset. Defaults to the offset after the previous record. */
   readonly offset?: number;
 };
 
@@ -30,16 +30,16 @@ export type BatchOptions = {
   readonly baseSequence?: number;
   readonly isTransactional?: boolean;
   readonly isControl?: boolean;
-  /** Makes it a LogAppendTime batch: every record takes this time instead of its own. */
+  /** Builds a LogAppendTime batch, in which every record has this timestamp instead of its own. */
   readonly logAppendTimeMs?: number;
-  /** Stands in the place of the base timestamp (set by the cleaner). */
+  /** The delete horizon set by the log cleaner. It is stored in the base timestamp field. */
   readonly deleteHorizonMs?: number;
-  /** How much room to begin with; it grows as needed. */
+  /** The initial buffer size. The buffer grows as needed. */
   readonly initialBytes?: number;
 };
 
 const leastGrownBytes = 512;
-/** Length, attributes, timestamp delta and offset delta of a record at their longest. */
+/** The maximum combined size of a record's length, attributes, timestamp delta and offset delta. */
 const recordPrefixBytesMax = 5 + 1 + 10 + 5;
 
 export class BatchBuilder {
@@ -64,7 +64,7 @@ export class BatchBuilder {
     return this.records;
   }
 
-  /** What the batch would take now, before compression. */
+  /** The current size of the batch before compression. */
   get sizeInBytes(): number {
     return this.end;
   }
@@ -73,7 +73,7 @@ export class BatchBuilder {
     return this.lastOffsetWritten + 1;
   }
 
-  /** What `append` would add at most. */
+  /** An upper bound on the bytes that `append` would add for this record. */
   static sizeOfRecordMax(record: NewRecord): number {
     return recordPrefixBytesMax + sizeOfPayload(record);
   }
@@ -84,7 +84,7 @@ export class BatchBuilder {
     this.end = writePayload(this.buffer, this.end, record);
   }
 
-  /** Takes over the record under a cursor: key, value and headers as the bytes they are. */
+  /** Appends the cursor's current record, copying its key, value and headers as raw bytes. */
   appendFrom(cursor: RecordCursor, offset = cursor.offset, timestamp = cursor.exactTimestamp): void {
     const payloadBytes = cursor.endPosition - cursor.payloadPosition;
     this.begin(offset, timestamp, payloadBytes);
@@ -92,7 +92,7 @@ export class BatchBuilder {
     this.end += payloadBytes;
   }
 
-  /** Writes what stands before key, value and headers, and makes room for those. */
+  /** Writes the record's prefix and reserves space for its key, value and headers. */
   private begin(offset: number, recordTimestamp: Timestamp, payloadBytes: number): void {
     const offsetDelta = offset - this.baseOffset;
     assert(
@@ -113,7 +113,10 @@ export class BatchBuilder {
     this.lastOffsetWritten = Math.max(this.lastOffsetWritten, offset);
   }
 
-  /** `lastOffset` when the batch covers more than its last record (after compaction). Build once, then discard. */
+  /**
+   * Finishes the batch. Pass `lastOffset` if it extends beyond its last record, as after compaction. The builder must
+   * not be used afterwards.
+   */
   build(lastOffset = this.lastOffsetWritten): Buffer {
     const { options } = this;
     const compression = options.compression ?? 'none';
@@ -147,7 +150,10 @@ export function buildBatch(options: BatchOptions, records: Iterable<NewRecord>):
   return builder.build();
 }
 
-/** A batch without records: what compaction leaves to keep a producer's last sequence or an epoch's last offset. */
+/**
+ * Builds a batch without records. Compaction leaves these to preserve a producer's last sequence or an epoch's last
+ * offset.
+ */
 export function buildEmptyBatch(options: BatchOptions, lastOffset: number): Buffer {
   const batch = Buffer.allocUnsafe(recordBatchOverheadBytes);
   writeHeader(batch, options, {

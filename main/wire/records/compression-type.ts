@@ -1,4 +1,4 @@
-// The compression ids that stand in the attributes of a batch.
+// The compression types and their ids in the batch attributes.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import { RecordsError } from './errors.ts';
@@ -7,7 +7,9 @@ export type CompressionType = 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-/** Ids 5 to 7 fit in the attribute bits and mean nothing: RecordsError UNSUPPORTED_COMPRESSION_TYPE. */
+/**
+ * Throws RecordsError UNSUPPORTED_COMPRESSION_TYPE for ids 5 to 7, which fit in the attribute bits but are undefined.
+ */
 export function compressionTypeOf(id: number): CompressionType {
   const type = types[id];
   if (type === undefined) {

@@ -1,4 +1,4 @@
-// AddOffsetsToTxn, API key 25, versions 0-4, flexible from 3. Answered by: broker.
+// The schema of the AddOffsetsToTxn request and response (API key 25).
 
 import { api, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

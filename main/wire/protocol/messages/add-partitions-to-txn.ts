@@ -1,4 +1,4 @@
-// AddPartitionsToTxn, API key 24, versions 0-5, flexible from 3. Answered by: broker.
+// The schema of the AddPartitionsToTxn request and response (API key 24).
 
 import { api, array, bool, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// AddRaftVoter, API key 80, versions 0-1, flexible from 0. Answered by: controller, broker.
+// The schema of the AddRaftVoter request and response (API key 80).
 
 import { api, array, bool, int16, int32, string, uint16, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

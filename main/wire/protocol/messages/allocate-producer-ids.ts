@@ -1,4 +1,4 @@
-// AllocateProducerIds, API key 67, versions 0, flexible from 0. Answered by: controller.
+// The schema of the AllocateProducerIds request and response (API key 67).
 
 import { api, int16, int32, int64, type RequestOf, type ResponseOf } from '../schema.ts';
 

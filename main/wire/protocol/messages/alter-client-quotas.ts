@@ -1,4 +1,4 @@
-// AlterClientQuotas, API key 49, versions 0-1, flexible from 1. Answered by: broker, controller.
+// The schema of the AlterClientQuotas request and response (API key 49).
 
 import { api, array, bool, float64, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

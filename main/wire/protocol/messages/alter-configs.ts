@@ -1,4 +1,4 @@
-// AlterConfigs, API key 33, versions 0-2, flexible from 2. Answered by: broker, controller.
+// The schema of the AlterConfigs request and response (API key 33).
 
 import { api, array, bool, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// AlterPartitionReassignments, API key 45, versions 0-1, flexible from 0. Answered by: broker, controller.
+// The schema of the AlterPartitionReassignments request and response (API key 45).
 
 import { api, array, bool, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// AlterPartition, API key 56, versions 2-3, flexible from 0. Answered by: controller.
+// The schema of the AlterPartition request and response (API key 56).
 
 import { api, array, int16, int32, int64, int8, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

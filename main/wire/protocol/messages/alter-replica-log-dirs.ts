@@ -1,4 +1,4 @@
-// AlterReplicaLogDirs, API key 34, versions 1-2, flexible from 2. Answered by: broker.
+// The schema of the AlterReplicaLogDirs request and response (API key 34).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

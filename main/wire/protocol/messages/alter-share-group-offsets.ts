@@ -1,4 +1,4 @@
-// AlterShareGroupOffsets, API key 91, versions 0, flexible from 0. Answered by: broker.
+// The schema of the AlterShareGroupOffsets request and response (API key 91).
 
 import { api, array, int16, int32, int64Saturating, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

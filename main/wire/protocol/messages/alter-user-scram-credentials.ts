@@ -1,4 +1,4 @@
-// AlterUserScramCredentials, API key 51, versions 0, flexible from 0. Answered by: broker, controller.
+// The schema of the AlterUserScramCredentials request and response (API key 51).
 
 import { api, array, bytes, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

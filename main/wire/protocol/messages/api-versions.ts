@@ -1,4 +1,4 @@
-// ApiVersions, API key 18, versions 0-4, flexible from 3. Answered by: broker, controller.
+// The schema of the ApiVersions request and response (API key 18).
 
 import { api, array, bool, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// AssignReplicasToDirs, API key 73, versions 0, flexible from 0. Answered by: controller.
+// The schema of the AssignReplicasToDirs request and response (API key 73).
 
 import { api, array, int16, int32, int64, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

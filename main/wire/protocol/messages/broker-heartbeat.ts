@@ -1,4 +1,4 @@
-// BrokerHeartbeat, API key 63, versions 0-2, flexible from 0. Answered by: controller.
+// The schema of the BrokerHeartbeat request and response (API key 63).
 
 import { api, array, bool, int16, int32, int64, type RequestOf, type ResponseOf } from '../schema.ts';
 

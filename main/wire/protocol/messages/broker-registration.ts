@@ -1,4 +1,4 @@
-// BrokerRegistration, API key 62, versions 0-4, flexible from 0. Answered by: controller.
+// The schema of the BrokerRegistration request and response (API key 62).
 
 import {
   api,

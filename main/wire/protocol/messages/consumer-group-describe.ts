@@ -1,4 +1,4 @@
-// ConsumerGroupDescribe, API key 69, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the ConsumerGroupDescribe request and response (API key 69).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// ConsumerGroupHeartbeat, API key 68, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the ConsumerGroupHeartbeat request and response (API key 68).
 
 import { api, array, int16, int32, string, struct, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

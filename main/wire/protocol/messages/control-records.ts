@@ -1,4 +1,5 @@
-// What stands in control batches. All are written at version 0. LeaderChangeMessage 1 is defined and never written.
+// The keys and values of control records. All are written at version 0, although LeaderChangeMessage also defines
+// version 1.
 
 import { array, int16, int32, int64, message, string, struct, uint16, uuid, type DecodedOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// ControllerRegistration, API key 70, versions 0, flexible from 0. Answered by: controller.
+// The schema of the ControllerRegistration request and response (API key 70).
 
 import { api, array, bool, int16, int32, string, uint16, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

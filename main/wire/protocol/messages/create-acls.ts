@@ -1,4 +1,4 @@
-// CreateAcls, API key 30, versions 1-3, flexible from 2. Answered by: broker, controller.
+// The schema of the CreateAcls request and response (API key 30).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

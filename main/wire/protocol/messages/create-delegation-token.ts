@@ -1,4 +1,4 @@
-// CreateDelegationToken, API key 38, versions 1-3, flexible from 2. Answered by: broker, controller.
+// The schema of the CreateDelegationToken request and response (API key 38).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// CreatePartitions, API key 37, versions 0-3, flexible from 2. Answered by: broker, controller.
+// The schema of the CreatePartitions request and response (API key 37).
 
 import { api, array, bool, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// CreateTopics, API key 19, versions 2-7, flexible from 5. Answered by: broker, controller.
+// The schema of the CreateTopics request and response (API key 19).
 
 import { api, array, bool, int16, int32, int8, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DeleteAcls, API key 31, versions 1-3, flexible from 2. Answered by: broker, controller.
+// The schema of the DeleteAcls request and response (API key 31).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DeleteGroups, API key 42, versions 0-2, flexible from 2. Answered by: broker.
+// The schema of the DeleteGroups request and response (API key 42).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DeleteRecords, API key 21, versions 0-2, flexible from 2. Answered by: broker.
+// The schema of the DeleteRecords request and response (API key 21).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// DeleteShareGroupOffsets, API key 92, versions 0, flexible from 0. Answered by: broker.
+// The schema of the DeleteShareGroupOffsets request and response (API key 92).
 
 import { api, array, int16, int32, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DeleteShareGroupState, API key 86, versions 0, flexible from 0. Answered by: broker.
+// The schema of the DeleteShareGroupState request and response (API key 86).
 
 import { api, array, int16, int32, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

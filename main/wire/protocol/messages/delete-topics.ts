@@ -1,4 +1,4 @@
-// DeleteTopics, API key 20, versions 1-6, flexible from 4. Answered by: broker, controller.
+// The schema of the DeleteTopics request and response (API key 20).
 
 import { api, array, int16, int32, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeAcls, API key 29, versions 1-3, flexible from 2. Answered by: broker, controller.
+// The schema of the DescribeAcls request and response (API key 29).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeClientQuotas, API key 48, versions 0-1, flexible from 1. Answered by: broker.
+// The schema of the DescribeClientQuotas request and response (API key 48).
 
 import { api, array, bool, float64, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeCluster, API key 60, versions 0-2, flexible from 0. Answered by: broker, controller.
+// The schema of the DescribeCluster request and response (API key 60).
 
 import { api, array, bool, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeConfigs, API key 32, versions 1-4, flexible from 4. Answered by: broker, controller.
+// The schema of the DescribeConfigs request and response (API key 32).
 
 import { api, array, bool, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeDelegationToken, API key 41, versions 1-3, flexible from 2. Answered by: broker, controller.
+// The schema of the DescribeDelegationToken request and response (API key 41).
 
 import { api, array, bytes, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

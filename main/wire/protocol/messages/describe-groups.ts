@@ -1,4 +1,4 @@
-// DescribeGroups, API key 15, versions 0-6, flexible from 5. Answered by: broker.
+// The schema of the DescribeGroups request and response (API key 15).
 
 import { api, array, bool, bytes, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

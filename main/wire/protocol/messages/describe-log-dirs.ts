@@ -1,4 +1,4 @@
-// DescribeLogDirs, API key 35, versions 1-5, flexible from 2. Answered by: broker.
+// The schema of the DescribeLogDirs request and response (API key 35).
 
 import {
   api,

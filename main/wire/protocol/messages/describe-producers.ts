@@ -1,4 +1,4 @@
-// DescribeProducers, API key 61, versions 0, flexible from 0. Answered by: broker.
+// The schema of the DescribeProducers request and response (API key 61).
 
 import {
   api,

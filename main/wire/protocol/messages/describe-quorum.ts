@@ -1,4 +1,4 @@
-// DescribeQuorum, API key 55, versions 0-2, flexible from 0. Answered by: broker, controller.
+// The schema of the DescribeQuorum request and response (API key 55).
 
 import { api, array, int16, int32, int64, string, uint16, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

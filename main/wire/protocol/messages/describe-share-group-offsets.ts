@@ -1,4 +1,4 @@
-// DescribeShareGroupOffsets, API key 90, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the DescribeShareGroupOffsets request and response (API key 90).
 
 import { api, array, int16, int32, int64, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

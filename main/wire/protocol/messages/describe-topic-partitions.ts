@@ -1,4 +1,4 @@
-// DescribeTopicPartitions, API key 75, versions 0, flexible from 0. Answered by: broker.
+// The schema of the DescribeTopicPartitions request and response (API key 75).
 
 import { api, array, bool, int16, int32, string, struct, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// DescribeTransactions, API key 65, versions 0, flexible from 0. Answered by: broker.
+// The schema of the DescribeTransactions request and response (API key 65).
 
 import { api, array, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

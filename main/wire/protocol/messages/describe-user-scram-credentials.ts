@@ -1,4 +1,4 @@
-// DescribeUserScramCredentials, API key 50, versions 0, flexible from 0. Answered by: broker, controller.
+// The schema of the DescribeUserScramCredentials request and response (API key 50).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// ElectLeaders, API key 43, versions 0-2, flexible from 2. Answered by: broker, controller.
+// The schema of the ElectLeaders request and response (API key 43).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

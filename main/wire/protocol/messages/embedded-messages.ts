@@ -1,4 +1,5 @@
-// Messages inside byte fields of others: consumer protocol subscription and assignment, the default principal.
+// Messages embedded in byte fields of other messages: the consumer protocol's subscription and assignment, and the
+// default principal.
 
 import { array, bool, bytes, int32, message, string, type DecodedOf } from '../schema.ts';
 

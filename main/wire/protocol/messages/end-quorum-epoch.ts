@@ -1,4 +1,4 @@
-// EndQuorumEpoch, API key 54, versions 0-1, flexible from 1. Answered by: controller.
+// The schema of the EndQuorumEpoch request and response (API key 54).
 
 import { api, array, int16, int32, string, uint16, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

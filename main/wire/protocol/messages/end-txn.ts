@@ -1,4 +1,4 @@
-// EndTxn, API key 26, versions 0-5, flexible from 3. Answered by: broker.
+// The schema of the EndTxn request and response (API key 26).
 
 import { api, bool, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// Envelope, API key 58, versions 0, flexible from 0. Answered by: controller.
+// The schema of the Envelope request and response (API key 58).
 
 import { api, bytes, int16, type RequestOf, type ResponseOf } from '../schema.ts';
 

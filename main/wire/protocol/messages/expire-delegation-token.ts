@@ -1,4 +1,4 @@
-// ExpireDelegationToken, API key 40, versions 1-2, flexible from 2. Answered by: broker, controller.
+// The schema of the ExpireDelegationToken request and response (API key 40).
 
 import { api, bytes, int16, int32, int64, int64Saturating, type RequestOf, type ResponseOf } from '../schema.ts';
 

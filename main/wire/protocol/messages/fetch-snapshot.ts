@@ -1,4 +1,4 @@
-// FetchSnapshot, API key 59, versions 0-1, flexible from 0. Answered by: controller.
+// The schema of the FetchSnapshot request and response (API key 59).
 
 import {
   api,

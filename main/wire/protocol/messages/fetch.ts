@@ -1,4 +1,4 @@
-// Fetch, API key 1, versions 4-18, flexible from 12. Answered by: broker, controller.
+// The schema of the Fetch request and response (API key 1).
 
 import {
   api,

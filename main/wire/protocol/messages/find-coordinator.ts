@@ -1,4 +1,4 @@
-// FindCoordinator, API key 10, versions 0-6, flexible from 3. Answered by: broker.
+// The schema of the FindCoordinator request and response (API key 10).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// GetTelemetrySubscriptions, API key 71, versions 0, flexible from 0. Answered by: broker.
+// The schema of the GetTelemetrySubscriptions request and response (API key 71).
 
 import { api, array, bool, int16, int32, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

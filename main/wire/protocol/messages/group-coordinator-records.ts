@@ -1,4 +1,4 @@
-// Keys and values of `__consumer_offsets`, by type number. Framing: coordinator-record-frame.ts.
+// The keys and values of `__consumer_offsets`, by type number. See coordinator-record-frame.ts for their framing.
 
 import {
   array,
@@ -361,7 +361,7 @@ export const consumerGroupRegularExpressionValue = record({
 });
 export type ConsumerGroupRegularExpressionValue = DecodedOf<typeof consumerGroupRegularExpressionValue>;
 
-/** One record of the log, told apart by its name; a null value is a tombstone (valueVersion −1). */
+/** A `__consumer_offsets` record, discriminated by name. A tombstone has a null value and valueVersion −1. */
 export type GroupCoordinatorRecord =
   | {
       readonly name: 'LegacyOffsetCommit';
@@ -496,7 +496,7 @@ export type GroupCoordinatorRecord =
       readonly value: StreamsGroupTopologyValue | null;
     };
 
-/** Key and value of each record type, in order of its number. */
+/** The key and value schemas of each record type, ordered by type number. */
 export const groupCoordinatorRecords = new CoordinatorRecordFamily<GroupCoordinatorRecord>([
   { name: 'LegacyOffsetCommit', key: legacyOffsetCommitKey, value: legacyOffsetCommitValue },
   { name: 'OffsetCommit', key: offsetCommitKey, value: offsetCommitValue },

@@ -1,4 +1,4 @@
-// Request and response headers. Which version goes with which API: headers.ts.
+// The schemas of request and response headers. ../headers.ts selects the header version for each API version.
 
 import { int16, int32, message, string, type DecodedOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// Heartbeat, API key 12, versions 0-4, flexible from 4. Answered by: broker.
+// The schema of the Heartbeat request and response (API key 12).
 
 import { api, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// IncrementalAlterConfigs, API key 44, versions 0-1, flexible from 1. Answered by: broker, controller.
+// The schema of the IncrementalAlterConfigs request and response (API key 44).
 
 import { api, array, bool, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// InitProducerId, API key 22, versions 0-6, flexible from 2. Answered by: broker. The newest is unstable: not served.
+// The schema of the InitProducerId request and response (API key 22). The latest version is unstable and is not served.
 
 import { api, bool, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

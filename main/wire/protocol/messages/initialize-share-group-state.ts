@@ -1,4 +1,4 @@
-// InitializeShareGroupState, API key 83, versions 0, flexible from 0. Answered by: broker.
+// The schema of the InitializeShareGroupState request and response (API key 83).
 
 import { api, array, int16, int32, int64, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// JoinGroup, API key 11, versions 0-9, flexible from 6. Answered by: broker.
+// The schema of the JoinGroup request and response (API key 11).
 
 import { api, array, bool, bytes, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

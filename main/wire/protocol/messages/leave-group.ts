@@ -1,4 +1,4 @@
-// LeaveGroup, API key 13, versions 0-5, flexible from 4. Answered by: broker.
+// The schema of the LeaveGroup request and response (API key 13).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

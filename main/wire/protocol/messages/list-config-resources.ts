@@ -1,4 +1,4 @@
-// ListConfigResources, API key 74, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the ListConfigResources request and response (API key 74).
 
 import { api, array, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

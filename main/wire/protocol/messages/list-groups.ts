@@ -1,4 +1,4 @@
-// ListGroups, API key 16, versions 0-5, flexible from 3. Answered by: broker.
+// The schema of the ListGroups request and response (API key 16).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

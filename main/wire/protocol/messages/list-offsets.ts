@@ -1,4 +1,4 @@
-// ListOffsets, API key 2, versions 1-11, flexible from 6. Answered by: broker.
+// The schema of the ListOffsets request and response (API key 2).
 
 import {
   api,

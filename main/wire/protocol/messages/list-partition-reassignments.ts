@@ -1,4 +1,4 @@
-// ListPartitionReassignments, API key 46, versions 0, flexible from 0. Answered by: broker, controller.
+// The schema of the ListPartitionReassignments request and response (API key 46).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// ListTransactions, API key 66, versions 0-2, flexible from 0. Answered by: broker.
+// The schema of the ListTransactions request and response (API key 66).
 
 import {
   api,

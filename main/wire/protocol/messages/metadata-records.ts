@@ -1,4 +1,4 @@
-// The records of the KRaft metadata log, by type number. Framing: metadata-record-frame.ts.
+// The records of the KRaft metadata log, by type number. See metadata-record-frame.ts for their framing.
 
 import {
   array,
@@ -392,7 +392,7 @@ export const clearElrRecord = record({
 });
 export type ClearElrRecord = DecodedOf<typeof clearElrRecord>;
 
-/** All record types of the metadata log, in order of their number. */
+/** All record types of the metadata log, ordered by type number. */
 export const metadataRecords = [
   registerBrokerRecord,
   unregisterBrokerRecord,
@@ -422,7 +422,7 @@ export const metadataRecords = [
   clearElrRecord,
 ] as const;
 
-/** One record of the metadata log, told apart by its name. */
+/** A record of the metadata log, discriminated by name. */
 export type MetadataRecord =
   | { readonly name: 'RegisterBrokerRecord'; readonly version: number; readonly value: RegisterBrokerRecord }
   | { readonly name: 'UnregisterBrokerRecord'; readonly version: number; readonly value: UnregisterBrokerRecord }

@@ -1,4 +1,4 @@
-// Metadata, API key 3, versions 0-13, flexible from 9. Answered by: broker.
+// The schema of the Metadata request and response (API key 3).
 
 import { api, array, bool, int16, int32, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// OffsetCommit, API key 8, versions 2-10, flexible from 8. Answered by: broker.
+// The schema of the OffsetCommit request and response (API key 8).
 
 import { api, array, int16, int32, int64Saturating, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

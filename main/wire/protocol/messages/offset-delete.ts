@@ -1,4 +1,4 @@
-// OffsetDelete, API key 47, versions 0, never flexible. Answered by: broker.
+// The schema of the OffsetDelete request and response (API key 47).
 
 import { api, array, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

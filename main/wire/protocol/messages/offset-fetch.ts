@@ -1,4 +1,4 @@
-// OffsetFetch, API key 9, versions 1-10, flexible from 6. Answered by: broker.
+// The schema of the OffsetFetch request and response (API key 9).
 
 import { api, array, bool, int16, int32, int64, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

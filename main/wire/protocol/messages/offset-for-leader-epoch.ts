@@ -1,4 +1,4 @@
-// OffsetForLeaderEpoch, API key 23, versions 2-4, flexible from 4. Answered by: broker.
+// The schema of the OffsetForLeaderEpoch request and response (API key 23).
 
 import { api, array, int16, int32, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

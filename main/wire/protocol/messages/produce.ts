@@ -1,4 +1,4 @@
-// Produce, API key 0, versions 3-13, flexible from 9. Answered by: broker.
+// The schema of the Produce request and response (API key 0).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// PushTelemetry, API key 72, versions 0, flexible from 0. Answered by: broker.
+// The schema of the PushTelemetry request and response (API key 72).
 
 import { api, bool, bytes, int16, int32, int8, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

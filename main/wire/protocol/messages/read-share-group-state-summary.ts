@@ -1,4 +1,4 @@
-// ReadShareGroupStateSummary, API key 87, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the ReadShareGroupStateSummary request and response (API key 87).
 
 import { api, array, int16, int32, int64, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// ReadShareGroupState, API key 84, versions 0, flexible from 0. Answered by: broker.
+// The schema of the ReadShareGroupState request and response (API key 84).
 
 import { api, array, int16, int32, int64, int8, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// RemoveRaftVoter, API key 81, versions 0, flexible from 0. Answered by: controller, broker.
+// The schema of the RemoveRaftVoter request and response (API key 81).
 
 import { api, int16, int32, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// RenewDelegationToken, API key 39, versions 1-2, flexible from 2. Answered by: broker, controller.
+// The schema of the RenewDelegationToken request and response (API key 39).
 
 import { api, bytes, int16, int32, int64, int64Saturating, type RequestOf, type ResponseOf } from '../schema.ts';
 

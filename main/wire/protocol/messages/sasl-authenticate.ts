@@ -1,4 +1,4 @@
-// SaslAuthenticate, API key 36, versions 0-2, flexible from 2. Answered by: broker, controller.
+// The schema of the SaslAuthenticate request and response (API key 36).
 
 import { api, bytes, int16, int64, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

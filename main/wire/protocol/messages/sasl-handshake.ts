@@ -1,4 +1,4 @@
-// SaslHandshake, API key 17, versions 0-1, never flexible. Answered by: broker, controller.
+// The schema of the SaslHandshake request and response (API key 17).
 
 import { api, array, int16, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

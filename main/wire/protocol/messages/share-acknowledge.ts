@@ -1,4 +1,4 @@
-// ShareAcknowledge, API key 79, versions 1-2, flexible from 0. Answered by: broker.
+// The schema of the ShareAcknowledge request and response (API key 79).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// Keys and values of `__share_group_state`. Framing: coordinator-record-frame.ts.
+// The keys and values of `__share_group_state`. See coordinator-record-frame.ts for their framing.
 
 import { array, int16, int32, int64, int8, record, string, uuid, type DecodedOf } from '../schema.ts';
 import { CoordinatorRecordFamily } from '../coordinator-record-frame.ts';
@@ -72,7 +72,7 @@ export const shareUpdateValue = record({
 });
 export type ShareUpdateValue = DecodedOf<typeof shareUpdateValue>;
 
-/** One record of the log, told apart by its name; a null value is a tombstone (valueVersion −1). */
+/** A `__share_group_state` record, discriminated by name. A tombstone has a null value and valueVersion −1. */
 export type ShareCoordinatorRecord =
   | {
       readonly name: 'ShareSnapshot';
@@ -87,7 +87,7 @@ export type ShareCoordinatorRecord =
       readonly value: ShareUpdateValue | null;
     };
 
-/** Key and value of each record type, in order of its number. */
+/** The key and value schemas of each record type, ordered by type number. */
 export const shareCoordinatorRecords = new CoordinatorRecordFamily<ShareCoordinatorRecord>([
   { name: 'ShareSnapshot', key: shareSnapshotKey, value: shareSnapshotValue },
   { name: 'ShareUpdate', key: shareUpdateKey, value: shareUpdateValue },

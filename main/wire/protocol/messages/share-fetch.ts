@@ -1,4 +1,4 @@
-// ShareFetch, API key 78, versions 1-2, flexible from 0. Answered by: broker.
+// The schema of the ShareFetch request and response (API key 78).
 
 import {
   api,

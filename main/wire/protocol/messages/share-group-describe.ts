@@ -1,4 +1,4 @@
-// ShareGroupDescribe, API key 77, versions 1, flexible from 0. Answered by: broker.
+// The schema of the ShareGroupDescribe request and response (API key 77).
 
 import { api, array, bool, int16, int32, string, struct, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// ShareGroupHeartbeat, API key 76, versions 1, flexible from 0. Answered by: broker.
+// The schema of the ShareGroupHeartbeat request and response (API key 76).
 
 import { api, array, int16, int32, string, struct, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

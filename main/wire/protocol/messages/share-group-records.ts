@@ -1,4 +1,4 @@
-// Keys and values of `__consumer_offsets` that belong to share groups. All types: group-coordinator-records.ts.
+// The share group keys and values of `__consumer_offsets`. group-coordinator-records.ts lists all record types.
 
 import { array, int32, int64, int64Exact, int8, record, string, uuid, type DecodedOf } from '../schema.ts';
 

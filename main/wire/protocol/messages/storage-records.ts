@@ -1,4 +1,4 @@
-// Messages in files: quorum-state, producer snapshots; and the remote log metadata records.
+// The schemas of the quorum-state file, producer snapshot files and remote log metadata records.
 
 import {
   array,

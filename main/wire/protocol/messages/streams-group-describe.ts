@@ -1,4 +1,4 @@
-// StreamsGroupDescribe, API key 89, versions 0, flexible from 0. Answered by: broker.
+// The schema of the StreamsGroupDescribe request and response (API key 89).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// StreamsGroupHeartbeat, API key 88, versions 0, flexible from 0. Answered by: broker.
+// The schema of the StreamsGroupHeartbeat request and response (API key 88).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// Keys and values of `__consumer_offsets` that belong to streams groups. All types: group-coordinator-records.ts.
+// The streams group keys and values of `__consumer_offsets`. group-coordinator-records.ts lists all record types.
 
 import {
   array,

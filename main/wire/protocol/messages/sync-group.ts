@@ -1,4 +1,4 @@
-// SyncGroup, API key 14, versions 0-5, flexible from 4. Answered by: broker.
+// The schema of the SyncGroup request and response (API key 14).
 
 import { api, array, bytes, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

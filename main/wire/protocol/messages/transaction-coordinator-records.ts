@@ -1,4 +1,4 @@
-// Key and value of `__transaction_state`. Framing: coordinator-record-frame.ts.
+// The key and value of `__transaction_state`. See coordinator-record-frame.ts for their framing.
 
 import { array, int16, int32, int64, int8, record, string, type DecodedOf } from '../schema.ts';
 import { CoordinatorRecordFamily } from '../coordinator-record-frame.ts';
@@ -42,7 +42,7 @@ export const transactionLogValue = record({
 });
 export type TransactionLogValue = DecodedOf<typeof transactionLogValue>;
 
-/** One record of the log, told apart by its name; a null value is a tombstone (valueVersion −1). */
+/** A `__transaction_state` record. A tombstone has a null value and valueVersion −1. */
 export type TransactionCoordinatorRecord = {
   readonly name: 'TransactionLog';
   readonly key: TransactionLogKey;
@@ -50,7 +50,7 @@ export type TransactionCoordinatorRecord = {
   readonly value: TransactionLogValue | null;
 };
 
-/** Key and value of each record type, in order of its number. */
+/** The key and value schemas of the only record type. */
 export const transactionCoordinatorRecords = new CoordinatorRecordFamily<TransactionCoordinatorRecord>([
   { name: 'TransactionLog', key: transactionLogKey, value: transactionLogValue },
 ]);

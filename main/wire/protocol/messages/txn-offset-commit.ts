@@ -1,4 +1,4 @@
-// TxnOffsetCommit, API key 28, versions 0-5, flexible from 3. Answered by: broker.
+// The schema of the TxnOffsetCommit request and response (API key 28).
 
 import {
   api,

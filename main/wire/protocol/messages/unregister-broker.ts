@@ -1,4 +1,4 @@
-// UnregisterBroker, API key 64, versions 0, flexible from 0. Answered by: broker, controller.
+// The schema of the UnregisterBroker request and response (API key 64).
 
 import { api, int16, int32, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

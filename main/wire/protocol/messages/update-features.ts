@@ -1,4 +1,4 @@
-// UpdateFeatures, API key 57, versions 0-2, flexible from 0. Answered by: broker, controller.
+// The schema of the UpdateFeatures request and response (API key 57).
 
 import { api, array, bool, int16, int32, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// UpdateRaftVoter, API key 82, versions 0, flexible from 0. Answered by: controller.
+// The schema of the UpdateRaftVoter request and response (API key 82).
 
 import { api, array, int16, int32, string, struct, uint16, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-// Vote, API key 52, versions 0-2, flexible from 0. Answered by: controller.
+// The schema of the Vote request and response (API key 52).
 
 import {
   api,

@@ -1,4 +1,4 @@
-// WriteShareGroupState, API key 85, versions 0-1, flexible from 0. Answered by: broker.
+// The schema of the WriteShareGroupState request and response (API key 85).
 
 import { api, array, int16, int32, int64, int8, string, uuid, type RequestOf, type ResponseOf } from '../schema.ts';
 

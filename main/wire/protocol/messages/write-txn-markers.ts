@@ -1,4 +1,4 @@
-// WriteTxnMarkers, API key 27, versions 1-2, flexible from 1. Answered by: broker.
+// The schema of the WriteTxnMarkers request and response (API key 27).
 
 import { api, array, bool, int16, int32, int64, int8, string, type RequestOf, type ResponseOf } from '../schema.ts';
 

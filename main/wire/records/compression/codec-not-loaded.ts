@@ -1,6 +1,6 @@
 import type { CompressionType } from '../compression-type.ts';
 
-/** Only zstd, on Node versions that lack it: to be tried again after `await prepareCompression(error.codec)`. */
+/** Thrown for zstd on Node versions without built-in support. Retry after `await prepareCompression(error.codec)`. */
 export class CodecNotLoaded extends Error {
   override readonly name = 'CodecNotLoaded';
   readonly codec: CompressionType;

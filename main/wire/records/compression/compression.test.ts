@@ -7,7 +7,7 @@ import { compress, decompress, isCompressionReady, prepareCompression } from './
 import { lz4Blocks, portableLz4Blocks } from './lz4-blocks.ts';
 import { xxhash32 } from './xxhash32.ts';
 
-// Several at once, as several connections would.
+// Prepare concurrently, as several connections would.
 beforeAll(() => Promise.all([prepareCompression(), prepareCompression(), prepareCompression('zstd')]));
 
 const types: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
@@ -32,7 +32,7 @@ function codeOf(run: () => unknown): number | null {
   }
 }
 
-test.each(types)('%s gives back what it took, at every size', (type) => {
+test.each(types)('%s round-trips text and random data at sizes around block boundaries', (type) => {
   for (const length of [0, 1, 60, 61, 1000, 32767, 32768, 32769, 65535, 65536, 65537, 300_000]) {
     const text = Buffer.from('a broker, a topic, a partition; '.repeat(length / 32 + 1)).subarray(0, length);
     for (const source of [text, noise(length)])
@@ -40,22 +40,22 @@ test.each(types)('%s gives back what it took, at every size', (type) => {
   }
 });
 
-test.each(packing)('%s output is bounded: a bomb is MESSAGE_TOO_LARGE', (type) => {
+test.each(packing)('%s fails with MESSAGE_TOO_LARGE when the output exceeds its limit', (type) => {
   const bomb = compress(type, Buffer.alloc(4 << 20));
   expect(codeOf(() => decompress(type, bomb, { outputBytesMax: 1 << 20 }))).toBe(ErrorCode.MESSAGE_TOO_LARGE);
   expect(decompress(type, bomb, { outputBytesMax: 4 << 20 }).length).toBe(4 << 20);
 });
 
-test.each(packing)('a %s stream that is cut anywhere is INVALID_RECORD', (type) => {
+test.each(packing)('a truncated %s stream fails with INVALID_RECORD', (type) => {
   const packed = compress(type, noise(700));
   for (let length = 1; length < packed.length; length++) {
-    // Between two snappy blocks a cut cannot be told from the end; this stream has one block.
+    // A snappy stream truncated at a block boundary looks complete. The only boundary here is after the header.
     if (type === 'snappy' && length === 16) continue;
     expect(codeOf(() => decompress(type, packed.subarray(0, length)))).toBe(ErrorCode.INVALID_RECORD);
   }
 });
 
-test('a snappy block that claims huge lengths is refused at once', () => {
+test('rejects snappy blocks that declare impossible lengths', () => {
   const hostile = [
     [0xff, 0xff, 0xff, 0xff, 0x0f],
     [0x0a, 0xfc, 0xff, 0xff, 0xff, 0xff],
@@ -69,11 +69,11 @@ test('a snappy block that claims huge lengths is refused at once', () => {
   }
 });
 
-test('snappy without the Java framing is one bare block', () => {
+test('reads snappy without the Java framing as a single raw block', () => {
   expect(decompress('snappy', Buffer.from([0x05, 0x00, 0x61, 0x0e, 0x01, 0x00])).toString()).toBe('aaaaa');
 });
 
-test('LZ4 frames with checksums and content size are read, wrong checksums refused', () => {
+test('reads LZ4 frames with checksums and a content size, and rejects wrong checksums', () => {
   const text = Buffer.from('lz4 frame');
   const header = Buffer.alloc(15);
   header.writeUInt32LE(0x184d2204, 0);
@@ -99,13 +99,13 @@ test('LZ4 frames with checksums and content size are read, wrong checksums refus
   expect(codeOf(() => decompress('lz4', badBlock))).toBe(ErrorCode.INVALID_RECORD);
 });
 
-test('the check values of xxHash come out', () => {
+test('xxhash32 matches the reference test vectors', () => {
   expect(xxhash32(Buffer.alloc(0))).toBe(0x02cc5d05);
   expect(xxhash32(Buffer.from('abc'))).toBe(0x32d153ff);
   expect(xxhash32(Buffer.from('Nobody inspects the spammish repetition'))).toBe(0xe2293b2f);
 });
 
-test('zstd reads several frames and passes over skippable ones', () => {
+test('zstd reads multiple frames and ignores skippable ones', () => {
   const skippable = Buffer.from([0x50, 0x2a, 0x4d, 0x18, 3, 0, 0, 0, 9, 9, 9]);
   const stream = Buffer.concat([
     compress('zstd', Buffer.from('one ')),
@@ -119,25 +119,25 @@ test('gzip reads several members', () => {
   expect(decompress('gzip', Buffer.concat([gzipSync('one '), gzipSync('two')])).toString()).toBe('one two');
 });
 
-test('levels of Kafka’s configuration are taken', () => {
+test('accepts the range of compression levels that Kafka allows', () => {
   const text = Buffer.from('level '.repeat(1000));
   for (const level of [-1, 1, 9]) expect(decompress('gzip', compress('gzip', text, level)).equals(text)).toBe(true);
   for (const level of [-131072, 1, 3, 22])
     expect(decompress('zstd', compress('zstd', text, level)).equals(text)).toBe(true);
 });
 
-test('after preparation every codec is ready', () => {
+test('reports every codec as ready after prepareCompression', () => {
   expect(types.every((type) => isCompressionReady(type))).toBe(true);
 });
 
-test('LZ4 blocks of native code and of WebAssembly are read by one another', () => {
+test("the native and WebAssembly LZ4 codecs read each other's blocks", () => {
   const [native, portable] = [lz4Blocks(), portableLz4Blocks()];
   const text = Buffer.from('a broker, a topic, a partition; '.repeat(2000));
   for (const plain of [Buffer.alloc(0), text.subarray(0, 1), text, noise(70_000)]) {
     expect(portable.uncompressSync(native.compressSync(plain)).equals(plain)).toBe(true);
     expect(native.uncompressSync(portable.compressSync(plain)).equals(plain)).toBe(true);
   }
-  // As frames are read: how large a block may be is known, not how large it is.
+  // When reading a frame, only the maximum block size is known, so the size prefix may be too large.
   const packed = native.compressSync(text);
   packed.writeUInt32LE(text.length + 100_000);
   expect(portable.uncompressSync(packed).equals(text)).toBe(true);
