@@ -4,10 +4,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse } from 'svelte/compiler';
+import { isSpreadLiteral, spreadLiteralMessage } from './lint-rules.mjs';
 import { root } from '../root.mjs';
 
 /** What is wrong with a part of the syntax tree; null: nothing. */
-function faultOf({ type, operator }) {
+function faultOf(node) {
+  const { type, operator } = node;
+  if (isSpreadLiteral(node)) return spreadLiteralMessage;
   if (type === 'TSAnyKeyword') return 'no `any`';
   if (type === 'TSNonNullExpression') return 'no `!` after a value that may be missing';
   if (type === 'BinaryExpression' && (operator === '==' || operator === '!='))

@@ -15,6 +15,7 @@ test.each([
     'let { value }: { value: string } = $props();\nconst isOne = value == "1";',
     '{#if value != null}one{/if}',
   ],
+  ['a spread object literal', 'const all = { ...{ a: 1 } };', '{show({ ...{ b: 2 } })}'],
 ])('%s is found in scripts and in markup', (_, code, markup) => {
   const lines = code.split('\n').length + 1;
   expect(lint(script(code) + markup).map(({ line }) => line)).toEqual([lines, lines + 2]);
