@@ -1,5 +1,5 @@
-// Which offsets the batches of a read cover, which of them belong to aborted transactions, and which of them a member
-// needs for the records it was given. Reads headers only.
+// Inspects the batch headers of a read: which offsets the batches cover, which batches belong to aborted transactions,
+// and which are needed to deliver a range of acquired records.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { batchesIn, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -16,7 +16,7 @@ export function boundsOf(records: readonly Buffer[]): BatchBounds[] {
   return bounds;
 }
 
-/** The batches, in the order of the log, whose transaction was aborted. */
+/** Returns the batches of aborted transactions, in log order. */
 export function abortedBatches(records: readonly Buffer[], aborted: readonly AbortedTransaction[]): BatchBounds[] {
   if (aborted.length === 0) return [];
   const waiting = [...aborted].sort((a, b) => a.firstOffset - b.firstOffset);
@@ -38,7 +38,7 @@ export function abortedBatches(records: readonly Buffer[], aborted: readonly Abo
   return found;
 }
 
-/** The batches that hold offsets from `first` to `last`. */
+/** Returns the batches that overlap the offsets from `first` to `last`. */
 export function batchesBetween(records: readonly Buffer[], first: number, last: number): Buffer[] {
   const needed: Buffer[] = [];
   for (const batch of eachBatch(records)) {

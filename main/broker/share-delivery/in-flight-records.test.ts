@@ -1,4 +1,4 @@
-// What members of a share group are given, and what becomes of it.
+// Tests how share group members acquire, acknowledge and release records.
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import { InFlightRecords, type AcknowledgeType, type Change } from './in-flight-records.ts';
@@ -14,7 +14,7 @@ beforeEach(() => {
   records.load(0, []);
 });
 
-/** Reads `count` batches of `size` records from where the next ones begin. */
+/** Acquires from `count` batches of `size` records each, starting at the next fetch offset. */
 function give(
   memberId: string,
   options: { count?: number; size?: number; recordsMax?: number; isStrict?: boolean } = {},
@@ -36,31 +36,31 @@ function say(memberId: string, firstOffset: number, lastOffset: number, ...types
   return { change, stored };
 }
 
-/** Says it, and the share coordinator has it. */
+/** Acknowledges the records and completes the change, as if the share coordinator had persisted it. */
 function settle(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]): void {
   const { change, stored } = say(memberId, firstOffset, lastOffset, ...types);
   expect(stored).toBeInstanceOf(Array);
   records.complete(change, true, 0, limits.deliveryCountLimit);
 }
 
-describe('giving', () => {
+describe('acquiring records', () => {
   it('two members get different records', () => {
     expect(give('a')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 1 }]);
     expect(give('b')).toEqual([{ firstOffset: 10, lastOffset: 19, deliveryCount: 1 }]);
   });
 
-  it('more records than asked for come only to make a batch whole', () => {
+  it('exceeds the requested record count only to complete a batch', () => {
     expect(give('a', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 0, lastOffset: 19, deliveryCount: 1 }]);
   });
 
-  it('a strict member never gets more than it asked for', () => {
+  it('never exceeds the requested record count in strict mode', () => {
     expect(give('a', { count: 3, recordsMax: 12, isStrict: true })).toEqual([
       { firstOffset: 0, lastOffset: 11, deliveryCount: 1 },
     ]);
     expect(records.nextFetchOffset).toBe(12);
   });
 
-  it('what came back is given out in whole batches again, unless the member is strict', () => {
+  it('redelivers released records in whole batches, except in strict mode', () => {
     give('a', { count: 3 });
     settle('a', 0, 29, 'release');
     expect(give('b', { count: 3, recordsMax: 4, isStrict: true })).toEqual([
@@ -69,7 +69,7 @@ describe('giving', () => {
     expect(give('c', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 4, lastOffset: 19, deliveryCount: 2 }]);
   });
 
-  it('what fails again and again comes in halves, then one by one', () => {
+  it('repeated failures halve the batch, and the last attempt delivers records one by one', () => {
     const sizes: number[] = [];
     for (;;) {
       const given = give('a', { size: 100, recordsMax: 500 });
@@ -83,7 +83,7 @@ describe('giving', () => {
     expect(sizes).toEqual([100, 100, 100, 50, ...alone, 50, ...alone]);
   });
 
-  it('stops when as many records are in flight as may be', () => {
+  it('stops at the limit of in-flight records', () => {
     give('a', { count: 20, recordsMax: 500 });
     expect(records.canAcquire(limits)).toBe(false);
     expect(give('b')).toEqual([]);
@@ -91,7 +91,7 @@ describe('giving', () => {
     expect(records.canAcquire(limits)).toBe(true);
   });
 
-  it('rows end at batches once they are long enough', () => {
+  it('splits acquired ranges at the first batch boundary after the requested batch size', () => {
     const batches = [0, 10, 20].map((firstOffset) => ({ firstOffset, lastOffset: firstOffset + 9 }));
     const wanted = {
       memberId: 'a',
@@ -108,7 +108,7 @@ describe('giving', () => {
     ]);
   });
 
-  it('records that were compacted away are passed over', () => {
+  it('skips offsets that were removed by compaction', () => {
     const batches = [{ firstOffset: 7, lastOffset: 9 }];
     const wanted = {
       memberId: 'a',
@@ -125,8 +125,8 @@ describe('giving', () => {
   });
 });
 
-describe('what members say', () => {
-  it('accepted records move the start on, but only without a gap', () => {
+describe('acknowledgements', () => {
+  it('the start offset advances only over a contiguous range of finished records', () => {
     give('a', { count: 3 });
     settle('a', 10, 19, 'accept');
     expect(records.startOffset).toBe(0);
@@ -136,14 +136,14 @@ describe('what members say', () => {
     expect(records.deliveryCompleteCount).toBe(0);
   });
 
-  it('a released record is given again, with one more delivery', () => {
+  it('a released record is redelivered with a higher delivery count', () => {
     give('a');
     settle('a', 3, 3, 'release');
     expect(records.nextFetchOffset).toBe(3);
     expect(give('b')).toEqual([{ firstOffset: 3, lastOffset: 3, deliveryCount: 2 }]);
   });
 
-  it('offsets of one batch may fare differently', () => {
+  it('offsets in one batch can have different acknowledge types', () => {
     give('a', { size: 4 });
     settle('a', 0, 3, 'accept', 'release', 'gap', 'reject');
     expect(records.startOffset).toBe(1);
@@ -151,7 +151,7 @@ describe('what members say', () => {
     expect(give('b', { size: 4 })).toEqual([{ firstOffset: 1, lastOffset: 1, deliveryCount: 2 }]);
   });
 
-  it('whoever holds a record not speaks of it in vain', () => {
+  it('rejects an acknowledgement of records that the member has not acquired', () => {
     give('a');
     expect(say('b', 0, 9, 'accept').stored).toBe('not-owner');
     settle('a', 0, 4, 'accept');
@@ -161,7 +161,7 @@ describe('what members say', () => {
     expect(say('a', 5, 9, 'accept').stored).toBe('not-acquired');
   });
 
-  it('nothing changes when one of several batches is refused', () => {
+  it('changes nothing if one of several acknowledgement batches is rejected', () => {
     give('a');
     const batches = [
       { firstOffset: 0, lastOffset: 4, types: ['accept'] },
@@ -171,7 +171,7 @@ describe('what members say', () => {
     settle('a', 0, 9, 'accept');
   });
 
-  it('until it is stored nobody else may touch it, and it is as before when it can not be', () => {
+  it('blocks other changes until it is persisted, and rolls back if the write fails', () => {
     give('a');
     const { change } = say('a', 0, 9, 'accept');
     expect(say('a', 0, 9, 'accept').stored).toBe('in-change');
@@ -181,14 +181,14 @@ describe('what members say', () => {
     expect(records.startOffset).toBe(10);
   });
 
-  it('what could not be stored is free when the hold ended meanwhile', () => {
+  it('a rolled-back record becomes available if its lock expired in the meantime', () => {
     give('a');
     const { change } = say('a', 0, 9, 'accept');
     records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);
     expect(give('b')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 2 }]);
   });
 
-  it('a record that failed as often as it may is given up', () => {
+  it('archives a record that reaches the delivery count limit', () => {
     for (let delivery = 1; delivery <= limits.deliveryCountLimit; delivery++) {
       expect(give('a', { size: 1 })).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: delivery }]);
       settle('a', 0, 0, 'release');
@@ -196,7 +196,7 @@ describe('what members say', () => {
     expect(records.startOffset).toBe(1);
   });
 
-  it('records that failed often come in ever smaller numbers, and alone before the last time', () => {
+  it('redelivers failing records in smaller groups, and singly on the last attempt', () => {
     give('a', { size: 16 });
     const numbers: number[] = [];
     for (let delivery = 2; delivery <= limits.deliveryCountLimit; delivery++) {
@@ -208,8 +208,8 @@ describe('what members say', () => {
   });
 });
 
-describe('holds', () => {
-  it('records whose hold has ended are free', () => {
+describe('acquisition locks', () => {
+  it('records become available when their lock expires', () => {
     give('a');
     expect(records.nextUnlockMs).toBe(lockedUntilMs);
     expect(records.expire(lockedUntilMs - 1, 5)).toEqual([]);
@@ -220,7 +220,7 @@ describe('holds', () => {
     expect(records.nextFetchOffset).toBe(0);
   });
 
-  it('a renewed hold lasts longer', () => {
+  it('renewing extends the lock', () => {
     give('a');
     settle('a', 0, 4, 'renew');
     expect(records.expire(lockedUntilMs, 5)).toEqual([
@@ -229,7 +229,7 @@ describe('holds', () => {
     expect(records.nextUnlockMs).toBe(terms.renewedUntilMs);
   });
 
-  it('a member that goes leaves its records to the others', () => {
+  it('releasing a member’s records makes them available to other members', () => {
     give('a');
     give('b');
     const change: Change = { id: Symbol('gone') };
@@ -240,8 +240,8 @@ describe('holds', () => {
   });
 });
 
-describe('at another leader', () => {
-  it('goes on from what was stored; gaps were never given to anyone', () => {
+describe('loading state and log retention', () => {
+  it('resumes from persisted state and treats gaps as never delivered', () => {
     records.load(5, [
       { firstOffset: 5, lastOffset: 7, deliveryState: 2, deliveryCount: 1 },
       { firstOffset: 10, lastOffset: 12, deliveryState: 0, deliveryCount: 2 },
@@ -268,7 +268,7 @@ describe('at another leader', () => {
     ]);
   });
 
-  it('what retention took is not given to anyone', () => {
+  it('never delivers records below the log start offset', () => {
     give('a', { count: 2 });
     settle('a', 0, 19, 'release');
     records.startAt(15);

@@ -1,5 +1,5 @@
-// Computes the target assignment of a consumer group by the assignor that most members ask for, and the records of
-// what changes.
+// Computes a consumer group's target assignment with the assignor that most members prefer, and builds the records for
+// the changes.
 
 import { InvalidSettingsError } from '../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -16,7 +16,7 @@ const assignors: ReadonlyMap<string, Assignor> = new Map([
   ['uniform', assignUniform],
   ['range', assignRange],
 ]);
-/** Kafka takes its own by the names of their classes, too. */
+/** Kafka also accepts the class names of its built-in assignors. */
 const assignorClasses: ReadonlyMap<string, string> = new Map([
   ['org.apache.kafka.coordinator.group.assignor.UniformAssignor', 'uniform'],
   ['org.apache.kafka.coordinator.group.assignor.RangeAssignor', 'range'],
@@ -24,7 +24,7 @@ const assignorClasses: ReadonlyMap<string, string> = new Map([
 
 export type TargetInput = {
   readonly group: ConsumerGroup;
-  /** As they will be, the change of this request included. */
+  /** The members, including the change made by the current request. */
   readonly members: readonly ConsumerGroupMember[];
   readonly isHomogeneous: boolean;
   readonly epoch: number;
@@ -38,7 +38,10 @@ export type NewTarget = {
   readonly targets: ReadonlyMap<string, TopicPartitions>;
 };
 
-/** Names that a member may ask for, of `group.consumer.assignors`. Throws InvalidSettingsError for a class of Java's. */
+/**
+ * Resolves `group.consumer.assignors` to the assignor names that members may request. Throws InvalidSettingsError for a
+ * custom Java class.
+ */
 export function knownAssignors(configured: readonly string[]): string[] {
   const names = configured.map((entry) => assignorClasses.get(entry) ?? entry);
   const unknown = names.find((name) => !assignors.has(name));
@@ -50,7 +53,7 @@ export function knownAssignors(configured: readonly string[]): string[] {
   return names;
 }
 
-/** The one that most members ask for. */
+/** Returns the assignor that most members request, or `fallback` if none requests one. */
 export function preferredAssignor(members: Iterable<ConsumerGroupMember>, fallback: string): string {
   const votes = new Map<string, number>();
   for (const { serverAssignor } of members) {

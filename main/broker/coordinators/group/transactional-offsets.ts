@@ -1,5 +1,5 @@
-// TxnOffsetCommit: offsets that count once their producer's transaction is committed (KIP-98, 447). Their records
-// stand in transactional batches; replay keeps them aside until the marker comes.
+// Handles TxnOffsetCommit (KIP-98, KIP-447). The offsets are written in a transactional batch, and stay pending until
+// the transaction's commit marker is replayed.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -16,7 +16,7 @@ import type { CommitTopics } from './group-offsets.ts';
 import { type GroupDecision, offsetCommitRecord } from './group-records.ts';
 import type { Group } from './group-registry.ts';
 
-/** The OffsetCommit version whose errors are the newest. */
+/** Validate as OffsetCommit version 9, which consumer and streams groups require. */
 const newestErrors = 9;
 
 export class TransactionalOffsets {
@@ -59,11 +59,11 @@ export class TransactionalOffsets {
 function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: CommitTopics): void {
   const { memberId, groupInstanceId, generationId } = request;
   if (group === null) {
-    // Without a generation it is a group of offsets only, which replay makes.
+    // A commit without a generation is allowed: replaying its records creates a simple group.
     if (generationId >= 0) throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
     return;
   }
-  // Producers before version 3 say nothing of a membership.
+  // Requests before version 3 carry no group membership.
   const saysNothing = generationId < 0 && memberId === '' && groupInstanceId === null;
   if (group instanceof ClassicGroup) {
     if (group.state === 'Dead') throw new CoordinatorError(ErrorCode.COORDINATOR_NOT_AVAILABLE);
@@ -77,7 +77,7 @@ function validate(group: Group | null, request: TxnOffsetCommitRequest, topics: 
     group.validateOffsetCommit(memberId, generationId, newestErrors, topics);
   } catch (error) {
     if (!(error instanceof CoordinatorError) || error.code !== ErrorCode.STALE_MEMBER_EPOCH) throw error;
-    // The API knows no member epochs.
+    // TxnOffsetCommit does not define STALE_MEMBER_EPOCH.
     throw new CoordinatorError(ErrorCode.ILLEGAL_GENERATION);
   }
 }

@@ -1,5 +1,5 @@
-// XXH3, 64 bits, seed 0: the hash by which Kafka notices that the topics of a group have changed. Written to the log,
-// so that it has to be this one. Slow (bigint) and seldom needed.
+// 64-bit XXH3 with seed 0, the hash that Kafka uses to detect changes to a group's topics. The value is stored in the
+// log, so the algorithm must match. This bigint implementation is slow, but it is rarely called.
 
 const mask = (1n << 64n) - 1n;
 const prime32 = [0x9e3779b1n, 0x85ebca77n, 0xc2b2ae3dn] as const;
@@ -23,7 +23,7 @@ const secret = Buffer.from(
 
 const stripeBytes = 64;
 const stripesPerBlock = 16;
-/** Where in the secret the last stripe begins to read, and where the final merge does. */
+/** Offsets into the secret for the last stripe and for the final merge. */
 const lastStripeSecret = 192 - 64 - 7;
 const mergeSecret = 11;
 
@@ -43,7 +43,7 @@ function times(a: bigint, b: bigint): bigint {
   return (a * b) & mask;
 }
 
-/** The product in 128 bits, its halves folded into one. */
+/** Multiplies to 128 bits and XORs the two halves. */
 function fold(a: bigint, b: bigint): bigint {
   const product = a * b;
   return (product & mask) ^ (product >> 64n);

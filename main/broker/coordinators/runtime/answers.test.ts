@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Settle } from './coordinator-partition.ts';
 import { answered, replied } from './answers.ts';
 
-test('what is settled at once is no promise, and what is settled later is one', async () => {
+test('returns a plain value when settled synchronously, and a promise otherwise', async () => {
   const failed = (errorCode: number) => `error ${errorCode}`;
   expect(answered<string>((settle) => settle(ErrorCode.NONE, 'done'), failed)).toBe('done');
   expect(answered<string>((settle) => settle(ErrorCode.NOT_COORDINATOR, null), failed)).toBe('error 16');
@@ -14,7 +14,7 @@ test('what is settled at once is no promise, and what is settled later is one', 
   expect(await later).toBe('done');
 });
 
-test('the first reply counts', () => {
+test('uses only the first reply', () => {
   const answer = replied<number>((reply) => {
     reply(1);
     reply(2);

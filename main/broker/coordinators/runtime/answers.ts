@@ -1,11 +1,12 @@
-// Answers of a coordinator. One that is there at once costs no promise.
+// Adapters from the coordinator's callbacks to return values. A synchronous result is returned directly, which avoids
+// allocating a promise.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Settle } from './coordinator-partition.ts';
 
 export type Answer<T> = T | Promise<T>;
 
-/** Runs `start`, which settles now or later. */
+/** Runs `start` and returns the response that it settles with, or `failed(errorCode)` on an error. */
 export function answered<Response>(
   start: (settle: Settle<Response>) => void,
   failed: (errorCode: number) => Response,
@@ -18,7 +19,7 @@ export function answered<Response>(
   );
 }
 
-/** The first reply counts. */
+/** Runs `start` and returns its first reply: directly if it is synchronous, otherwise as a promise. */
 export function replied<Response>(start: (reply: (response: Response) => void) => void): Answer<Response> {
   const early: Response[] = [];
   let resolve: (response: Response) => void = (response) => void early.push(response);

@@ -1,12 +1,12 @@
-// Who waits for the high watermark of one coordinator partition. Offsets and deadlines both rise in the order of
-// arrival, so that commits, timeouts and failures all release from the front. As long as what requests under way
-// can ask, and no entry outlives the write timeout.
+// The operations that are waiting for the high watermark of one coordinator partition. Offsets and deadlines both
+// increase in arrival order, so commits, timeouts and failures all release entries from the front. The queue is bounded
+// by the number of in-flight requests, and no entry outlives the write timeout.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 
 export type CommitWait = {
-  /** Released when the high watermark is here or beyond. */
+  /** The entry is released when the high watermark reaches this offset. */
   readonly requiredOffset: number;
   readonly deadlineMs: number;
   readonly settle: (errorCode: number) => void;

@@ -1,4 +1,5 @@
-// An operation that a coordinator refuses, with the protocol's error code, and how errors of the log become answers.
+// The error that rejects a coordinator operation with a Kafka error code, and the mapping of log errors to response
+// errors.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 
@@ -12,7 +13,7 @@ export class CoordinatorError extends Error {
   }
 }
 
-/** What a client is told about an error of the log below: it knows coordinators, not partitions and replicas. */
+/** Maps a log or replication error to the coordinator error that clients expect from these APIs. */
 export function responseErrorCode(code: number): number {
   switch (code) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:

@@ -1,7 +1,10 @@
-// One replicated state machine: the coordinator side of one internal partition, for the time in which this broker
-// leads it. initial → loading → active → closed; loading or active → failed → loading (with a later epoch).
-// An operation's records are replayed at once, written together with those of its neighbours, and answered when the
-// high watermark has passed them.
+// The replicated state machine of one internal topic partition, for as long as this broker leads it.
+//
+// An operation's records are replayed immediately and written in one batch with those of concurrent operations. Its
+// response is sent once the high watermark has passed them.
+//
+// The lifecycle is initial → loading → active → closed. A partition that fails to load stays `failed` until an election
+// in a later epoch replaces it.
 
 import { toOffset, type LeaderEpoch, type PartitionId } from '../../../core/ids.ts';
 import { assert, present } from '../../../core/assert.ts';
@@ -34,23 +37,23 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly family: CoordinatorRecordFamily<R>;
   readonly createMachine: MachineFactory<R, M>;
   readonly compression: CompressionType;
-  /** Largest batch that the topic takes (`max.message.bytes`). */
+  /** The maximum batch size that the topic accepts (`max.message.bytes`). */
   readonly batchBytesMax: number;
-  /** Bytes read at once while loading. */
+  /** Bytes per read while loading. */
   readonly loadBytes: number;
   /** How long an operation waits for its commit (`offsets.commit.timeout.ms`). */
   readonly writeTimeoutMs: number;
-  /** The log could not be read or replayed: the partition stays without a coordinator until the next election. */
+  /** Called if the log cannot be read or replayed. The partition has no coordinator until the next election. */
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
 export type Settle<Response> = (errorCode: number, response: Response | null) => void;
 
-/** The client's transaction that records belong to. */
+/** Identifies the client transaction that records are written in. */
 export type TransactionTerms = {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** Null: the log knows that the transaction is open. */
+  /** Null if the log already has the transaction open. */
   readonly verificationGuard: VerificationGuard | null;
 };
 
@@ -75,7 +78,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   state: 'initial' | 'loading' | 'active' | 'failed' | 'closed' = 'initial';
   leaderEpoch: LeaderEpoch;
   readonly #options: CoordinatorPartitionOptions<R, M>;
-  /** The log holds what this state does not know of: it is to be read anew. */
+  /**
+   * Called when another writer has appended to the log. The state is then stale, and the partition must be reloaded.
+   */
   readonly #onForeignRecords: () => void;
   readonly #timers: KeyedTimers;
   readonly #commits: CommitQueue;
@@ -84,11 +89,12 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   #machine: M | null = null;
   #stopWatching: () => void = () => {};
   #highWatermark = 0;
-  /** Offset of the next record, the open batch included. */
+  /** Offset of the next record, counting the records in the open batch. */
   #nextOffset = 0;
   /**
-   * Reads wait until the high watermark is here: where the log ended at load. A new leader's high watermark trails
-   * the old one's, so that below this offset there may be commits which clients know to be acknowledged.
+   * The log end offset at load time. Reads wait until the high watermark reaches it. A new leader's high watermark can
+   * lag behind the old leader's, so records below this offset may already have been acknowledged to clients, and a read
+   * that ignored them would go back in time.
    */
   #readableFrom = 0;
   #batch: OpenBatch | null = null;
@@ -109,7 +115,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#reads = new CommitQueue(options.clock);
   }
 
-  /** The state, while it is active. */
+  /** The state machine, or null unless the partition is active. */
   get machine(): M | null {
     return this.state === 'active' ? this.#machine : null;
   }
@@ -137,7 +143,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       isWanted: () => this.state === 'loading',
       onLoaded: ({ endOffset, recordCount }) => {
         this.#activate(machine, endOffset);
-        // Most partitions are empty: nothing came with them that anyone would look for.
+        // Most partitions are empty, and journaling their load would only add noise.
         if (recordCount === 0) return;
         const tookMs = clock.monotonicMs() - startedMs;
         this.#options.journal.record({
@@ -157,7 +163,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { host, topic } = this.#options;
     this.#nextOffset = endOffset;
     this.#readableFrom = endOffset;
-    // All that was read is the state to begin with; whether it may be shown is what #readableFrom guards.
+    // Treat everything loaded as committed. #readableFrom keeps clients from reading it before it really is.
     machine.commitUpTo(endOffset);
     this.#stopWatching = host.onHighWatermark(topic, this.partition, (offset) => this.#raiseHighWatermark(offset));
     const { highWatermark } = host.read(topic, this.partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
@@ -171,11 +177,11 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#machine = null;
     this.state = 'failed';
     this.#timers.cancelAll();
-    // A lost leadership is followed by an unload; anything else is news.
+    // A ReplicationError means that leadership was lost, and an unload follows. Report any other error.
     if (!(error instanceof ReplicationError)) this.#options.onLoadFailed?.(this.partition, error);
   }
 
-  /** This broker no longer leads. Everyone who waits is sent to find the new coordinator. */
+  /** Called when this broker no longer leads the partition. All pending operations fail with NOT_COORDINATOR. */
   close(): void {
     if (this.state === 'closed') return;
     const wasActive = this.state === 'active';
@@ -189,7 +195,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#machine = null;
   }
 
-  /** Runs `operation` on the newest state; `settle` is called once, perhaps before this returns. */
+  /** Runs `operation` on the latest state. `settle` is called exactly once, possibly before this method returns. */
   write<Response>(operation: (machine: M) => Decision<R, Response>, settle: Settle<Response>): void {
     const machine = this.#machine;
     if (this.state !== 'active' || machine === null) {
@@ -211,21 +217,25 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       settle(errorCode, errorCode === ErrorCode.NONE ? response : null);
     };
     if (records.length > 0) this.#stage(machine, decision, done);
-    // What was decided may rest on what is not committed yet: the answer waits for that.
+    // Even a decision without records may depend on uncommitted state, so its response waits for that state to be
+    // committed.
     else if (this.#batch !== null) this.#batch.waits.push(done);
     else if (this.#nextOffset > this.#highWatermark) this.#await(done);
     else done(ErrorCode.NONE);
   }
 
-  /** For what nobody will ask for again: while the partition is being loaded it waits, and comes before everything else. */
+  /**
+   * Runs an operation that no client would retry. During loading it is queued, and then runs before any other
+   * operation.
+   */
   writeOnceLoaded(operation: (machine: M) => Decision<R, null>): void {
     if (this.state === 'initial' || this.state === 'loading') this.#onceLoaded.push(operation);
     else this.write(operation, () => {});
   }
 
   /**
-   * Like `write`, with the records in a transactional batch of their own. The log may refuse that for the producer's
-   * sake, so they are replayed after they are written: nothing has to be taken back.
+   * Like `write`, but puts the records in their own transactional batch. The log may reject the batch, for example if
+   * the producer is fenced, so the records are replayed only after the append and never need a rollback.
    */
   writeInTransaction<Response>(
     terms: TransactionTerms,
@@ -254,7 +264,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     }
   }
 
-  /** Writes the marker that ends a producer's transaction here, and applies it. */
+  /** Appends the marker that ends a producer's transaction in this partition, and applies it. */
   endTransaction(marker: EndTransaction, settle: (errorCode: number) => void): void {
     this.#flush();
     const machine = this.machine;
@@ -262,7 +272,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { transactionVersion, ...rest } = marker;
     const timestampMs = this.#options.clock.wallMs();
     try {
-      // Offset and epoch are stamped by the log.
+      // The log assigns the offset and leader epoch.
       const batch = buildEndTransactionMarker({ ...rest, baseOffset: 0, partitionLeaderEpoch: -1, timestampMs });
       machine.replayEndTransactionMarker(marker.producerId, marker.type, this.#append(batch, { transactionVersion }));
     } catch (error) {
@@ -271,7 +281,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     this.#settleWhenCommitted(machine, settle);
   }
 
-  /** Appends at once, after all that was staged; throws what the log throws. */
+  /** Appends immediately; the caller must flush the open batch first. Errors from the log are rethrown. */
   #append(records: Buffer, terms: TransactionalTerms): number {
     const { host, topic } = this.#options;
     const { firstOffset, lastOffset, committed } = host.append(topic, this.partition, records, this.leaderEpoch, terms);
@@ -285,13 +295,13 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   #settleWhenCommitted(machine: M, settle: (errorCode: number) => void): void {
-    // The append itself may have raised the high watermark, before the records were replayed.
+    // The append may already have advanced the high watermark, before the records were replayed.
     machine.commitUpTo(this.#highWatermark);
     this.#await(settle);
     this.#commits.release(this.#highWatermark);
   }
 
-  /** Looks at the committed state; waits only right after a load. */
+  /** Runs a read-only operation. It waits only after a load, until the high watermark reaches `#readableFrom`. */
   read<Response>(look: (machine: M) => Response, settle: Settle<Response>): void {
     const now = (errorCode: number): void => {
       const machine = this.#machine;
@@ -325,7 +335,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     const { batchBytesMax } = this.#options;
     const room = batchBytesMax - (this.#batch?.builder.sizeInBytes ?? new BatchBuilder().sizeInBytes);
     if (bytes > room && this.#batch !== null) {
-      // What this decision rests on must stand before it: when that can't be written, neither can this.
+      // This decision may depend on the records in the open batch. Flush them first, and fail if they cannot be
+      // written.
       const { waits } = this.#batch;
       let failure: number = ErrorCode.NONE;
       waits.push((errorCode) => void (failure = errorCode));
@@ -361,7 +372,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   #encode(record: R, timestamp: number): NewRecord {
-    // A record with all its fields is one that may lack some.
+    // The cast is safe: the writable record type only makes some fields optional.
     const { key, value }: KeyAndValue = this.#options.family.encode(record as unknown as WritableCoordinatorRecord<R>);
     return { key, value, timestamp };
   }
@@ -372,7 +383,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
       builder: new BatchBuilder({ compression }),
       firstOffset: this.#nextOffset,
       waits: [],
-      // Everything that arrives within the same event shares one write and one round of replication.
+      // All operations in the same event-loop iteration share one append and one round of replication.
       flush: clock.soon(() => this.#flush()),
     };
     return this.#batch;
@@ -386,7 +397,8 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     try {
       const appended = host.append(topic, this.partition, batch.builder.build(), this.leaderEpoch);
       appended.committed.catch((error: unknown) => this.#commitFailed(error));
-      // As Kafka does. A client may write to internal topics if it calls itself `__admin_client`.
+      // Another writer appended to the partition, so reload it as Kafka does. A client with the id `__admin_client` may
+      // write to internal topics.
       if (appended.firstOffset !== batch.firstOffset) return this.#onForeignRecords();
       this.#batch = null;
     } catch (error) {
@@ -411,10 +423,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
     for (const wait of batch.waits) wait(errorCode);
   }
 
-  /** The leadership went away under an append: there will be no commit, and soon an unload. */
+  /** Handles an append that will never be committed, normally because leadership was lost, by closing the partition. */
   #commitFailed(error: unknown): void {
     if (!(error instanceof ReplicationError)) throw error;
-    // Committed all the same, with too few replicas left: as in Kafka no reason to take anything back.
+    // The records were committed, although with too few replicas. As in Kafka, nothing is rolled back.
     if (error.code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) return;
     this.close();
   }

@@ -1,5 +1,5 @@
-// All partitions of one internal topic that this broker leads, each with its replicated state machine. Elections and
-// resignations come from the metadata publisher; operations name the partition they belong to.
+// Manages the replicated state machines of all partitions of one internal topic that this broker leads. The metadata
+// publisher reports elections and resignations, and each operation names its partition.
 
 import { toPartitionId, type LeaderEpoch } from '../../../core/ids.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -22,7 +22,10 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     this.#options = options;
   }
 
-  /** This broker leads the partition since `leaderEpoch`: loads it, unless it only stays leader in a later epoch. */
+  /**
+   * Called when this broker becomes the leader. Loads the partition, unless the broker was already its leader and only
+   * the epoch changed.
+   */
   onElection(partition: number, leaderEpoch: LeaderEpoch): void {
     if (this.#isClosed) return;
     const known = this.#partitions.get(partition);
@@ -46,7 +49,9 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     fresh.load();
   }
 
-  /** Another broker leads since `leaderEpoch`; null: the partition is gone from here. */
+  /**
+   * Called when another broker becomes the leader. `leaderEpoch` is null if the partition was removed from this broker.
+   */
   onResignation(partition: number, leaderEpoch: LeaderEpoch | null): void {
     const known = this.#partitions.get(partition);
     if (known === undefined || (leaderEpoch !== null && leaderEpoch < known.leaderEpoch)) return;
@@ -60,7 +65,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     else known.write(operation, settle);
   }
 
-  /** At all partitions, those too that are being loaded. */
+  /** Runs the operation on every partition. Partitions that are loading run it once they are loaded. */
   writeEverywhere(operation: (machine: M) => Decision<R, null>): void {
     for (const partition of [...this.#partitions.values()]) partition.writeOnceLoaded(operation);
   }
@@ -71,7 +76,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     else known.read(look, settle);
   }
 
-  /** A batch of its own inside a client's transaction; see CoordinatorPartition. */
+  /** Writes the records in their own batch within a client's transaction. See CoordinatorPartition. */
   writeInTransaction<Response>(
     partition: number,
     terms: TransactionTerms,
@@ -90,12 +95,12 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     else known.endTransaction(marker, settle);
   }
 
-  /** The newest state of an active partition, for a look that decides nothing. */
+  /** Returns the latest state of an active partition, for read-only inspection. It may include uncommitted changes. */
   machine(partition: number): M | null {
     return this.#partitions.get(partition)?.machine ?? null;
   }
 
-  /** Epoch since which this broker leads the partition; null when it doesn't. */
+  /** Returns the leader epoch of the partition, or null if this broker does not lead it. */
   leaderEpoch(partition: number): LeaderEpoch | null {
     return this.#partitions.get(partition)?.leaderEpoch ?? null;
   }
@@ -110,7 +115,7 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     return false;
   }
 
-  /** The states of all active partitions. */
+  /** Iterates over the state machines of all active partitions. */
   *machines(): Generator<M> {
     for (const { machine } of this.#partitions.values()) if (machine !== null) yield machine;
   }

@@ -1,5 +1,5 @@
-// One deadline per key, cheap to postpone: a heartbeat only stores the later deadline, and the timer is set again when
-// it fires too early.
+// Timers with one deadline per key. Postponing is cheap: it only stores the later deadline, and the underlying timer is
+// re-armed when it fires early.
 
 import type { Clock, Timer } from '../../../runtime/runtime.ts';
 
@@ -21,7 +21,7 @@ export class KeyedTimers {
     return this.#entries.has(key);
   }
 
-  /** Replaces what was set under this key. */
+  /** Replaces any timer with the same key. */
   schedule(key: string, delayMs: number, action: () => void): void {
     const deadlineMs = this.#clock.monotonicMs() + Math.max(0, delayMs);
     const known = this.#entries.get(key);

@@ -1,5 +1,5 @@
-// Reads a whole coordinator partition into a state machine, a chunk per event, so that a big partition doesn't hold
-// up the broker. Bytes that don't hold together fail the load: a coordinator that guesses would lose commits.
+// Replays a whole coordinator partition into a state machine, one chunk per event-loop iteration, so that a large
+// partition does not block the broker. Corrupted data fails the load, because skipping it could lose commits.
 
 import { toOffset, type Offset, type PartitionId } from '../../../core/ids.ts';
 import type {
@@ -22,9 +22,9 @@ export type LoaderOptions<R extends CoordinatorRecordShape> = {
   readonly partition: PartitionId;
   readonly family: CoordinatorRecordFamily<R>;
   readonly machine: StateMachine<R>;
-  /** Bytes read at once (`offsets.load.buffer.size`). */
+  /** Bytes per read (`offsets.load.buffer.size`). */
   readonly loadBytes: number;
-  /** False once the partition moved on: nothing is read or called any more. */
+  /** Returns false once the load is obsolete. The loader then stops without calling back. */
   readonly isWanted: () => boolean;
   readonly onLoaded: (result: { readonly endOffset: Offset; readonly recordCount: number }) => void;
   readonly onFailed: (error: unknown) => void;
@@ -39,12 +39,12 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     this.#options = options;
   }
 
-  /** The first chunk is read in an event of its own as well. */
+  /** Starts loading. Even the first chunk is read asynchronously. */
   start(): void {
     const { host, topic, partition, clock } = this.#options;
     clock.soon(() =>
       this.#guarded(() => {
-        // Reading at the very end answers with where the log starts.
+        // A read past the end returns no records, but reports the log start offset.
         const { logStartOffset } = host.read(topic, partition, toOffset(Number.MAX_SAFE_INTEGER), 0);
         this.#position = logStartOffset;
         this.#readChunk();
@@ -58,7 +58,7 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
       step();
     } catch (error) {
       if (!(error instanceof CodecNotLoaded)) this.#options.onFailed(error);
-      // Nothing of that batch was replayed yet.
+      // No record of that batch was replayed yet, so the read can be repeated once the codec is loaded.
       else prepareCompression(error.codec).then(() => this.#guarded(() => this.#readChunk()), this.#options.onFailed);
     }
   }
@@ -87,7 +87,7 @@ export class PartitionLoader<R extends CoordinatorRecordShape> {
     const cursor = new RecordCursor(batch);
     while (cursor.next()) {
       this.#recordCount++;
-      // The first batch of a read may begin before the offset asked for.
+      // The first batch of a read may start before the requested offset.
       if (cursor.offset < this.#position) continue;
       const key = cursor.key();
       if (key === null) continue;

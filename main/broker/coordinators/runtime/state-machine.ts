@@ -1,46 +1,49 @@
-// What a coordinator is to the runtime: a state machine whose state is a log. Operations decide, records change
-// state, answers wait until the records are committed.
+// The interface between a coordinator and the runtime. A coordinator is a state machine backed by a log: operations
+// return records, replaying those records changes the state, and responses wait until the records are committed.
 
 import type { CoordinatorRecordShape } from '../../../wire/protocol/coordinator-record-frame.ts';
 import type { KeyedTimers } from './keyed-timers.ts';
 
-/** What an operation wants: records to append, and the answer to give once they are committed. */
+/** The result of an operation: records to append, and the response to send once they are committed. */
 export type Decision<Record, Response> = {
   readonly records: readonly Record[];
   readonly response: Response;
   /**
-   * False for records that only note down what the state holds already, or will hold once `onSettled` has run.
-   * Default true: the state follows from replaying the records.
+   * Set to false if the records only persist state that the operation has already changed, or will change in
+   * `onSettled`. By default the runtime replays the records to update the state.
    */
   readonly isReplayed?: boolean;
-  /** False where records make sense one by one: those that don't fit one batch go into several. Default true. */
+  /**
+   * Set to false if the records are independent of each other, so that they may be split across batches. Defaults to
+   * true.
+   */
   readonly isAtomic?: boolean;
-  /** The records are committed (code 0) or failed with the log's error code; before the answer goes out. */
+  /** Called before the response is sent, with NONE if the records were committed or else with the log's error code. */
   readonly onSettled?: (errorCode: number) => void;
 };
 
 export type StateMachine<R extends CoordinatorRecordShape> = {
-  /** Applies a record at `offset`; producer id −1 outside transactions. Appended, but not yet committed. */
+  /** Applies a record that may not be committed yet. `producerId` is −1 outside transactions. */
   replay(record: R, offset: number, producerId: number): void;
-  /** `offset`: where the marker stands. */
+  /** `offset` is the log offset of the marker. */
   replayEndTransactionMarker(producerId: number, type: 'COMMIT' | 'ABORT', offset: number): void;
-  /** Everything below `offset` is committed: it can be shown, and never has to be taken back. */
+  /** Marks everything below `offset` as committed. It may be returned to clients and is never rolled back. */
   commitUpTo(offset: number): void;
-  /** Takes back all records at or beyond `offset`: they could not be appended. */
+  /** Rolls back all records from `offset` on, because they could not be appended. */
   revertFrom(offset: number): void;
-  /** All of the log is replayed; from here on timers may run. */
+  /** Called after the whole log has been replayed. Timers may be started from here on. */
   onLoaded(): void;
-  /** This broker no longer leads the partition: whoever waits inside the state is told to look elsewhere. */
+  /** Called when this broker no longer leads the partition. Requests parked in the state machine must be failed. */
   onUnloaded(): void;
 };
 
-/** What the runtime gives to the state machine of one partition. */
+/** The services that the runtime provides to one partition's state machine. */
 export type MachineServices<Record, M> = {
   readonly partition: number;
   readonly timers: KeyedTimers;
-  /** Runs `operation` like a request; its failure is the operation's own business. For timers. */
+  /** Runs an operation from a timer. The result is discarded, so the operation must handle failures in `onSettled`. */
   readonly run: (operation: (machine: M) => Decision<Record, null>) => void;
-  /** Offset that the next record of the running operation gets. */
+  /** Returns the offset that the current operation's next record will get. */
   readonly nextOffset: () => number;
 };
 

@@ -24,16 +24,17 @@ export type EndRequest = {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly type: 'COMMIT' | 'ABORT';
-  /** By the version of the request. */
+  /** Derived from the request's API version. */
   readonly transactionVersion: number;
 };
 
-/** Producer ids that the decision may take; null when none could be had. */
+/** A fresh producer id that the decision may use, or null if none is available. */
 type NextProducerId = number | null;
 
 /**
- * The state to go to; null when the transaction has ended like this already. Throws CoordinatorError. `isPending`: a
- * step is on its way, the last of which is the completion of what is decided.
+ * Returns the next state, or null if the request is a retry of an end that has already completed. Throws
+ * CoordinatorError. `isPending` is true while a state change is being written or a prepared transaction is not complete
+ * yet.
  */
 export function decideEnd(
   current: TransactionMetadata,
@@ -47,7 +48,7 @@ export function decideEnd(
     : decideWithoutEpochBump(current, isPending, request, nowMs);
 }
 
-/** The abort of an ongoing transaction whose producer is replaced or too slow. */
+/** Aborts an ongoing transaction whose producer was replaced or has timed out. */
 export function decideFence(
   current: TransactionMetadata,
   transactionVersion: number,
@@ -58,7 +59,7 @@ export function decideFence(
   return prepare(current, 'ABORT', transactionVersion, nextProducerId, nowMs);
 }
 
-/** Whether ending this transaction with an epoch bump takes a new producer id. */
+/** Whether ending this transaction needs a new producer id, because the epoch bump would exhaust the current one. */
 export function takesProducerId(current: TransactionMetadata, transactionVersion: number): boolean {
   return supportsEpochBump(transactionVersion) && isEpochExhausted(current.producerEpoch);
 }
@@ -98,7 +99,8 @@ function decideWithEpochBump(
   nowMs: number,
 ): TransactionMetadata | null {
   const { producerId, producerEpoch, type, transactionVersion } = request;
-  // Before all else: the epoch of a client that is ahead of its own last transaction tells nothing yet.
+  // Check this first: while the previous transaction is completing, the client may already use a newer epoch, so epochs
+  // cannot be compared yet.
   if (isPending) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
   const isAfterOverflow =
     current.previousProducerId === producerId && producerEpoch === producerEpochMax - 1 && current.producerEpoch === 0;
@@ -140,7 +142,7 @@ function prepare(
   if (!takesProducerId(current, transactionVersion)) {
     return prepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
   }
-  // Retriable: the next attempt finds a block of ids, or a controller.
+  // The error is retriable: by the next attempt, a producer id block may have been allocated.
   if (nextProducerId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
   return prepared(current, { type, transactionVersion, nextProducerId, nowMs });
 }

@@ -1,4 +1,5 @@
-// Partitions of `__transaction_state` that Apache Kafka wrote: every record of theirs is what we would have written.
+// Tests against `__transaction_state` partitions written by Apache Kafka: this coordinator must produce identical
+// records.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -22,7 +23,7 @@ const logs = readTarGz(readFileSync('tests/conformance/vectors/datadir/clean-nod
   ({ name, bytes }) => name.includes('/__transaction_state-') && name.endsWith('.log') && bytes.length > 0,
 );
 
-/** The step that leads from `before` to a record with these fields. */
+/** Applies to `before` the state transition that `next` represents. */
 function step(before: TransactionMetadata | null, next: TransactionMetadata): TransactionMetadata {
   const { transactionalId, producerId, timeoutMs, lastUpdateMs: nowMs, clientVersion, nextProducerId } = next;
   const known = before ?? newTransactionalId(transactionalId, producerId, timeoutMs, nowMs);
@@ -33,7 +34,7 @@ function step(before: TransactionMetadata | null, next: TransactionMetadata): Tr
   return prepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
 }
 
-it('every record follows from the one before, byte for byte', () => {
+it('reproduces each of Kafka’s records byte for byte from the previous state', () => {
   const latest = new Map<string, TransactionMetadata>();
   let count = 0;
   for (const { bytes } of logs) {
@@ -56,7 +57,7 @@ it('every record follows from the one before, byte for byte', () => {
   expect(count).toBeGreaterThan(10);
 });
 
-it('a coordinator takes them over', async () => {
+it('loads Kafka’s logs and serves their transactional ids', async () => {
   for (const { bytes } of logs) {
     const harness = new TransactionHarness();
     harness.log.restore(bytes);

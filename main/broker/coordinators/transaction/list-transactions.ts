@@ -1,4 +1,4 @@
-// ListTransactions' filters: states, producer ids, duration, and a pattern (KIP-664, 994, 1152).
+// The filters of ListTransactions: state, producer id, duration and id pattern (KIP-664, KIP-994, KIP-1152).
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type {
@@ -37,7 +37,7 @@ export function listTransactions(
   };
 }
 
-/** RE2's language, in linear time: a pattern from a client must not stall the broker. */
+/** Uses RE2 syntax with linear-time matching, so that a client's pattern cannot stall the broker. */
 function compiled(pattern: string): { matches(id: string): boolean } | 'broken' {
   try {
     return compileTopicRegex(pattern);

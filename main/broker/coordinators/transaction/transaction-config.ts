@@ -1,4 +1,4 @@
-// The broker settings that transaction coordination reads, by Kafka's names with the dots taken out.
+// The broker settings that the transaction coordinator uses, named after Kafka's configs in camel case.
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 
@@ -7,11 +7,11 @@ export type TransactionCoordinatorConfig = {
   readonly transactionalIdExpirationMs: number;
   readonly transactionStateLogNumPartitions: number;
   readonly transactionStateLogLoadBufferSize: number;
-  /** How often transactions are looked at for their timeout. */
+  /** How often to check for timed-out transactions. */
   readonly abortTimedOutIntervalMs: number;
   readonly removeExpiredIntervalMs: number;
   readonly requestTimeoutMs: number;
-  /** Largest batch that goes into the topic. */
+  /** The maximum size of a batch written to the transaction state topic. */
   readonly messageMaxBytes: number;
 };
 

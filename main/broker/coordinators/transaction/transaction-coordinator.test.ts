@@ -1,4 +1,5 @@
-// The transaction coordinator on a log in memory: fencing, epochs, the two transaction versions, markers, moves.
+// Tests the transaction coordinator on an in-memory log: fencing, epochs, both transaction versions, markers and
+// failover.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
@@ -10,7 +11,7 @@ const invalidState = { errorCode: ErrorCode.INVALID_TXN_STATE };
 const concurrent = { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS };
 const fine = { errorCode: ErrorCode.NONE };
 
-/** An open transaction on one partition. */
+/** Creates a coordinator with an open transaction on one partition. */
 async function withOpenTransaction(version = 2): Promise<{ harness: TransactionHarness; producer: Producer }> {
   const harness = await TransactionHarness.create();
   const producer = await harness.init();
@@ -19,21 +20,21 @@ async function withOpenTransaction(version = 2): Promise<{ harness: TransactionH
 }
 
 describe('InitProducerId', () => {
-  it('gives a producer id once, and the next epoch to each producer after the first', async () => {
+  it('allocates one producer id per transactional id and bumps the epoch on each later call', async () => {
     const harness = await TransactionHarness.create();
     expect(await harness.init()).toEqual({ ...fine, producerId: 1000, producerEpoch: 0 });
     expect(await harness.init()).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
     expect(await harness.init(null, 60_000, 'other')).toEqual({ ...fine, producerId: 1001, producerEpoch: 0 });
   });
 
-  it('refuses a timeout beyond the limit and an empty id', async () => {
+  it('rejects an out-of-range timeout and an empty transactional id', async () => {
     const harness = await TransactionHarness.create();
     expect(await harness.init(null, 900_001)).toMatchObject({ errorCode: ErrorCode.INVALID_TRANSACTION_TIMEOUT });
     expect(await harness.init(null, 0)).toMatchObject({ errorCode: ErrorCode.INVALID_TRANSACTION_TIMEOUT });
     expect(await harness.init(null, 1000, '')).toMatchObject({ errorCode: ErrorCode.INVALID_REQUEST });
   });
 
-  it('by a producer that has one bumps its epoch, also when the answer was lost, and fences all others', async () => {
+  it('bumps the epoch of the current producer, tolerates a retry, and fences other producers', async () => {
     const harness = await TransactionHarness.create();
     const first = await harness.init();
     const second = await harness.init(first);
@@ -44,7 +45,7 @@ describe('InitProducerId', () => {
     expect(await harness.init({ producerId: 7, producerEpoch: 0 })).toMatchObject(fenced);
   });
 
-  it('aborts an open transaction first; the old producer is fenced from then on', async () => {
+  it('aborts an open transaction first and fences the old producer', async () => {
     const { harness, producer } = await withOpenTransaction();
     expect(await harness.init()).toMatchObject(concurrent);
     await harness.world.runFor(soon);
@@ -54,7 +55,7 @@ describe('InitProducerId', () => {
     expect(await harness.end(producer, true)).toMatchObject(fenced);
   });
 
-  it('takes a new producer id when the epochs are used up', async () => {
+  it('allocates a new producer id when the epoch is exhausted', async () => {
     const harness = await TransactionHarness.create();
     const { producerId } = await harness.init();
     const last = { producerId, producerEpoch: 0x7ffe };
@@ -66,15 +67,15 @@ describe('InitProducerId', () => {
     await harness.world.runFor(soon);
     expect(harness.markers.at(-1)).toBe('COMMIT orders-0 by 1000/32767 v2');
     expect(harness.states().at(-1)).toMatchObject({ ...next, previousProducerId: 1000 });
-    // The same end again: its answer was lost.
+    // Retry the same EndTxn, as if its response had been lost.
     expect(await harness.end(last, true)).toMatchObject({ ...fine, ...next });
     expect(await harness.add(next)).toBe(ErrorCode.NONE);
     expect(await harness.end(next, true)).toMatchObject({ ...fine, producerId: 1001, producerEpoch: 1 });
   });
 });
 
-describe('EndTxn of version 2', () => {
-  it('bumps the epoch, writes markers with the bumped one, and answers a repeated request alike', async () => {
+describe('EndTxn with transaction version 2', () => {
+  it('bumps the epoch, writes markers with the new epoch, and returns the same response to a retry', async () => {
     const { harness, producer } = await withOpenTransaction();
     expect(await harness.end(producer, true)).toEqual({ ...fine, producerId: 1000, producerEpoch: 1 });
     await harness.world.runFor(soon);
@@ -90,14 +91,14 @@ describe('EndTxn of version 2', () => {
     expect(harness.markers).toHaveLength(1);
   });
 
-  it('without a transaction may abort and not commit', async () => {
+  it('allows an abort but not a commit when no transaction is open', async () => {
     const harness = await TransactionHarness.create();
     const producer = await harness.init();
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.end(producer, false)).toMatchObject({ ...fine, producerEpoch: 1 });
   });
 
-  it('while the last transaction is being completed asks to come back, whatever the epoch', async () => {
+  it('returns CONCURRENT_TRANSACTIONS for any epoch while the previous transaction is completing', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.leader = null;
     await harness.end(producer, true);
@@ -110,7 +111,7 @@ describe('EndTxn of version 2', () => {
     expect(await harness.end({ ...producer, producerEpoch: 1 }, false)).toMatchObject(fine);
   });
 
-  it('of a stranger says what is wrong', async () => {
+  it('rejects a wrong producer id, epoch or transactional id', async () => {
     const { harness, producer } = await withOpenTransaction();
     const mapping = { errorCode: ErrorCode.INVALID_PRODUCER_ID_MAPPING };
     expect(await harness.end({ ...producer, producerId: 7 }, true)).toMatchObject(mapping);
@@ -119,8 +120,8 @@ describe('EndTxn of version 2', () => {
   });
 });
 
-describe('EndTxn of version 1', () => {
-  it('keeps the epoch, and a repeated request must say the same', async () => {
+describe('EndTxn before transaction version 2', () => {
+  it('keeps the epoch, and accepts a retry only with the same result', async () => {
     const { harness, producer } = await withOpenTransaction(0);
     expect(await harness.end(producer, true, 0)).toMatchObject(fine);
     await harness.world.runFor(soon);
@@ -133,16 +134,16 @@ describe('EndTxn of version 1', () => {
     expect(harness.markers.at(-1)).toBe('ABORT orders-1 by 1000/0 v0');
   });
 
-  it('without a transaction is refused', async () => {
+  it('returns INVALID_TXN_STATE when no transaction is open', async () => {
     const harness = await TransactionHarness.create();
     const producer = await harness.init();
     expect(await harness.end(producer, false, 0)).toMatchObject(invalidState);
   });
 });
 
-describe('markers', () => {
+describe('transaction markers', () => {
   it.each([ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NOT_ENOUGH_REPLICAS, null])(
-    'are written again after %s',
+    'are retried after error %s',
     async (code) => {
       const { harness, producer } = await withOpenTransaction();
       harness.markerCode = code;
@@ -155,7 +156,7 @@ describe('markers', () => {
     },
   );
 
-  it('to partitions that were deleted are not waited for', async () => {
+  it('are skipped for deleted partitions', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.leader = 'gone';
     await harness.end(producer, true);
@@ -164,7 +165,7 @@ describe('markers', () => {
     expect(harness.markers).toEqual([]);
   });
 
-  it('of a coordinator that a newer one has fenced are given up', async () => {
+  it('are abandoned after TRANSACTION_COORDINATOR_FENCED', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.markerCode = ErrorCode.TRANSACTION_COORDINATOR_FENCED;
     await harness.end(producer, true);
@@ -175,7 +176,7 @@ describe('markers', () => {
     expect(harness.markers).toHaveLength(count);
   });
 
-  it('are written by the next coordinator when the decision is in the log', async () => {
+  it('are written by the next coordinator if the prepare record is in the log', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.markerCode = null;
     await harness.end(producer, true);
@@ -186,7 +187,7 @@ describe('markers', () => {
     expect(await harness.state()).toBe('CompleteCommit');
   });
 
-  it('wait for the commit of the decision, also at a coordinator that has loaded it', async () => {
+  it('are not sent until the prepare record is committed, even after a failover', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.log.commitsAtOnce = false;
     const committed = harness.log.highWatermark;
@@ -204,7 +205,7 @@ describe('markers', () => {
     expect(harness.markers).toEqual(['COMMIT orders-0 by 1000/1 v2']);
   });
 
-  it('are never written for a decision that the next leader does not have', async () => {
+  it('are never sent for a prepare record that the next leader does not have', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.log.commitsAtOnce = false;
     const kept = harness.log.logEndOffset;
@@ -220,8 +221,8 @@ describe('markers', () => {
   });
 });
 
-describe('on its own', () => {
-  it('aborts what is open for longer than its timeout, and fences the producer', async () => {
+describe('timeouts, expiry and write failures', () => {
+  it('aborts a transaction that exceeds its timeout and fences the producer', async () => {
     const harness = await TransactionHarness.create();
     const producer = await harness.init(null, 2000);
     await harness.add(producer);
@@ -230,12 +231,12 @@ describe('on its own', () => {
     await harness.world.runFor(2000);
     expect(await harness.state()).toBe('CompleteAbort');
     expect(harness.markers).toEqual(['ABORT orders-0 by 1000/1 v2']);
-    // As in Kafka: one below the stored epoch counts as the end that was repeated.
+    // As in Kafka, an epoch one below the stored one is treated as a retry of the previous EndTxn.
     expect(await harness.end(producer, true)).toMatchObject(invalidState);
     expect(await harness.add(producer)).toBe(ErrorCode.PRODUCER_FENCED);
   });
 
-  it('below version 2 fences with a bumped epoch as well', async () => {
+  it('also bumps the epoch on a timeout before transaction version 2', async () => {
     const harness = await TransactionHarness.create();
     harness.transactionVersion = 0;
     const producer = await harness.init(null, 1000);
@@ -245,7 +246,7 @@ describe('on its own', () => {
     expect(await harness.end(producer, true, 0)).toMatchObject(fenced);
   });
 
-  it('forgets ids that were not used for long', async () => {
+  it('expires idle transactional ids', async () => {
     const harness = await TransactionHarness.create({
       'transactional.id.expiration.ms': '5000',
       'transaction.remove.expired.transaction.cleanup.interval.ms': '1000',
@@ -260,7 +261,7 @@ describe('on its own', () => {
     expect(harness.list().ids?.sort()).toEqual(['id', 'open']);
   });
 
-  it('takes back a step that the log does not take', async () => {
+  it('rolls back a state change whose append fails', async () => {
     const { harness, producer } = await withOpenTransaction();
     harness.log.appendError = ErrorCode.NOT_ENOUGH_REPLICAS;
     expect(await harness.end(producer, true)).toEqual({ errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE });
@@ -270,8 +271,8 @@ describe('on its own', () => {
   });
 });
 
-describe('verification', () => {
-  it('knows the partitions of an open transaction, and who has it', async () => {
+describe('transaction verification', () => {
+  it('returns the partitions of an open transaction, and rejects a wrong producer id or epoch', async () => {
     const { harness, producer } = await withOpenTransaction();
     const ask = (change: object) =>
       harness.world.settle(harness.coordinator.verify({ transactionalId: 'id', ...producer, ...change }));

@@ -1,5 +1,6 @@
-// The transaction coordinator of one broker: one method per request, for the transactional ids whose partition of
-// `__transaction_state` this broker leads. Answers with Kafka's error codes and never throws for what a client did.
+// One broker's transaction coordinator, with one method per request type. It serves the transactional ids whose
+// `__transaction_state` partition this broker leads. Client errors are returned as Kafka error codes and are never
+// thrown.
 
 import type { LeaderEpoch } from '../../../core/ids.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -35,9 +36,9 @@ import type { TransactionMetadata, TransactionPartitions } from './transaction-m
 import type { TransactionDecision } from './transaction-records.ts';
 
 export const transactionsTopic = '__transaction_state';
-/** Read and replayed in one event while loading. */
+/** Bytes read and replayed per event-loop iteration while loading. */
 const loadChunkBytesMax = 256 * 1024;
-/** Steps of the coordinator's own that the log did not take. */
+/** Delay before retrying a failed operation that the coordinator initiated itself. */
 const retryBackoffMs = 100;
 const transactionVersionFeature = 'transaction.version';
 
@@ -48,9 +49,12 @@ export type TransactionCoordinatorOptions = Pick<TransactionMarkersOptions, 'lea
   readonly clock: Clock;
   readonly journal: Journal;
   readonly image: () => MetadataImage;
-  /** A producer id that nobody else gets; null when there is none to be had now. */
+  /** Allocates a unique producer id. Resolves to null if none is available right now. */
   readonly nextProducerId: () => Promise<number | null>;
-  /** False when another broker may lead by now and this one not know: nothing is confirmed from memory then. */
+  /**
+   * Returns false if this broker may have lost leadership without knowing it. Requests to add or verify partitions are
+   * then rejected, since they could be confirmed from stale state.
+   */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -60,7 +64,7 @@ type Settled<T> =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly value: T }
   | { readonly errorCode: number; readonly value: null };
 
-/** What is in a transaction, or why it can't be said. */
+/** The partitions in a transaction, or an error code. */
 export type Verified =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly partitions: TransactionPartitions }
   | { readonly errorCode: number; readonly partitions: null };
@@ -110,13 +114,13 @@ export class TransactionCoordinator {
     this.#every(config.removeExpiredIntervalMs, () => this.#removeExpired());
   }
 
-  // ── which partitions are ours ──
+  // ── partition ownership ──
 
-  /** Call after replicas have taken over what the delta gives them. */
+  /** Must be called after the local replicas have applied the delta. */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // First: the topic may have been made anew since.
+    // Handle removals first, because the same delta may recreate the topic.
     for (const { topic, partition } of removed) if (topic === transactionsTopic) this.onResignation(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === transactionsTopic) this.onElection(partition, registration.leaderEpoch);
@@ -141,7 +145,7 @@ export class TransactionCoordinator {
     return coordinatorPartition(transactionalId, topic?.partitions.size ?? transactionStateLogNumPartitions);
   }
 
-  /** The cluster's level of the feature. */
+  /** The cluster's finalized `transaction.version`. */
   get transactionVersion(): number {
     return this.#options.image().features.finalized.get(transactionVersionFeature) ?? 0;
   }
@@ -190,7 +194,7 @@ export class TransactionCoordinator {
     return value === null ? { errorCode, partitions: null } : { errorCode: ErrorCode.NONE, partitions: value };
   }
 
-  /** `transactionVersion`: what the version of the request says of the client. */
+  /** `transactionVersion` is the version that the client supports, derived from the request's API version. */
   async endTransaction(request: EndTxnRequest, transactionVersion: number): Promise<Writable<EndTxnResponse>> {
     const { transactionalId, producerId, producerEpoch, committed } = request;
     if (transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST };
@@ -231,16 +235,22 @@ export class TransactionCoordinator {
     for (const machine of this.#runtime.machines()) yield* machine.list();
   }
 
-  // ── what the coordinator does on its own ──
+  // ── background operations ──
 
-  /** In an event of its own: the log is in the middle of a commit, and without partitions the next step follows at once. */
+  /**
+   * Deferred, because this is called in the middle of a commit, and a transaction without partitions would write its
+   * next record immediately.
+   */
   #prepared(partition: number, metadata: TransactionMetadata): void {
     this.#options.clock.soon(() => {
       if (this.#runtime.leaderEpoch(partition) !== null) this.#markers.add(partition, metadata);
     });
   }
 
-  /** After a load the end of the log may not be committed yet: a decision counts, and gets its markers, once it is. */
+  /**
+   * Resumes writing markers for prepared transactions after a load. The read waits until the loaded log is committed,
+   * because markers must not be sent for a prepare record that could still be truncated.
+   */
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
       if (value !== null) for (const metadata of value) this.#markers.add(partition, metadata);
@@ -265,7 +275,7 @@ export class TransactionCoordinator {
     const machine = this.#runtime.machine(partition);
     const takesId = machine?.endTakesProducerId(seen.transactionalId, transactionVersion) === true;
     const freshId = takesId ? await this.#options.nextProducerId() : null;
-    // What fails is tried again the next time around.
+    // A failed abort is retried at the next timeout check.
     await this.#write(partition, (current) => current.abortTimedOut(seen, freshId));
   }
 
@@ -322,11 +332,11 @@ export class TransactionCoordinator {
 
 function settled<T>(code: number, value: T | null): Settled<T> {
   if (code !== ErrorCode.NONE) return { errorCode: responseErrorCode(code), value: null };
-  // `null` as a decision's answer: there was nothing to say.
+  // A successful operation may have null as its response.
   return { errorCode: ErrorCode.NONE, value: value as T };
 }
 
-/** The partition is still ours, as far as we know. */
+/** Whether the error is retriable, meaning that this broker still appears to own the partition. */
 function isWorthAnotherTry(errorCode: number): boolean {
   return (
     errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE ||

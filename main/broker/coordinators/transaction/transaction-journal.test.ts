@@ -1,4 +1,4 @@
-// What the journal tells of transactions, through the coordinator's door.
+// Tests the journal events of transactions through the coordinator's public interface.
 
 import { expect, it } from 'vitest';
 import { TransactionHarness } from './transactions.test-kit.ts';
@@ -10,7 +10,7 @@ async function told(harness: TransactionHarness) {
   return harness.events.flatMap((entry) => (entry.kind.startsWith('transaction.') ? [entry] : []));
 }
 
-it('a transaction is told step by step, until all its markers are written', async () => {
+it('journals each step of a transaction, from begin to completion', async () => {
   const harness = await TransactionHarness.create();
   const producer = await harness.init();
   await harness.add(producer, 'orders', 0);
@@ -24,7 +24,7 @@ it('a transaction is told step by step, until all its markers are written', asyn
   ]);
 });
 
-it('one that its successor ends is told to be, and so is the fencing', async () => {
+it('journals an abort caused by a new producer instance, and the fencing', async () => {
   const harness = await TransactionHarness.create();
   const zombie = await harness.init();
   await harness.add(zombie, 'orders', 0);
@@ -38,7 +38,7 @@ it('one that its successor ends is told to be, and so is the fencing', async () 
   ]);
 });
 
-it('one that was open for too long is told to have been', async () => {
+it('journals an abort caused by a timeout', async () => {
   const harness = await TransactionHarness.create();
   const producer = await harness.init(null, 500);
   await harness.add(producer, 'orders', 0);
@@ -48,12 +48,12 @@ it('one that was open for too long is told to have been', async () => {
   );
 });
 
-it('of many that commit only some are told, with how many were not; an abort always is', async () => {
+it('samples frequent commits with a count of the skipped ones, but always journals an abort', async () => {
   const harness = await TransactionHarness.create();
   let producer = await harness.init();
   const run = async (commit: boolean) => {
     await harness.add(producer, 'orders', 0);
-    // Every end raises the epoch (KIP-890).
+    // Every EndTxn bumps the epoch (KIP-890).
     const { producerEpoch = producer.producerEpoch } = await harness.end(producer, commit);
     producer = { ...producer, producerEpoch };
     await harness.world.runFor(10);
@@ -65,7 +65,7 @@ it('of many that commit only some are told, with how many were not; an abort alw
   expect(all.at(-1)).toMatchObject({ kind: 'transaction.completed', decision: 'abort', untold: 6 });
 });
 
-it('of many that commit the one that was open for long is told', async () => {
+it('always journals the commit of a long-running transaction', async () => {
   const harness = await TransactionHarness.create();
   let producer = await harness.init();
   for (let number = 0; number < 10; number++) {

@@ -1,13 +1,16 @@
-// Journal events of transactions. A program that commits a hundred per second would flood the journal, so only some
-// commits are recorded, with the number of skipped ones. Aborts and fencings are always recorded.
+// Journal events for transactions. An application that commits a hundred times per second would flood the journal, so
+// commits are sampled, and each event counts the skipped ones. Aborts and fencings are always recorded.
 
 import type { Journal, JournalEntry } from '../../../core/journal.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import type { TransactionMetadata, TransactionPartitions } from './transaction-metadata.ts';
 
-/** Transactions begun in one second that are told step by step, of all transactional ids of one partition together. */
+/**
+ * The maximum number of transactions per second that are journaled in full, across all transactional ids of one
+ * partition.
+ */
 const toldPerSecond = 4;
-/** One that was open for longer held readers of committed records back: its end is told, however busy its id. */
+/** A transaction that stays open this long has blocked read_committed consumers, so its end is always journaled. */
 const longMs = 1000;
 
 type Ended = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
@@ -17,7 +20,7 @@ type Told = { isTold: boolean; untold: number; by: EndedBy };
 export class TransactionJournal {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  /** By transactional id; bounded by those that the partition holds. */
+  /** Keyed by transactional id, and bounded by the number of ids in the partition. */
   readonly #ids = new Map<string, Told>();
   #secondMs = -Infinity;
   #toldInSecond = 0;
@@ -27,12 +30,12 @@ export class TransactionJournal {
     this.#clock = clock;
   }
 
-  /** Why the decision that is on its way was made; a client's own needs no word. */
+  /** Records why the transaction is being ended. Not needed when the client ends it, which is the default. */
   endedBy(transactionalId: string, by: EndedBy): void {
     this.#of(transactionalId).by = by;
   }
 
-  /** A step is committed to the log. */
+  /** Called when a state change has been committed to the log. */
   stepped(before: TransactionMetadata | null, after: TransactionMetadata | null): void {
     if (after === null) {
       if (before !== null) this.#ids.delete(before.transactionalId);
@@ -86,7 +89,7 @@ export class TransactionJournal {
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
-    // A producer that raises its own epoch remembers the last one: it fences nobody but itself.
+    // `lastProducerEpoch` is set when a producer bumps its own epoch, which does not fence another instance.
     const isSuccessor = before !== null && before.producerEpoch >= 0 && after.lastProducerEpoch < 0;
     if (!isSuccessor || before.producerEpoch === after.producerEpoch) return;
     const { transactionalId, producerId, producerEpoch } = after;
@@ -115,7 +118,7 @@ function identityOf({ transactionalId, producerId, producerEpoch }: TransactionM
   return { transactionalId, producerId, producerEpoch };
 }
 
-/** Without those that were there before. */
+/** Lists the partitions that are not in `before`. */
 function listed(partitions: TransactionPartitions, before: TransactionPartitions | null) {
   return [...partitions]
     .map(([topic, numbers]) => ({

@@ -1,5 +1,6 @@
-// The state machine of one partition of `__transaction_state`: its transactional ids. A step counts once its record is
-// committed; until then the id is pending and, as in Kafka, all further steps are told to come back.
+// The state machine of one `__transaction_state` partition, which holds transactional ids. A state change takes effect
+// only when its record is committed. Until then the id has a pending transition and, as in Kafka, further changes fail
+// with CONCURRENT_TRANSACTIONS.
 
 import { assert } from '../../../core/assert.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -36,18 +37,18 @@ export type MachineSurroundings = {
   readonly config: Pick<TransactionCoordinatorConfig, 'transactionalIdExpirationMs'>;
   readonly clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   readonly journal: Journal;
-  /** The cluster's level of the feature `transaction.version`. */
+  /** Returns the cluster's finalized `transaction.version`. */
   readonly transactionVersion: () => number;
-  /** A transaction is decided and committed to the log: its markers have to be written. */
+  /** Called when a prepare record is committed. The transaction's markers must now be written. */
   readonly onPrepared: (partition: number, metadata: TransactionMetadata) => void;
-  /** All of the log is replayed, though perhaps not committed yet. */
+  /** Called after the whole log has been replayed, although its tail may not be committed yet. */
   readonly onLoaded: (partition: number) => void;
 };
 
 export type InitRequest = {
   readonly transactionalId: string;
   readonly timeoutMs: number;
-  /** What the producer has already; null when it is new. */
+  /** The producer's current id and epoch, or null for a new producer instance. */
   readonly expected: { readonly producerId: number; readonly producerEpoch: number } | null;
 };
 
@@ -60,13 +61,13 @@ export type TransactionIdentity = {
 };
 
 type Entry = {
-  /** Null: the id's first record is on its way. */
+  /** Null until the id's first record is committed. */
   committed: TransactionMetadata | null;
   pending: { readonly metadata: TransactionMetadata | null; readonly offset: number } | null;
 };
 
 const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
-/** Ids that expire together: their tombstones share a batch. */
+/** The maximum number of ids expired in one operation. Their tombstones share a batch. */
 const expiredMax = 1000;
 
 export class TransactionMachine implements StateMachine<TransactionCoordinatorRecord> {
@@ -74,7 +75,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   readonly #partition: number;
   readonly #journal: TransactionJournal;
   readonly #entries = new Map<string, Entry>();
-  /** Ids with a pending record, by rising offset. */
+  /** The ids with an uncommitted record, in offset order. */
   #onTheirWay: { readonly transactionalId: string; readonly offset: number }[] = [];
   #isLoaded = false;
 
@@ -104,7 +105,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     this.#onTheirWay.push({ transactionalId, offset });
   }
 
-  /** The topic holds none. */
+  /** `__transaction_state` contains no transaction markers. */
   replayEndTransactionMarker(): void {}
 
   commitUpTo(offset: number): void {
@@ -145,7 +146,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
 
   onUnloaded(): void {}
 
-  /** Decided transactions whose markers are not known to be written. */
+  /** Returns the prepared transactions, whose markers may still need to be written. */
   prepared(): TransactionMetadata[] {
     return [...this.#all()].filter((metadata) => isPrepared(metadata) && !this.#isPending(metadata.transactionalId));
   }
@@ -158,7 +159,10 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return (this.#entries.get(transactionalId)?.pending ?? null) !== null;
   }
 
-  /** The committed state, which a client's step may follow: nothing is on its way, no markers are being written. */
+  /**
+   * Returns the committed state of an id. Throws CONCURRENT_TRANSACTIONS while a state change is pending or markers are
+   * being written.
+   */
   #atRest(transactionalId: string): TransactionMetadata | null {
     const entry = this.#entries.get(transactionalId);
     const committed = entry?.committed ?? null;
@@ -173,7 +177,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
 
   // ── InitProducerId ──
 
-  /** Whether `init` needs a fresh producer id; where it is not sure, it says yes. */
+  /** Whether `init` may need a fresh producer id. It can return true even if the id ends up unused. */
   initTakesProducerId({ transactionalId }: InitRequest): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known === null || isEpochExhausted(known.producerEpoch);
@@ -191,7 +195,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
       return this.#begin(withNextEpoch(created, timeoutMs, expected?.producerEpoch ?? null, nowMs));
     }
     if (known.state === 'Ongoing') {
-      // The old transaction ends first; the producer asks again.
+      // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
       this.#journal.endedBy(transactionalId, 'successor');
       const next = decideFence(known, this.#surroundings.transactionVersion(), freshId, nowMs);
       return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
@@ -200,7 +204,8 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (isUsedUp && (expected === null || expected.producerEpoch === known.producerEpoch)) {
       return this.#begin(withNewProducerId(known, required(freshId), timeoutMs, expected !== null, nowMs));
     }
-    // An exhausted epoch that isn't the expected one is someone else's: that one is fenced, not moved on.
+    // The exhausted epoch differs from the caller's, so it belongs to a newer producer. Fence the caller rather than
+    // allocate a new id.
     if (isUsedUp) throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     return this.#begin(withNextEpoch(known, timeoutMs, expected?.producerEpoch ?? null, nowMs));
   }
@@ -226,7 +231,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return this.#step<number>(next, ErrorCode.NONE);
   }
 
-  /** Of the asked partitions those that are in the transaction; a pending step is not looked at. */
+  /** Returns the partitions in the transaction according to the committed state, ignoring any pending change. */
   verify({ transactionalId, producerId, producerEpoch }: TransactionIdentity): TransactionPartitions {
     const entry = this.#entries.get(transactionalId);
     const current = checked(entry?.committed ?? null, producerId, producerEpoch);
@@ -234,15 +239,15 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return current.partitions;
   }
 
-  // ── the end ──
+  // ── EndTxn, timeouts and completion ──
 
-  /** Whether an end of the transaction at this version needs a fresh producer id. */
+  /** Whether ending the transaction at this version needs a fresh producer id. */
   endTakesProducerId(transactionalId: string, transactionVersion: number): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known !== null && takesProducerId(known, transactionVersion);
   }
 
-  /** Answered when the decision is committed; the markers follow. */
+  /** The response is sent once the prepare record is committed. The markers are written afterwards. */
   end(
     transactionalId: string,
     request: EndRequest,
@@ -254,13 +259,13 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     const isPending = entry?.pending !== null || isPrepared(current);
     const nowMs = this.#surroundings.clock.wallMs();
     const next = decideEnd(current, isPending, request, freshId, nowMs);
-    // What the producer goes on with: a new id, where its epochs are used up.
+    // The id and epoch that the producer continues with. The id is new if the epoch is exhausted.
     const { producerId, producerEpoch } = next === null ? current : completed(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
     return this.#step(next, { producerId, producerEpoch });
   }
 
-  /** Transactions that have been open for longer than their timeout. */
+  /** Returns the transactions that have been open for longer than their timeout. */
   timedOut(): TransactionMetadata[] {
     const nowMs = this.#surroundings.clock.wallMs();
     return [...this.#all()].filter(
@@ -269,7 +274,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     );
   }
 
-  /** Aborts exactly the transaction that was seen to be too slow. */
+  /** Aborts a timed-out transaction, unless its state has changed since it was observed. */
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionDecision<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
@@ -278,7 +283,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     return this.#step(decideFence(seen, version, freshId, this.#surroundings.clock.wallMs()), true);
   }
 
-  /** All markers of the decided transaction are written. */
+  /** Completes a prepared transaction after all its markers have been written. */
   complete(decided: TransactionMetadata): TransactionDecision<null> {
     const entry = this.#entries.get(decided.transactionalId);
     if (entry !== undefined && entry.pending !== null) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
@@ -288,7 +293,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
 
   // ── expiry of transactional ids ──
 
-  /** Removes ids that nobody has used for long, some at a time; answers whether there are more. */
+  /** Removes up to `expiredMax` idle transactional ids. The response is true if more remain. */
   expire(): TransactionDecision<boolean> {
     const before = this.#surroundings.clock.wallMs() - this.#surroundings.config.transactionalIdExpirationMs;
     const expired: string[] = [];
@@ -322,7 +327,9 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
   return current;
 }
 
-/** The producer may be the current one, or the last before an exhausted epoch gave it a new id. */
+/**
+ * Whether the caller has the current producer id, or the previous one from before an exhausted epoch caused a new id.
+ */
 function mayBe(
   known: TransactionMetadata,
   expected: { readonly producerId: number; readonly producerEpoch: number },
@@ -333,7 +340,7 @@ function mayBe(
   );
 }
 
-/** Without a producer id the request is worth another try. */
+/** Returns the fresh producer id, or throws a retriable error if none was available. */
 function required(freshId: number | null): number {
   if (freshId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
   return freshId;

@@ -1,5 +1,6 @@
-// Writes the markers of decided transactions to the leaders of their partitions, until all are written. One request
-// to a broker at a time carries all that is due there. As many transactions as transactional ids can be under way.
+// Sends the markers of prepared transactions to the partition leaders, and retries until all are written. Each broker
+// has at most one request in flight, which batches the markers queued for it. There is at most one job per
+// transactional id.
 
 import type {
   WriteTxnMarkersRequest,
@@ -9,19 +10,19 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { NetworkError, type Clock, type Timer } from '../../../runtime/runtime.ts';
 import { supportsEpochBump, type TransactionMetadata } from './transaction-metadata.ts';
 
-/** Where a partition's markers go; null: it has no leader now; 'gone': there is no such partition any more. */
+/** The broker id of a partition's leader, null if it currently has none, or 'gone' if the partition was deleted. */
 export type MarkerLeader = number | null | 'gone';
 
 export type TransactionMarkersOptions = {
   readonly clock: Clock;
   readonly leaderOf: (topic: string, partition: number) => MarkerLeader;
   readonly send: (brokerId: number, request: WriteTxnMarkersRequest) => Promise<WriteTxnMarkersResponse>;
-  /** Leader epoch of a partition of the transaction topic; null: this broker does not coordinate it any more. */
+  /** Returns the leader epoch of a `__transaction_state` partition, or null if this broker no longer leads it. */
   readonly coordinatorEpoch: (partition: number) => number | null;
   readonly onComplete: (partition: number, decided: TransactionMetadata) => void;
 };
 
-/** One decided transaction. */
+/** The markers of one prepared transaction. */
 type Job = {
   readonly partition: number;
   readonly decided: TransactionMetadata;
@@ -30,7 +31,7 @@ type Job = {
   isOver: boolean;
 };
 
-/** A part of a job that goes to one broker. */
+/** The subset of a job's partitions that is sent to one broker. */
 type Part = { readonly job: Job; readonly partitions: Map<string, number[]> };
 
 type Destination = { queue: Part[]; isBusy: boolean };
@@ -44,7 +45,7 @@ export class TransactionMarkers {
   readonly #options: TransactionMarkersOptions;
   readonly #jobs = new Map<string, Job>();
   readonly #destinations = new Map<number, Destination>();
-  /** Parts that have no leader or failed, until the next attempt. */
+  /** Parts that failed or have no leader, waiting for the next retry. */
   #waiting: Part[] = [];
   #retry: Timer | null = null;
   #isClosed = false;
@@ -67,14 +68,14 @@ export class TransactionMarkers {
     this.#completeIfDone(job);
   }
 
-  /** Another broker coordinates these transactions now, and sends the markers. */
+  /** Cancels the jobs of a partition that has moved. Its new coordinator sends the markers. */
   removePartition(partition: number): void {
     for (const { decided, partition: owner } of [...this.#jobs.values()]) {
       if (owner === partition) this.#cancel(decided.transactionalId);
     }
   }
 
-  /** What is left of a decided transaction, for those who look. */
+  /** Returns the partitions that still need a marker, for DescribeTransactions. */
   remainingOf(transactionalId: string): ReadonlyMap<string, ReadonlySet<number>> | null {
     return this.#jobs.get(transactionalId)?.remaining ?? null;
   }
@@ -97,7 +98,7 @@ export class TransactionMarkers {
     for (const [topic, ids] of partitions) {
       for (const id of ids) {
         const leader = this.#options.leaderOf(topic, id);
-        // Deleted: nobody will read it any more.
+        // A deleted partition needs no marker.
         if (leader === 'gone') done(job, topic, id);
         else put(byBroker, leader, topic, id);
       }
@@ -117,7 +118,7 @@ export class TransactionMarkers {
     destination.queue.push(part);
     if (destination.isBusy) return;
     destination.isBusy = true;
-    // What the same event decides goes in one request.
+    // Defer sending, so that all markers from this event-loop iteration share one request.
     const idle = destination;
     this.#options.clock.soon(() => void this.#work(broker, idle));
   }
@@ -161,7 +162,7 @@ export class TransactionMarkers {
       for (const id of ids) {
         const code = codes.get(codeKey(job.decided.producerId, topic, id)) ?? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
         if (isDone(code)) done(job, topic, id);
-        // A newer coordinator or producer has taken over: nothing of this may be written any more.
+        // A newer coordinator or producer has taken over, so no more of these markers may be written.
         else if (isFenced(code)) return this.#cancel(job.decided.transactionalId);
         else failed.set(topic, [...(failed.get(topic) ?? []), id]);
       }
@@ -206,7 +207,7 @@ function markerOf({ job, partitions }: Part, coordinatorEpoch: number): Marker {
 function isDone(code: number): boolean {
   return (
     code === ErrorCode.NONE ||
-    // Nothing can have been written to such a partition.
+    // A partition that returns one of these errors cannot contain transactional records.
     code === ErrorCode.UNSUPPORTED_FOR_MESSAGE_FORMAT ||
     code === ErrorCode.UNSUPPORTED_VERSION
   );

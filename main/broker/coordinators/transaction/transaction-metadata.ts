@@ -1,12 +1,18 @@
-// What the coordinator knows of one transactional id, and how it moves on. Pure: each step makes a new value.
-// Empty → Ongoing → PrepareCommit | PrepareAbort → CompleteCommit | CompleteAbort → Ongoing | Empty …; from transaction
-// version 2 on (KIP-890) an abort may also come from Empty and Complete…, as it bumps the epoch.
+// The state of one transactional id, and its transitions. Each transition is pure and returns a new value.
+//
+// Empty → Ongoing → PrepareCommit or PrepareAbort → CompleteCommit or CompleteAbort → Ongoing or Empty.
+//
+// From transaction version 2 on (KIP-890), an abort is also valid in Empty, CompleteCommit and CompleteAbort, because
+// it bumps the epoch.
 
 import { assert } from '../../../core/assert.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 
-/** By their numbers in the log. The last two are never stored: Kafka passes through them, people may filter by them. */
+/**
+ * Indexed by their id in the log. The last two are never stored: they are transient in Kafka, but valid in
+ * ListTransactions filters.
+ */
 export const transactionStates = [
   'Empty',
   'Ongoing',
@@ -20,35 +26,39 @@ export const transactionStates = [
 
 export type TransactionState = Exclude<(typeof transactionStates)[number], 'Dead' | 'PrepareEpochFence'>;
 
-/** Partition numbers by topic. */
+/** Partition indexes keyed by topic name. */
 export type TransactionPartitions = ReadonlyMap<string, ReadonlySet<number>>;
 
 export type TransactionMetadata = {
   readonly transactionalId: string;
   readonly producerId: number;
-  /** The producer id before the last step; differs when that step changed it. */
+  /**
+   * The producer id before the last transition. It differs from `producerId` only if that transition changed the id.
+   */
   readonly previousProducerId: number;
-  /** Takes over when the transaction under way is complete: this one's epochs are used up. −1: none. */
+  /**
+   * The producer id to switch to when the current transaction completes, because the epoch is exhausted. −1 if none.
+   */
   readonly nextProducerId: number;
-  /** −1: not given to anyone yet. */
+  /** −1 until the first epoch is assigned. */
   readonly producerEpoch: number;
-  /** The epoch before the last bump by this same producer, so that it may ask again; −1: none. Not in the log. */
+  /** The epoch before the producer's own last bump, used to recognize a retry. −1 if none. Not persisted. */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
   readonly partitions: TransactionPartitions;
-  /** −1: no transaction has begun. */
+  /** −1 if no transaction has started. */
   readonly startMs: number;
   readonly lastUpdateMs: number;
-  /** Transaction version that the client spoke in the last step that told. */
+  /** The transaction version of the latest request that added partitions or ended the transaction. */
   readonly clientVersion: number;
 };
 
 export const noProducerId = -1;
 export const noProducerEpoch = -1;
-/** The highest epoch that exists; kept back for fencing. */
+/** The highest possible epoch, which is reserved for fencing. */
 export const producerEpochMax = 0x7fff;
-/** From this transaction version on every end of a transaction bumps the epoch. */
+/** From this transaction version on, every commit or abort bumps the epoch. */
 export const epochBumpVersion = 2;
 
 const noPartitions: TransactionPartitions = new Map();
@@ -91,7 +101,10 @@ function moved(before: TransactionMetadata, change: Partial<TransactionMetadata>
   return { ...before, previousProducerId: before.producerId, ...change };
 }
 
-/** InitProducerId: the next epoch. `expectedEpoch`: what the producer believes it has; null when it is new. */
+/**
+ * The InitProducerId transition to the next epoch. `expectedEpoch` is the producer's current epoch, or null for a new
+ * instance.
+ */
 export function withNextEpoch(
   before: TransactionMetadata,
   timeoutMs: number,
@@ -113,12 +126,12 @@ export function withNextEpoch(
   if (producerEpoch === noProducerEpoch || expectedEpoch === producerEpoch) {
     return moved(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch });
   }
-  // The same question again: its answer was lost.
+  // This is a retry after a lost response, so do not bump the epoch again.
   if (expectedEpoch === lastProducerEpoch) return moved(before, fresh);
   throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
 }
 
-/** InitProducerId when the epochs are used up. */
+/** The InitProducerId transition for an exhausted epoch. */
 export function withNewProducerId(
   before: TransactionMetadata,
   producerId: number,
@@ -158,17 +171,18 @@ export function withPartitions(
 export type PrepareOptions = {
   readonly type: 'COMMIT' | 'ABORT';
   readonly transactionVersion: number;
-  /** Taken when the epochs are used up; −1 otherwise. */
+  /** The new producer id if the epoch is exhausted, otherwise −1. */
   readonly nextProducerId: number;
   readonly nowMs: number;
 };
 
-/** The decision: from here on there is no way back. */
+/** The transition to PrepareCommit or PrepareAbort. Once its record is committed, the outcome cannot change. */
 export function prepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
-  // At the very last epoch only an abort gets here, and must: it is the way out.
+  // Only an abort can get here at the maximum epoch. It must succeed without a bump, or the transaction could never
+  // end.
   const nextEpoch = bump && producerEpoch < producerEpochMax ? producerEpoch + 1 : producerEpoch;
   return moved(before, {
     state: type === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
@@ -181,13 +195,13 @@ export function prepared(before: TransactionMetadata, options: PrepareOptions): 
   });
 }
 
-/** A fence below version 2: the abort itself goes out with the bumped epoch. */
+/** Fences the producer before transaction version 2 by bumping the epoch, which the abort markers then carry. */
 export function fencedBelowEpochBump(before: TransactionMetadata): TransactionMetadata {
   const producerEpoch = Math.min(before.producerEpoch + 1, producerEpochMax);
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };
 }
 
-/** All markers are written. */
+/** The transition to CompleteCommit or CompleteAbort, after all markers are written. */
 export function completed(before: TransactionMetadata, nowMs: number): TransactionMetadata {
   const hasNewId = supportsEpochBump(before.clientVersion) && before.nextProducerId !== noProducerId;
   return moved(before, {

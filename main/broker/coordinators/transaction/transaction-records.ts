@@ -14,16 +14,16 @@ import {
   type TransactionState,
 } from './transaction-metadata.ts';
 
-/** A record on its way into the log carries along what the log does not keep. */
+/** A record that also carries `lastProducerEpoch` from the operation to its replay. That field is not persisted. */
 type LiveRecord = TransactionCoordinatorRecord & { readonly lastProducerEpoch: number };
 
 export type TransactionDecision<Response> = Decision<TransactionCoordinatorRecord, Response>;
 
 const tombstoneVersion = -1;
-/** Compact strings and tagged fields; written from transaction.version 1 on. */
+/** The record version with compact strings and tagged fields, written from transaction.version 1 on. */
 const flexibleVersion = 1;
 
-/** `transactionVersion`: the cluster's level of the feature, which decides about the form. */
+/** `transactionVersion` is the cluster's feature level, which determines the record version. */
 export function transactionRecord(metadata: TransactionMetadata, transactionVersion: number): LiveRecord {
   const isFlexible = transactionVersion >= flexibleVersion;
   return {
@@ -47,7 +47,10 @@ export function transactionRecord(metadata: TransactionMetadata, transactionVers
   };
 }
 
-/** That of Java's hash tables, so that the same transaction has the same bytes. */
+/**
+ * Sorts topics and partitions in the iteration order of Java's hash tables, so that the record is byte-identical to
+ * Kafka's.
+ */
 function inKafkasOrder(partitions: TransactionPartitions): { topic: string; partitionIds: number[] }[] {
   let count = 0;
   for (const ids of partitions.values()) count += ids.size;
@@ -75,7 +78,9 @@ export function transactionTombstone(transactionalId: string): TransactionCoordi
   return { name: 'TransactionLog', key: { transactionalId }, valueVersion: tombstoneVersion, value: null };
 }
 
-/** Null for a tombstone. Throws for what no Kafka stores: loading then fails rather than guesses. */
+/**
+ * Returns null for a tombstone. Throws for a state that Kafka never stores, so that loading fails instead of guessing.
+ */
 export function metadataOf(record: TransactionCoordinatorRecord): TransactionMetadata | null {
   const { key, value } = record;
   if (value === null) return null;
@@ -115,7 +120,7 @@ function lastProducerEpochOf(record: TransactionCoordinatorRecord): number {
   return record.lastProducerEpoch;
 }
 
-/** Partitions as requests name them. */
+/** Converts the topic list of a request to TransactionPartitions. */
 export function partitionsOf(
   topics: readonly { readonly name: string; readonly partitions: readonly number[] }[],
 ): TransactionPartitions {

@@ -1,5 +1,5 @@
-// For the tests of transaction coordination: a coordinator with one partition on a log in memory, and brokers that
-// write down the markers they get.
+// Test kit: a transaction coordinator with one in-memory partition, and fake brokers that record the markers they
+// receive.
 
 import type { JournalEntry } from '../../../core/journal.ts';
 import { toLeaderEpoch } from '../../../core/ids.ts';
@@ -29,16 +29,16 @@ export class TransactionHarness {
   readonly world: SimulatedWorld;
   readonly host = new MemoryHost();
   readonly clock: Clock;
-  /** `COMMIT orders-0 by 1000/1 v2`, in the order of their arrival. */
+  /** The markers received, in order, formatted like `COMMIT orders-0 by 1000/1 v2`. */
   readonly markers: string[] = [];
-  /** What brokers answer to a marker; null: they don't. */
+  /** The error code that brokers return for a marker, or null to simulate a network error. */
   markerCode: number | null = ErrorCode.NONE;
   leader: number | null | 'gone' = 2;
   transactionVersion = 2;
   nextProducerId = 1000;
   coordinator: TransactionCoordinator;
   readonly #properties: Readonly<Record<string, string>>;
-  /** What the journal was told. */
+  /** The journal entries recorded so far. */
   readonly events: JournalEntry[] = [];
   #epoch = 0;
 
@@ -112,7 +112,7 @@ export class TransactionHarness {
     this.coordinator.onElection(0, this.log.leaderEpoch);
   }
 
-  /** Another broker takes over, knowing only the log up to `keptEndOffset`. */
+  /** Replaces the coordinator with a new one, which has only the log up to `keptEndOffset`. */
   async failOver(keptEndOffset?: number): Promise<void> {
     this.log.loseLeadership(keptEndOffset);
     this.coordinator.onResignation(0, toLeaderEpoch(++this.#epoch));
@@ -121,7 +121,7 @@ export class TransactionHarness {
     await this.world.runFor(1);
   }
 
-  /** As if that many transactions had been. */
+  /** Appends a record with the given producer epoch, as if that many transactions had run. */
   writeEpoch(producerEpoch: number): void {
     const [newest] = this.states().slice(-1);
     if (newest === undefined) throw new Error('there is no state to go on from');
@@ -130,7 +130,7 @@ export class TransactionHarness {
     this.log.append(buildBatch({}, [{ key, value, timestamp: this.clock.wallMs() }]));
   }
 
-  /** All that the log holds, a state a record. */
+  /** Returns the state stored in each record of the log. */
   states(): TransactionMetadata[] {
     const records = this.log.batches.flatMap((buffer) => [...recordsOf(new RecordBatch(buffer))]);
     return records.flatMap(({ key, value }) => {

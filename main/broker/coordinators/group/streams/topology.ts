@@ -1,5 +1,5 @@
-// The topology of a streams application as its members bring it (KIP-1071), and what comes of it on this cluster: how
-// many tasks each part has, which internal topics are missing, or why it can't run yet. Pure.
+// Resolves a streams topology (KIP-1071) against the cluster's topics. The result is the task count of each
+// subtopology, the missing internal topics, and the reason why the topology cannot run yet, if any. Pure.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { StreamsGroupTopologyValue } from '../../../../wire/protocol/messages/streams-group-records.ts';
@@ -10,7 +10,7 @@ export type Topology = StreamsGroupTopologyValue;
 type Subtopology = Topology['subtopologies'][number];
 type TopicInfo = Subtopology['stateChangelogTopics'][number];
 
-/** Status codes of heartbeats. */
+/** Status codes in StreamsGroupHeartbeat responses. */
 export const StreamsStatus = {
   STALE_TOPOLOGY: 0,
   MISSING_SOURCE_TOPICS: 1,
@@ -25,7 +25,7 @@ export type Status = { readonly statusCode: number; readonly statusDetail: strin
 export type InternalTopic = {
   readonly name: string;
   readonly partitions: number;
-  /** −1: the cluster's default. */
+  /** −1 to use the cluster's default. */
   readonly replicationFactor: number;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 };
@@ -41,10 +41,10 @@ export type ConfiguredSubtopology = {
 
 export type ConfiguredTopology = {
   readonly epoch: number;
-  /** By id, sorted; null when it can't be said. */
+  /** Keyed and sorted by subtopology id. Null if source topics are missing or partition counts conflict. */
   readonly subtopologies: ReadonlyMap<string, ConfiguredSubtopology> | null;
   readonly missingTopics: readonly InternalTopic[];
-  /** Null: it can run. */
+  /** Null if the topology is ready to run. */
   readonly problem: Status | null;
 };
 
@@ -60,7 +60,7 @@ class Misconfigured extends Error {
 
 const namesShownMax = 3;
 
-/** All topics that must exist before it can run. */
+/** Returns all topics that must exist before the topology can run. */
 export function requiredTopics({ subtopologies }: Topology): Set<string> {
   const names = new Set<string>();
   for (const { sourceTopics, repartitionSourceTopics, stateChangelogTopics } of subtopologies) {
@@ -70,7 +70,7 @@ export function requiredTopics({ subtopologies }: Topology): Set<string> {
   return names;
 }
 
-/** The subtopology that reads a topic. */
+/** Returns the id of the subtopology that reads a topic, or null if none does. */
 export function readerOf({ subtopologies }: Topology, topic: string): string | null {
   const found = subtopologies.find(
     ({ sourceTopics, repartitionSourceTopics }) =>
@@ -90,7 +90,7 @@ export function sameTopology(a: Topology, b: Topology): boolean {
   return sorted(a) === sorted(b);
 }
 
-/** Throws STREAMS_INVALID_TOPOLOGY for one that can't run on any cluster. */
+/** Throws STREAMS_INVALID_TOPOLOGY if the topology could not run on any cluster. */
 export function configureTopology(topology: Topology, image: MetadataImage): ConfiguredTopology {
   const { epoch } = topology;
   try {
@@ -127,7 +127,7 @@ function refuseMissingSources({ subtopologies }: Topology, image: MetadataImage)
   throw new Misconfigured(StreamsStatus.MISSING_SOURCE_TOPICS, `Source topics ${names} are missing.`);
 }
 
-// ── how many partitions internal topics have ──
+// ── partition counts of internal topics ──
 
 function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage): Counts {
   const counts: Counts = new Map();
@@ -149,7 +149,10 @@ function decidePartitionCounts({ subtopologies }: Topology, image: MetadataImage
   return counts;
 }
 
-/** A repartition topic without a number of its own has as many as the largest source of whoever writes to it. */
+/**
+ * A repartition topic without an explicit partition count gets that of the largest source of the subtopology that
+ * writes to it.
+ */
 function repartitionCounts(subtopologies: readonly Subtopology[], image: MetadataImage): Counts {
   const counts: Counts = new Map();
   for (const { repartitionSourceTopics } of subtopologies) {
@@ -201,7 +204,7 @@ function copartitioned({ copartitionGroups, sourceTopics, repartitionSourceTopic
   });
 }
 
-/** Topics that are joined have as many partitions as each other. */
+/** Co-partitioned topics, such as the inputs of a join, must have the same partition count. */
 function enforceCopartitioning(
   group: ReadonlySet<string>,
   fixed: ReadonlySet<string>,
@@ -237,7 +240,7 @@ function enforceCopartitioning(
   }
 }
 
-// ── parts ──
+// ── subtopologies ──
 
 function configured(subtopology: Subtopology, counts: Counts, image: MetadataImage): ConfiguredSubtopology {
   const { sourceTopics, repartitionSourceTopics, repartitionSinkTopics, stateChangelogTopics } = subtopology;

@@ -1,4 +1,4 @@
-// Where members of a streams group answer questions about their state, and about which partitions (KIP-1071).
+// Maps each member's interactive query endpoint to the partitions that it serves (KIP-1071).
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { StreamsGroupHeartbeatResponse } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
@@ -34,7 +34,7 @@ function partitionsOf(
     const sources = [...subtopology.sourceTopics, ...subtopology.repartitionSourceTopics.map(({ name }) => name)];
     return sources.map((topic) => {
       const count = image.topics.byName.get(topic)?.partitions.size ?? 0;
-      // A task may have a number that the smaller of its topics does not reach.
+      // A subtopology's source topics can differ in size, so a task's partition may not exist in all of them.
       const partitions = [...numbers.keys()].filter((partition) => partition < count).sort((a, b) => a - b);
       return { topic, partitions };
     });
