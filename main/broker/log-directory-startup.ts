@@ -1,5 +1,5 @@
-// Opens this node's log directories and formats new ones. Errors name the cause and the solution. A directory that
-// can't be read or written is skipped, unless it is the first, which holds the metadata log.
+// Opens this node's log directories and formats new ones. Errors name the cause and a fix. A directory that cannot be
+// read or written is skipped, except for the first one, which holds the metadata log.
 
 import type { Journal } from '../core/journal.ts';
 import type { CleanerSettings } from './log/log-cleaner.ts';
@@ -51,14 +51,14 @@ export function openLogDirectories(options: LogDirectoriesOptions): LogDirectori
   }
 }
 
-/** `log.dirs`, that of the metadata log first. */
+/** Returns the paths in `log.dirs`, with the metadata log directory first. */
 function logDirectoryPaths(settings: BrokerSettings): string[] {
   const paths = [...new Set(settings.list('log.dirs'))];
   const metadata = settings.text('metadata.log.dir');
   return metadata === null || metadata === '' ? paths : [metadata, ...paths.filter((path) => path !== metadata)];
 }
 
-/** Throws StartupError. */
+/** Opens one directory, formatting it first if necessary. Throws StartupError. */
 function openOne(options: LogDirectoriesOptions, path: string, environment: LogEnvironment | null): LogDirectory {
   const { runtime, settings, clusterId, lockFile, image, topicConfigs, journal, log } = options;
   const { disk, clock, random } = runtime;
@@ -88,7 +88,7 @@ function openOne(options: LogDirectoriesOptions, path: string, environment: LogE
       retentionCheckIntervalMs: settings.number('log.retention.check.interval.ms'),
       cleanerSettings: () => cleanerSettings(settings, image()),
       journal,
-      // The file names the one process that has all of them.
+      // One lock file covers all of the node's directories, so only the first one takes it.
       ...(lockFile === null || environment !== null ? {} : { lockFile }),
       ...(environment === null ? {} : { environment }),
     });
@@ -118,15 +118,15 @@ function rootCause(error: unknown): unknown {
 }
 
 /**
- * What the first controller writes first: feature levels, and the users of `kafka-storage format --add-scram`. Throws
- * LogDirectoryError when the file is damaged.
+ * Reads the records that the first controller writes to a new cluster: the feature levels, and any users from
+ * `kafka-storage format --add-scram`. Throws LogDirectoryError if the checkpoint is corrupt.
  */
 export function storedBootstrapRecords(disk: Disk, directory: string): readonly MetadataRecord[] {
   const path = `${directory}/${bootstrapName}`;
   return disk.exists(path) ? readCheckpoint(disk, path, { decode: decodeMetadataRecord }) : bootstrapRecords();
 }
 
-/** The feature levels of a new cluster, as `kafka-storage format` leaves them. */
+/** Encodes the feature levels of a new cluster as `kafka-storage format` does. */
 function bootstrapCheckpoint(wallMs: number): Buffer {
   return encodeSnapshot(
     0,

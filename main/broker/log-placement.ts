@@ -1,5 +1,5 @@
-// Where the metadata has this broker's logs. While the broker was away, some may have moved to another of its directories, and
-// some may have gone to other brokers.
+// Reconciles the logs on disk with the metadata. While the broker was down, some replicas may have been assigned to
+// another of its directories, and others to other brokers.
 
 import type { BrokerId } from '../core/ids.ts';
 import { DiskError } from '../runtime/runtime.ts';
@@ -17,13 +17,13 @@ export type LogPlacementOptions = {
   readonly onDirectoryFailed: (error: DiskError) => void;
 };
 
-/** For the first metadata that this broker acts on after its start. */
+/** Call with the first metadata image that the broker applies after startup. */
 export function placeLogs(options: LogPlacementOptions): void {
   finishMoves(options);
   deleteStrays(options);
 }
 
-/** Replicas that this broker was about to put in their new place when it died. */
+/** Completes the moves between log directories that a crash interrupted. */
 function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogPlacementOptions): void {
   const directoryIdOf = ({ topicId, partition }: PartitionLog): string | null => {
     const registration = topicId === null ? undefined : image.topics.byId.get(topicId)?.partitions.get(partition);
@@ -34,7 +34,7 @@ function finishMoves({ logs, nodeId, image, log, onDirectoryFailed }: LogPlaceme
   }
 }
 
-/** Partitions on disk that the metadata gives to nobody or to others. */
+/** Deletes the logs of partitions that no longer exist or are no longer assigned to this broker. */
 function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogPlacementOptions): void {
   for (const each of [...logs.logs(), ...logs.futures()]) {
     const topic = each.topicId === null ? image.topics.byName.get(each.topic) : image.topics.byId.get(each.topicId);
@@ -53,7 +53,10 @@ function deleteStrays({ logs, nodeId, image, log, onDirectoryFailed }: LogPlacem
   }
 }
 
-/** `cordoned.log.dirs`, `*` for all, get no new logs (KIP-1066); returns whether they are others than before. */
+/**
+ * Applies `cordoned.log.dirs`, where `*` means all directories. Cordoned directories receive no new logs (KIP-1066).
+ * Returns whether the set changed.
+ */
 export function cordonDirectories(logs: LogDirectories, settings: BrokerSettings, image: MetadataImage): boolean {
   const paths = settings.list('cordoned.log.dirs', image);
   const before = logs.cordoned;

@@ -1,16 +1,20 @@
-// The broker's periodic work: checkpoints and maintenance of the log directories. The intervals are Kafka's settings.
-// Maintenance can ask for an earlier next run: deletions, time-based flushing and compaction have their own deadlines.
+// The broker's periodic work: checkpoints and log directory maintenance, at the intervals given by Kafka's settings.
+// Maintenance can request an earlier run, because deletion, time-based flushing and compaction have their own
+// deadlines.
 
 import type { LogDirectories } from './log/log-directories.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
 import { DiskError, type Clock, type Timer } from '../runtime/runtime.ts';
 
-/** Between pieces of work, so that requests come in between. */
+/** The minimum pause between maintenance runs, which leaves time to serve requests. */
 const maintenancePauseMsMin = 5;
-/** What was scheduled since the last run waits at most so much longer. */
+/** The maximum pause, which bounds the delay of work that became due after the last run. */
 const maintenancePauseMsMax = 10_000;
 
-/** Starts them; the result stops them. `onFailure`: a write or flush in the background failed; may come again. */
+/**
+ * Starts the periodic tasks and returns a handle that stops them. `onFailure` is called, possibly more than once, when
+ * a background write or flush fails.
+ */
 export function startMaintenance(
   clock: Clock,
   settings: BrokerSettings,
@@ -54,7 +58,7 @@ export function startMaintenance(
       armMaintenance(Math.min(Math.max(nextMs - nowMs, maintenancePauseMsMin), maintenancePauseMsMax));
     });
   };
-  // Who asks for a shorter pause between cleanings need not wait longer for the first.
+  // A short `log.cleaner.backoff.ms` also shortens the delay before the first run.
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
     stop() {

@@ -1,5 +1,5 @@
-// Entry point of a broker process. Reads the config file that its supervisor names, creates the real Runtime, starts
-// the broker, and exits when the channel closes. Everything else is in broker.ts.
+// Entry point of a broker process. Reads the config file that the supervisor passes, creates the real Runtime, starts
+// the broker, and exits when the IPC channel closes. Everything else is in broker.ts.
 
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../core/error-message.ts';
@@ -22,7 +22,7 @@ if (configFile === undefined || process.send === undefined) {
   process.exit(2);
 }
 
-/** The supervisor shows the first reason that it hears. */
+/** The supervisor shows the first failure it receives, so no further one is sent. */
 let hasToldWhy = false;
 
 const channel: ControlChannel = {
@@ -38,9 +38,10 @@ const channel: ControlChannel = {
   },
 };
 
-// The supervisor is gone: a broker without one would be an orphan that holds ports and locks. What is acknowledged is in the log.
+// Exit when the supervisor is gone, or this process would keep holding its ports and locks. All acknowledged data is
+// already in the log.
 process.on('disconnect', () => process.exit(0));
-// Ctrl-C in a terminal is the supervisor's business.
+// Ctrl-C in a terminal reaches the whole process group. The supervisor handles it.
 process.on('SIGINT', () => undefined);
 
 function log(text: string): void {
@@ -92,7 +93,7 @@ async function shutdown(): Promise<void> {
   process.exit(0);
 }
 
-/** As a machine without power: the files hold what was synced, and nothing of this process runs after it. */
+/** Simulates a power loss: the files keep only synced data, and no more code runs in this process. */
 function loseAll(torn: boolean): never {
   try {
     const lost = losePower({ torn });

@@ -1,5 +1,5 @@
-// This node in the metadata quorum: its copy of the metadata log, the controller that it may become, and the way to the one
-// that is active. It works before the broker serves anybody, and after.
+// This node's part in the metadata quorum: its replica of the metadata log, its controller (active or standby), and the
+// channel to the active controller. It starts before the broker serves clients, and stops after.
 
 import type { BrokerId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
@@ -28,9 +28,9 @@ export type QuorumMemberOptions = {
   readonly settings: BrokerSettings;
   readonly listeners: Listeners;
   readonly nodeId: BrokerId;
-  /** Has the metadata log. */
+  /** The log directory that holds the metadata log. */
   readonly directory: LogDirectory;
-  /** Makes the image of what the log says. */
+  /** Builds the metadata image from the log. */
   readonly loader: MetadataLoader;
   readonly journal: Journal;
   readonly security: NodeSecurity;
@@ -38,13 +38,13 @@ export type QuorumMemberOptions = {
   readonly log: (text: string) => void;
 };
 
-/** How long raft waits for another node to take the leadership over at shutdown. */
+/** How long raft waits at shutdown for another node to take over leadership. */
 const handOverMs = 300;
 
 export class QuorumMember {
   readonly raft: RaftNode<MetadataRecord>;
   readonly controller: QuorumController;
-  /** To the active controller, wherever it is. */
+  /** Sends requests to whichever node is the active controller. */
   readonly controllerChannel: ReturnType<typeof createControllerChannel>;
   readonly #options: QuorumMemberOptions;
   readonly #transport: ReturnType<typeof createRaftTransport>;
@@ -112,17 +112,21 @@ export class QuorumMember {
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
       answerTimeoutMs: settings.number('controller.socket.timeout.ms'),
-      // On a busy machine it takes a while to follow, and its answer is worth more than none.
+      // On a busy machine, a deposed controller needs time to follow its successor. Waiting for its response is better
+      // than reporting an unknown outcome.
       formerAnswerTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
 
-  /** Resolves once all metadata is read that is known to be committed. */
+  /** Resolves once the node has read all metadata that is known to be committed. */
   get whenCaughtUp(): Promise<void> {
     return this.#catchUp.whenCaughtUp;
   }
 
-  /** Call when other controllers can reach this one. From now on the metadata is read; the order is that of reading it. */
+  /**
+   * Starts reading the metadata log. Call it once the controller listener is open. Raft notifies the listeners in
+   * registration order, so the loader must come first.
+   */
   start(): void {
     const { loader, log } = this.#options;
     this.raft.register(loader);
@@ -131,7 +135,10 @@ export class QuorumMember {
     this.raft.register(this.#catchUp);
   }
 
-  /** Hands a leadership over. The connections stay: others may still ask. */
+  /**
+   * Hands over leadership, if this node has it. The connections stay open until `close`, because other components may
+   * still use them.
+   */
   async shutdown(): Promise<void> {
     await this.raft.shutdown(handOverMs);
   }

@@ -1,6 +1,6 @@
-// Keys, certificates and authorities of each listener that encrypts, as they are now: settings of this broker
-// (`kafka-configs`) replace them while it runs, and so does another file under the same path once its setting is given
-// again. What is wanted is looked at before the controller hears of it, as Kafka's SslFactory does.
+// Holds the current keys, certificates and trusted CAs of every TLS listener. Dynamic broker configs (`kafka-configs`)
+// replace them at run time, and setting the same path again reloads a file that was overwritten. Like Kafka's
+// SslFactory, this validates a change before it is forwarded to the controller.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { listenerSettingNamed } from '../metadata/configs/listener-settings.ts';
@@ -18,14 +18,14 @@ export type TlsStoresOptions = {
   readonly log: (text: string) => void;
 };
 
-/** Settings of this broker that were changed at run time. */
+/** This broker's dynamic configs. */
 type Changed = ReadonlyMap<string, string>;
 
 export class TlsStores {
   readonly #options: TlsStoresOptions;
   readonly #stores = new Map<NodeListener, NodeTls>();
 
-  /** Throws StartupError. */
+  /** Throws StartupError if a listener's TLS settings are invalid. */
   constructor(options: TlsStoresOptions) {
     this.#options = options;
     const { controller, ofClients } = options.listeners;
@@ -34,12 +34,12 @@ export class TlsStores {
     }
   }
 
-  /** Null: the listener speaks plaintext. */
+  /** Returns null if the listener does not use TLS. */
   of(listener: NodeListener): NodeTls | null {
     return this.#stores.get(listener) ?? null;
   }
 
-  /** What is wrong with settings that this broker is to have, in Kafka's words; null: nothing. */
+  /** Validates proposed dynamic configs. Returns Kafka's error message, or null if they are acceptable. */
   refusalOf(changed: Changed): string | null {
     for (const [listener, before] of this.#stores) {
       const settings = this.#settingsWith(changed);
@@ -55,7 +55,10 @@ export class TlsStores {
     return null;
   }
 
-  /** Reads everything anew; resolves what listeners show from now on. */
+  /**
+   * Reloads all stores and returns each listener's current TLS context. A listener whose new stores are unusable keeps
+   * its old ones.
+   */
   reload(changed: Changed): (readonly [listener: NodeListener, context: TlsContext])[] {
     for (const listener of this.#stores.keys()) {
       try {
@@ -75,7 +78,7 @@ export class TlsStores {
     return nodeTls(settings, listener, runtime, log);
   }
 
-  /** Only what is set for a listener changes at run time, as in Kafka. */
+  /** As in Kafka, only listener-prefixed settings can change dynamically. */
   #settingsWith(changed: Changed): SettingSource {
     const { settings } = this.#options;
     const ofListener = (name: string): string | undefined =>
@@ -101,7 +104,8 @@ export class TlsStores {
     }
     const { betweenBrokers, controller } = this.#options.listeners;
     if (listener !== betweenBrokers && listener !== controller) return null;
-    // The others have what this broker had: both ways must stay open until they follow.
+    // Assume that the other nodes still have this broker's old stores. Trust must hold in both directions until they
+    // are updated too.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';
     return before.isTrustedBy(after) ? null : 'the other nodes would not be trusted any more';
   }

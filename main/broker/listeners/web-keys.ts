@@ -1,5 +1,5 @@
-// The keys with which an issuer signs its tokens, from a file or from where it publishes them (KIP-768). Those are read
-// again from time to time, and sooner when a token comes that a key nobody knows has signed.
+// The public keys (JWKS) that verify an issuer's tokens, read from a file or an HTTP endpoint (KIP-768). An endpoint is
+// polled periodically, and sooner when a token is signed with an unknown key.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { httpGet } from '../../wire/net/http-get.ts';
@@ -11,7 +11,7 @@ export type WebKeysOptions = {
   readonly disk: Disk;
   readonly network: Network;
   readonly url: URL;
-  /** `sasl.oauthbearer.jwks.endpoint.refresh.ms` and its neighbours. */
+  /** The `sasl.oauthbearer.jwks.endpoint.*` refresh and retry settings. */
   readonly refreshMs: number;
   readonly retryBackoffMs: number;
   readonly retryBackoffMsMax: number;
@@ -20,7 +20,7 @@ export type WebKeysOptions = {
 
 const timeoutMs = 10_000;
 const answerBytesMax = 1024 * 1024;
-/** A stranger could show one unknown key after another. */
+/** Limits the refreshes that an unauthenticated client can trigger by presenting unknown keys. */
 const askedAgainAfterMs = 10_000;
 
 export class WebKeys {
@@ -29,7 +29,10 @@ export class WebKeys {
   #askedMs = -Infinity;
   #failureCount = 0;
 
-  /** Throws DiskError and TokenRefused for a file that can't be read; a server may still come. */
+  /**
+   * Throws DiskError or TokenRefused if a key file is unusable. An unreachable endpoint is retried in the background
+   * instead.
+   */
   constructor(options: WebKeysOptions) {
     this.#options = options;
     const { url, disk } = options;
@@ -42,7 +45,7 @@ export class WebKeys {
     return this.#keys;
   }
 
-  /** Somebody showed a token of a key that is not among them. */
+  /** Requests an early refresh because a token was signed with an unknown key. */
   isOutdated(): void {
     const { url, clock } = this.#options;
     if (url.protocol !== 'file:' && clock.monotonicMs() - this.#askedMs >= askedAgainAfterMs) void this.#refresh();
@@ -57,12 +60,12 @@ export class WebKeys {
       this.#failureCount = 0;
     } catch (error) {
       const message = errorMessage(error);
-      // Each attempt after the first is the same news.
+      // Log only the first of consecutive failures.
       if (this.#failureCount++ === 0) log(`the keys of ${url.href} can't be read: ${message}`);
     }
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
-      // Somebody asked meanwhile, and goes on by himself.
+      // Skip if another refresh has started since, because that one schedules its own successor.
       if (asked === this.#askedMs) void this.#refresh();
     });
   }

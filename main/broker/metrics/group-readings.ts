@@ -1,5 +1,5 @@
-// kafka.coordinator.group GroupMetadataManager and kafka.server group-coordinator-metrics: the groups that this broker
-// coordinates.
+// Metrics of the groups that this broker coordinates: the `kafka.coordinator.group:type=GroupMetadataManager` and
+// `kafka.server:type=group-coordinator-metrics` MBeans.
 
 import type { GroupCounts } from '../coordinators/group/group-counts.ts';
 import type { BeanType, MBeanReadings } from './mbean-readings.ts';

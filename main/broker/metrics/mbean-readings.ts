@@ -1,6 +1,6 @@
-// What Kafka shows as MBeans, read at one moment, as samples under the names that jmx_exporter gives them with the
-// rules it ships for Kafka (examples/kafka-kraft-3_0_0.yml: lower-case names, `PerSec` meters become `…_total`).
-// Beans whose attributes carry their figures (Kafka's own metrics, `type=…,key=…`) keep their keys as labels.
+// Collects a snapshot of Kafka's MBean values as Prometheus samples. The names match those of jmx_exporter with its
+// example rules for Kafka (examples/kafka-kraft-3_0_0.yml): they are lower case, and `PerSec` meters end in `_total`.
+// MBeans of Kafka's own metrics library (`type=…,key=…`) keep their keys as labels.
 
 export type SampleType = 'counter' | 'gauge';
 
@@ -9,12 +9,12 @@ export type Labels = Readonly<Record<string, string>>;
 export type SampleFamily = {
   readonly name: string;
   readonly type: SampleType;
-  /** The MBean and its attribute. */
+  /** The name of the MBean and its attribute. */
   readonly help: string;
   readonly samples: { readonly labels: Labels; readonly value: number }[];
 };
 
-/** Attributes of a histogram that are shown, `50thPercentile` to `999thPercentile`, by their label and quantile. */
+/** The exported histogram attributes, `50thPercentile` to `999thPercentile`, as label and quantile. */
 export const histogramQuantiles: readonly (readonly [label: string, quantile: number])[] = [
   ['0.50', 0.5],
   ['0.75', 0.75],
@@ -24,20 +24,23 @@ export const histogramQuantiles: readonly (readonly [label: string, quantile: nu
   ['0.999', 0.999],
 ];
 
-/** `kafka.server`, `BrokerTopicMetrics`. */
+/** An MBean's domain and type, such as `kafka.server` and `BrokerTopicMetrics`. */
 export type BeanType = readonly [domain: string, type: string];
 
 export class MBeanReadings {
   readonly #families = new Map<string, SampleFamily>();
-  /** The same by Kafka's spelling: thousands of partitions have a sample in each. */
+  /**
+   * The same families, keyed by Kafka's original spelling. This avoids normalizing the name again for each of thousands
+   * of partitions.
+   */
   readonly #bySpelling = new Map<string, SampleFamily>();
 
-  /** Families in the order of their first sample. */
+  /** The families, in the order in which they were first added. */
   get families(): Iterable<SampleFamily> {
     return this.#families.values();
   }
 
-  /** A Yammer meter (`…PerSec`): its Count. */
+  /** Adds the Count of a Yammer meter (`…PerSec`). */
   meter(bean: BeanType, name: string, count: number, keys: Labels = {}): void {
     this.#add(
       'counter',
@@ -48,12 +51,12 @@ export class MBeanReadings {
     );
   }
 
-  /** A Yammer gauge: its Value. */
+  /** Adds the Value of a Yammer gauge. */
   gauge(bean: BeanType, name: string, value: number, keys: Labels = {}): void {
     this.#add('gauge', `${prefix(bean)}_${name}`, () => beanHelp(bean, name, 'Value'), keys, value);
   }
 
-  /** A Yammer histogram: its Count and percentiles; `values` in the order of `histogramQuantiles`. */
+  /** Adds the Count and percentiles of a Yammer histogram. `values` must be in the order of `histogramQuantiles`. */
   histogram(bean: BeanType, name: string, count: number, values: readonly number[], keys: Labels = {}): void {
     const base = `${prefix(bean)}_${name}`;
     this.#add('counter', `${base}_count`, () => beanHelp(bean, name, 'Count'), keys, count);
@@ -63,14 +66,17 @@ export class MBeanReadings {
     }
   }
 
-  /** An attribute of a bean of Kafka's own metrics library; counters there end with `-total` or `-count`. */
+  /**
+   * Adds an attribute from Kafka's own metrics library. Names that end in `-total` are counters, and all others are
+   * gauges.
+   */
   attribute(bean: BeanType, attribute: string, value: number, keys: Labels = {}): void {
     const type = attribute.endsWith('-total') ? 'counter' : 'gauge';
     const help = (): string => `${bean[0]}:type=${bean[1]} attribute ${attribute}`;
     this.#add(type, `${prefix(bean)}_${attribute}`, help, keys, value);
   }
 
-  /** What is no MBean. A name that another type has already is left out: a family has one. */
+  /** Adds a sample that has no MBean. It is dropped if its name is already used with a different type. */
   other(type: SampleType, name: string, help: string, value: number, labels: Labels = {}): void {
     this.#add(type, name, () => help, labels, value);
   }
@@ -89,7 +95,7 @@ export class MBeanReadings {
   }
 }
 
-/** `kafka_server_brokertopicmetrics`, `kafka_coordinator_group_groupmetadatamanager`. */
+/** The metric name prefix of an MBean. After normalization, it looks like `kafka_server_brokertopicmetrics`. */
 function prefix([domain, type]: BeanType): string {
   return `${domain}_${type}`;
 }

@@ -1,5 +1,5 @@
-// kafka.controller KafkaController, kafka.server raft-metrics and broker-metadata-metrics: the metadata quorum and what
-// its log says. As in Kafka every node shows them, a standby controller too.
+// Metrics of the metadata quorum and the metadata image: the KafkaController, raft-metrics and broker-metadata-metrics
+// MBeans. As in Kafka, every node exports them, including standby controllers.
 
 import { isActive } from '../metadata/cluster-image.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -15,7 +15,7 @@ export type MetadataSources = {
   readonly nodeId: number;
   readonly isActiveController: boolean;
   readonly image: MetadataImage;
-  /** Of the newest record that was applied. */
+  /** The offset of the last applied metadata record. */
   readonly lastOffset: number;
   readonly quorum: QuorumReport | null;
   readonly voterCount: number;
@@ -74,7 +74,7 @@ function readQuorum(readings: MBeanReadings, { quorum, nodeId, voterCount }: Met
   readings.attribute(raft, 'number-of-voters', voterCount);
 }
 
-/** As KafkaRaftMetrics names the states. */
+/** Maps a role to the state name that Kafka's KafkaRaftMetrics uses. */
 function quorumState({ role, votedFor }: QuorumReport): string {
   switch (role) {
     case 'voted':

@@ -1,5 +1,6 @@
-// `/metrics` of one broker. Everything is read when the page is asked for; between scrapes it costs nothing but the
-// counters that are kept anyway. Thousands of partitions are read and written in turns: their figures are some milliseconds apart.
+// A broker's `/metrics` endpoint. All values are read on request, so between scrapes it costs only the counters that
+// the broker keeps anyway. With thousands of partitions, the page is built over several event-loop iterations, so its
+// values may be a few milliseconds apart.
 
 import { inTurns } from '../../runtime/in-turns.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
@@ -12,11 +13,13 @@ import { readServers, type ServerSources } from './server-readings.ts';
 export type MetricsSources = {
   readonly servers: () => ServerSources;
   readonly metadata: () => MetadataSources;
-  /** Replicas and groups, a partition a step. */
+  /** Reads the replica and group metrics, yielding after each partition. */
   readonly services: (readings: MBeanReadings) => Iterable<unknown>;
 };
 
-/** Null: its port is taken, which is no reason for a broker to fail. */
+/**
+ * Starts the metrics server. If the port cannot be opened, logs that and returns null instead of failing the broker.
+ */
 export async function serveMetrics(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   port: number,

@@ -1,4 +1,4 @@
-// `/metrics` of whole brokers in a simulated world: what a scraper reads against what clients did.
+// Scrapes `/metrics` from simulated brokers and compares the values with what clients did.
 
 import { describe, expect, it } from 'vitest';
 import { parsePrometheusText, type ParsedFamily } from '../../../tests/support/prometheus-text.ts';
@@ -21,7 +21,7 @@ async function metricsOf(cluster: SimulatedCluster, id: number): Promise<Familie
   return parsePrometheusText(body);
 }
 
-/** The one sample with exactly these labels. */
+/** Returns the value of the sample that has exactly these labels. */
 function valueOf(families: Families, name: string, labels: Readonly<Record<string, string>> = {}): number | undefined {
   const wanted = JSON.stringify(Object.entries(labels).sort());
   return families.get(name)?.samples.find((sample) => JSON.stringify(Object.entries(sample.labels).sort()) === wanted)
@@ -64,8 +64,8 @@ const batchOf = (cluster: SimulatedCluster, count: number): Buffer =>
     })),
   );
 
-describe('the metrics of brokers', () => {
-  it('count what was produced, by broker, topic, request and version', async () => {
+describe('broker metrics', () => {
+  it('count produced records by broker, topic, request and version', async () => {
     const cluster = await clusterWithTopic();
     const records = batchOf(cluster, 5);
     const leader = await produce(cluster, 0, records);
@@ -96,7 +96,7 @@ describe('the metrics of brokers', () => {
     });
   });
 
-  it('keep a broker’s totals when a topic is deleted, and show its rows no more', async () => {
+  it('keep the broker totals but drop the topic’s series when a topic is deleted', async () => {
     const cluster = await clusterWithTopic();
     const leader = await produce(cluster, 1, batchOf(cluster, 3));
     await cluster.send(1, deleteTopicsApi, { topics: [{ name: 'orders' }], topicNames: [], timeoutMs: 5000 });
@@ -107,7 +107,7 @@ describe('the metrics of brokers', () => {
     expect(valueOf(families, 'kafka_controller_kafkacontroller_globaltopiccount')).toBe(0);
   });
 
-  it('show a dead broker: its in-sync sets shrunk, its leaders elsewhere, the quorum in another epoch', async () => {
+  it('reflect a dead broker in the ISR, controller and quorum epoch metrics', async () => {
     const cluster = await clusterWithTopic();
     const victim = cluster.controllerId;
     const [witness = 1] = cluster.ids.filter((id) => id !== victim);
@@ -133,14 +133,14 @@ describe('the metrics of brokers', () => {
     const epoch = (families: Families | undefined): number =>
       families === undefined ? -1 : (valueOf(families, 'kafka_server_raft_metrics_current_epoch') ?? -1);
     expect(epoch(after[0])).toBeGreaterThan(epoch(before));
-    // It comes back: the leaders take it into their sets again.
+    // After the broker restarts, the leaders add it back to their ISRs.
     await cluster.start(victim);
     await cluster.until(witness, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
     expect(await sums(cluster, 'kafka_server_replicamanager_isrexpands_total')).toBe(3);
     expect(await sums(cluster, 'kafka_server_replicamanager_underreplicatedpartitions')).toBe(0);
   });
 
-  it('count groups and their offsets where they are coordinated', async () => {
+  it('count groups and their offsets on the coordinator', async () => {
     const cluster = await clusterWithTopic();
     await cluster.send(1, findCoordinatorApi, { key: '', keyType: 0, coordinatorKeys: ['readers'] });
     const ofGroup = await cluster.until(1, '__consumer_offsets', (partitions) =>
@@ -168,8 +168,8 @@ describe('the metrics of brokers', () => {
   });
 });
 
-describe('the text format', () => {
-  it('escapes labels and help, and writes infinities as Prometheus reads them', () => {
+describe('prometheusText', () => {
+  it('escapes label values and formats infinity as Prometheus expects', () => {
     const readings = new MBeanReadings();
     const topic = 'a"b\\c\nd';
     readings.gauge(['kafka.log', 'Log'], 'Size', Infinity, { topic });

@@ -1,11 +1,11 @@
-// Samples in Prometheus' text exposition format, version 0.0.4.
+// Formats samples in the Prometheus text exposition format, version 0.0.4.
 
 import type { Labels, SampleFamily } from './mbean-readings.ts';
 
 export const prometheusContentType = 'text/plain; version=0.0.4; charset=utf-8';
 const samplesPerStep = 256;
 
-/** Adds the text to `into`, some samples a step. */
+/** Appends the text to `into`, yielding after each chunk of samples. */
 export function* prometheusText(families: Iterable<SampleFamily>, into: string[]): Generator<void> {
   for (const { name, help, type, samples } of families) {
     into.push(`# HELP ${name} ${help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${name} ${type}\n`);

@@ -1,5 +1,5 @@
-// kafka.server BrokerTopicMetrics and ReplicaManager, kafka.cluster Partition, kafka.log Log: what a broker's replicas
-// count and where they stand.
+// Traffic counters and state of a broker's replicas: the BrokerTopicMetrics, ReplicaManager, Partition, Log and
+// LogManager MBeans.
 
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { isReassigning } from '../metadata/topics-image.ts';
@@ -15,7 +15,7 @@ const logBean: BeanType = ['kafka.log', 'Log'];
 
 const logManager: BeanType = ['kafka.log', 'LogManager'];
 
-/** A partition a step. */
+/** Reads all replica metrics, yielding after each partition. */
 export function* readReplicas(
   readings: MBeanReadings,
   replicas: ReplicaManager,
@@ -99,7 +99,9 @@ function readPartition(readings: MBeanReadings, partition: Partition): void {
   readings.gauge(logBean, 'NumLogSegments', log.segments.length, keys);
 }
 
-/** Only a leader knows; null on followers, for which Kafka shows zeros. */
+/**
+ * Returns the ISR status of a partition that this broker leads. Returns null on followers, where Kafka reports zeros.
+ */
 function inSyncStanding(partition: Partition) {
   const { role, replicas } = partition;
   if (role.kind !== 'leader') return null;

@@ -1,5 +1,5 @@
-// kafka.network RequestMetrics, kafka.server socket-server-metrics and KafkaServer, and the process: what a broker's
-// two request servers did. Requests of both listeners are counted together, as by a Kafka node that is both.
+// Metrics of the request servers and the process: the RequestMetrics, socket-server-metrics and KafkaServer MBeans.
+// Requests are summed over all listeners, as on a combined Kafka broker and controller.
 
 import { quantilesOf } from '../../wire/net/latency-histogram.ts';
 import { findApi } from '../../wire/protocol/api-keys.ts';
@@ -13,7 +13,7 @@ const socketServer: BeanType = ['kafka.server', 'socket-server-metrics'];
 const kafkaServer: BeanType = ['kafka.server', 'KafkaServer'];
 
 export type ServerSources = {
-  /** By listener name. */
+  /** The counters of each listener. */
   readonly servers: readonly (readonly [listener: string, counters: ServerCounters])[];
   readonly phase: LifecyclePhase;
   readonly usage: ProcessUsage;
@@ -53,7 +53,7 @@ function readApi(readings: MBeanReadings, apiKey: number, ofListeners: readonly 
   const request = findApi(apiKey)?.name ?? String(apiKey);
   const byVersion = new Map<number, number>();
   for (const { requestCountOfVersion } of ofListeners) {
-    // Versions that nobody asked for are holes.
+    // The array is sparse, and `forEach` skips the versions that were never requested.
     requestCountOfVersion.forEach((count, version) => byVersion.set(version, (byVersion.get(version) ?? 0) + count));
   }
   for (const [version, count] of byVersion) {
@@ -68,7 +68,7 @@ function readApi(readings: MBeanReadings, apiKey: number, ofListeners: readonly 
   readings.histogram(requestMetrics, 'TotalTimeMs', count, quantiles, { request });
 }
 
-/** The numbers of Kafka's BrokerState. */
+/** Maps a phase to the numeric value of Kafka's BrokerState. */
 function brokerState(phase: LifecyclePhase): number {
   switch (phase) {
     case 'starting':

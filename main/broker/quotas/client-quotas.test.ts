@@ -1,4 +1,4 @@
-// Quotas of clients: whose limit holds, how long Kafka would make them wait, and what a throttled answer looks like.
+// Tests client quotas: which limit applies, the throttle time that Kafka would compute, and throttled responses.
 
 import { describe, expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -31,24 +31,24 @@ function withQuotas(...quotas: Quota[]) {
   return { world, clock, quotas: new ClientQuotas({ clock, settings, image: () => image }) };
 }
 
-describe('a quota', () => {
-  it('lets pass what it allows within all samples, and makes wait for the rest', () => {
+describe('ClientQuotas', () => {
+  it('allows the quota of the whole window at once, and throttles the excess', () => {
     const { quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     expect(quotas.use('producer_byte_rate', me, 10_000)).toBe(0);
-    // 15 000 bytes in ten seconds are 1500 a second: half as much again takes half as long again.
+    // 15,000 bytes in ten seconds is 1,500 per second. That is 50% over the quota, so the delay is half the window.
     expect(quotas.use('producer_byte_rate', me, 5000)).toBe(5000);
     expect(quotas.use('consumer_byte_rate', me, 1e9)).toBe(0);
     expect(quotas.use('producer_byte_rate', { ...me, clientId: 'other' }, 1e9)).toBe(0);
   });
 
-  it('forgets what is older than its samples', async () => {
+  it('forgets usage that is older than the window', async () => {
     const { world, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     expect(quotas.use('producer_byte_rate', me, 20_000)).toBeGreaterThan(0);
     await world.runFor(12_000);
     expect(quotas.use('producer_byte_rate', me, 1000)).toBe(0);
   });
 
-  it('is the closest that there is, and counts for all whom it is meant for', () => {
+  it('applies the most specific quota, and shares it among all clients of that entity', () => {
     const { quotas } = withQuotas(
       [[client(null)], 'producer_byte_rate', 1],
       [[user(null)], 'producer_byte_rate', 2000],
@@ -62,10 +62,10 @@ describe('a quota', () => {
   });
 });
 
-describe('a throttled request', () => {
+describe('throttledRoutes', () => {
   const context = { ...me, connectionId: 'c-1', requestFrame: Buffer.alloc(15_000) } as RequestContext;
 
-  it('of a producer is answered with the time, and its connection is left alone for as long', async () => {
+  it('returns the throttle time to a producer and mutes its connection for that long', async () => {
     const { world, clock, quotas } = withQuotas([[client('app')], 'producer_byte_rate', 1000]);
     const [produce] = throttledRoutes([route(produceApi, {}, () => ({ responses: [] }))], quotas, clock);
     expect(await produce?.handler(context, {})).toEqual({ responses: [], throttleTimeMs: 5000 });
@@ -74,7 +74,7 @@ describe('a throttled request', () => {
     expect(quotas.mutedUntilMs('c-1')).toBe(0);
   });
 
-  it('of a consumer brings nothing, and what it did not bring does not count', async () => {
+  it('returns no records to a throttled consumer, does not count them, and exempts followers', async () => {
     const { clock, quotas } = withQuotas([[client('app')], 'consumer_byte_rate', 1000]);
     const partitions = [{ partitionIndex: 0, records: Buffer.alloc(20_000) }];
     const answer = { responses: [{ topic: 't', partitions }], sessionId: 7 };

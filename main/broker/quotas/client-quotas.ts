@@ -1,5 +1,5 @@
-// Client quotas on one broker (KIP-13, 124, 219, 546): which limit holds for whom, how much was used, how long a
-// client has to wait. A client is slowed down by leaving its connection unread for that time.
+// Client quotas on one broker (KIP-13, 124, 219, 546). Finds the limit that applies to a client, tracks its usage and
+// computes the throttle time. A throttled client's connection is not read for that time.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -10,11 +10,11 @@ import { QuotaRate } from '../../wire/net/quota-rate.ts';
 
 export type QuotaKind = 'producer_byte_rate' | 'consumer_byte_rate' | 'request_percentage';
 
-/** Rates of clients that have not been heard of for this long are forgotten; Kafka's. */
+/** Rates that have been idle for this long may be discarded. The value is Kafka's. */
 const rateIdleMsMax = 3_600_000;
-/** More are never kept: the longest unused go first. */
+/** The maximum number of tracked rates. Idle rates are evicted first, then the oldest. */
 const rateCountMax = 10_000;
-/** From so many on, those that are over are looked for. */
+/** Expired mutes are purged once there are this many entries. */
 const mutedCountToTidy = 1000;
 
 export class ClientQuotas {
@@ -23,7 +23,7 @@ export class ClientQuotas {
   readonly #sampleCount: number;
   readonly #sampleMs: number;
   readonly #rates = new Map<string, QuotaRate>();
-  /** Monotonic time until which a connection is not read; as many as throttled connections. */
+  /** For each throttled connection, the monotonic time until which it is not read. */
   readonly #mutedUntil = new Map<string, number>();
   #limits: { readonly of: ClientQuotasImage | null; readonly known: Map<string, QuotaLimit | null> } = {
     of: null,
@@ -41,12 +41,12 @@ export class ClientQuotas {
     this.#sampleMs = options.settings.number('quota.window.size.seconds') * 1000;
   }
 
-  /** Nobody has a quota: nothing is measured. */
+  /** True if no client quotas are defined, in which case nothing is measured. */
   get isIdle(): boolean {
     return this.#image().clientQuotas.size === 0;
   }
 
-  /** Counts what was used; returns how long the client has to wait for it. */
+  /** Records usage and returns the throttle time in milliseconds. */
   use(kind: QuotaKind, client: QuotaClient, amount: number): number {
     const limit = this.#limit(kind, client);
     if (limit === null) return 0;
@@ -57,7 +57,7 @@ export class ClientQuotas {
     return kind === 'request_percentage' ? Math.min(throttleMs, this.#sampleCount * this.#sampleMs) : throttleMs;
   }
 
-  /** What was counted did not happen after all. */
+  /** Reverses usage that was recorded for a response that is not sent after all. */
   giveBack(kind: QuotaKind, client: QuotaClient, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;
@@ -65,24 +65,22 @@ export class ClientQuotas {
     this.#rate(`${kind}\0${limit.sharedBy}`, nowMs).record(-amount, nowMs);
   }
 
-  /** As much as may be used within all samples together: no single answer is larger. */
+  /** The most that the quota allows in one whole window. Fetch responses are capped at this size. */
   mostAtOnce(kind: QuotaKind, client: QuotaClient): number {
     const limit = this.#limit(kind, client);
     return limit === null ? Number.POSITIVE_INFINITY : (limit.bound * (this.#sampleCount - 1) * this.#sampleMs) / 1000;
   }
 
-  // ── muted connections ──
-
   mute(connectionId: string, throttleMs: number): void {
     const nowMs = this.#clock.monotonicMs();
-    // Connections that closed meanwhile are not asked about any more.
+    // Closed connections are never looked up again, so their entries must be purged here.
     if (this.#mutedUntil.size >= mutedCountToTidy) {
       for (const [id, untilMs] of this.#mutedUntil) if (untilMs <= nowMs) this.#mutedUntil.delete(id);
     }
     this.#mutedUntil.set(connectionId, nowMs + throttleMs);
   }
 
-  /** 0 when the connection may go on. */
+  /** Returns the monotonic time until which the connection is muted, or 0 if it is not. */
   mutedUntilMs(connectionId: string): number {
     if (this.#mutedUntil.size === 0) return 0;
     const untilMs = this.#mutedUntil.get(connectionId) ?? 0;
@@ -90,8 +88,6 @@ export class ClientQuotas {
     this.#mutedUntil.delete(connectionId);
     return 0;
   }
-
-  // ── limits ──
 
   #limit(kind: QuotaKind, { principal, clientId }: QuotaClient): QuotaLimit | null {
     const { clientQuotas } = this.#image();

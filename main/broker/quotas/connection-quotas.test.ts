@@ -1,4 +1,5 @@
-// Limits of connections and of their creation on a whole broker: how long a client waits until it is answered.
+// Tests the connection count and creation rate limits of a complete broker, by measuring how long clients wait for a
+// response.
 
 import { describe, expect, it } from 'vitest';
 import { encodeRequest } from '../../wire/protocol/headers.ts';
@@ -11,13 +12,16 @@ import { SimulatedCluster } from '../simulated/simulated-cluster.test-kit.ts';
 
 const port = 19092;
 const strangers = 50;
-/** Where everybody in the simulated network comes from. */
+/** The source address of every client in the simulated network. */
 const loopback = '127.0.0.1';
 
-/** Milliseconds from connecting to the answer; null when the broker closed instead, with the time that took. */
+/**
+ * Milliseconds from connecting until the response (null if the broker closed the connection instead), and until either
+ * outcome.
+ */
 type Visit = { readonly answeredMs: number | null; readonly endedMs: number };
 
-/** Connects from node 50 and asks for the versions; stays connected. */
+/** Connects from node 50, sends ApiVersions and leaves the connection open. */
 function visit(cluster: SimulatedCluster, at = port): Promise<Visit> {
   const { network, clock } = cluster.world.runtimeFor(strangers);
   const startMs = clock.monotonicMs();
@@ -64,22 +68,22 @@ async function setQuota(cluster: SimulatedCluster, address: string | null, rate:
 
 const quick = (each: Visit): boolean => each.answeredMs !== null && each.answeredMs < 100;
 
-describe('connections that come too fast', () => {
-  it('wait for max.connection.creation.rate, a second at most each, and all are served', async () => {
+describe('connection creation rate limits', () => {
+  it('max.connection.creation.rate delays each excess connection by at most a second, and serves them all', async () => {
     const cluster = await start({ 'max.connection.creation.rate': '2' });
     await cluster.world.runFor(20_000);
-    // Eleven samples of a second: 22 of them are within the rate at once.
+    // With eleven one-second samples, up to 22 connections fit within the rate at once.
     const answers = await visits(cluster, 26);
     expect(answers.every((each) => each.answeredMs !== null)).toBe(true);
     expect(answers.filter(quick).length).toBeGreaterThanOrEqual(20);
     expect(answers.filter(quick).length).toBeLessThanOrEqual(22);
     const waits = answers.filter((each) => !quick(each)).map((each) => each.answeredMs ?? 0);
     expect(Math.min(...waits)).toBeGreaterThan(300);
-    // One behind the other, none for longer than a second by itself.
+    // The delays are sequential, and each one is at most a second.
     expect(Math.max(...waits)).toBeLessThan(waits.length * 1100);
   });
 
-  it('of an address with a quota are let in and closed unread when their time is over', async () => {
+  it('an IP quota accepts excess connections and closes them unread after the throttle time', async () => {
     const cluster = await start();
     expect(await setQuota(cluster, loopback, 1)).toBe(ErrorCode.NONE);
     const answers = await visits(cluster, 14);
@@ -87,12 +91,12 @@ describe('connections that come too fast', () => {
     const closed = answers.filter((each) => each.answeredMs === null);
     expect(served.length).toBe(10);
     expect(closed.every((each) => each.endedMs >= 900 && each.endedMs <= 1200)).toBe(true);
-    // Another address is not concerned, and nobody is when the quota is gone.
+    // After the quota is removed, no connection is throttled.
     expect(await setQuota(cluster, loopback, null)).toBe(ErrorCode.NONE);
     expect((await visits(cluster, 5)).every(quick)).toBe(true);
   });
 
-  it('have the quota of the default address unless they have one of their own', async () => {
+  it('the default IP quota applies unless the address has its own', async () => {
     const cluster = await start();
     await setQuota(cluster, null, 1);
     await setQuota(cluster, loopback, 1000);
@@ -112,13 +116,13 @@ describe('connections that come too fast', () => {
   });
 });
 
-describe('too many connections', () => {
-  it('wait until max.connections is raised at run time', async () => {
+describe('connection count limits', () => {
+  it('excess connections wait until max.connections is raised dynamically', async () => {
     const cluster = await start({ 'max.connections': '3' });
     const answered: Visit[] = [];
     const all = Array.from({ length: 4 }, () => visit(cluster).then((each) => void answered.push(each)));
     await cluster.world.runFor(3000);
-    // The one that the requests of this test use is the third.
+    // The test's own admin connection takes the third slot.
     expect(answered.filter(quick).length).toBe(2);
     expect(answered.length).toBe(2);
     const configs = [{ name: 'max.connections', configOperation: 0, value: '10' }];
@@ -129,7 +133,7 @@ describe('too many connections', () => {
     expect(answered.every((each) => each.answeredMs !== null)).toBe(true);
   });
 
-  it('are closed where one address has them, but for what max.connections.per.ip.overrides allows', async () => {
+  it('max.connections.per.ip closes excess connections, subject to max.connections.per.ip.overrides', async () => {
     const few = await start({ 'max.connections.per.ip': '2' });
     expect((await visits(few, 4)).filter((each) => each.answeredMs === null).length).toBe(3);
     const overridden = { 'max.connections.per.ip': '0', 'max.connections.per.ip.overrides': 'localhost:4,10.0.0.1:9' };
@@ -139,12 +143,12 @@ describe('too many connections', () => {
   it.each([
     [{ 'max.connections.per.ip': '0' }, /can be set to zero only if/],
     [{ 'max.connections.per.ip.overrides': '10.0.0.1' }, /Error parsing configuration property/],
-  ])('%j is refused at the start', async (properties, message) => {
+  ])('%j is rejected at startup', async (properties, message) => {
     await expect(start(properties)).rejects.toThrow(message);
   });
 });
 
-describe('a listener beside the one of the brokers', () => {
+describe('a client listener other than the inter-broker listener', () => {
   const otherPort = 19093;
   const two = {
     listeners: `PLAINTEXT://node-1:${port},OTHER://node-1:${otherPort},CONTROLLER://node-1:19192`,
@@ -152,7 +156,7 @@ describe('a listener beside the one of the brokers', () => {
     'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,OTHER:PLAINTEXT,CONTROLLER:PLAINTEXT',
   };
 
-  it('has a limit of its own, which changes at run time', async () => {
+  it('has its own connection limit, which can be changed dynamically', async () => {
     const cluster = await start({ ...two, 'listener.name.other.max.connections': '1' });
     expect(await cluster.world.settle(visit(cluster, otherPort))).toSatisfy(quick);
     const second = visit(cluster, otherPort);
@@ -168,9 +172,9 @@ describe('a listener beside the one of the brokers', () => {
     expect((await cluster.world.settle(second)).answeredMs).not.toBeNull();
   });
 
-  it('shares max.connections with the others, and the brokers’ own has room all the same', async () => {
+  it('shares max.connections with other listeners, but cannot lock out the inter-broker listener', async () => {
     const cluster = await start({ ...two, 'max.connections': '4' });
-    // The one that the requests of this test use, and one of each.
+    // The test's own admin connection already counts towards the limit.
     expect((await visits(cluster, 1)).every(quick)).toBe(true);
     const answered: Visit[] = [];
     for (let count = 0; count < 4; count++) void visit(cluster, otherPort).then((each) => void answered.push(each));

@@ -1,5 +1,6 @@
-// How fast replicas move between this broker's log directories: `replica.alter.log.dirs.io.max.bytes.per.second`, which
-// kafka-reassign-partitions sets with --replica-alter-log-dirs-throttle (KIP-113).
+// Throttles replica moves between this broker's log directories (KIP-113). The limit is
+// `replica.alter.log.dirs.io.max.bytes.per.second`, which kafka-reassign-partitions sets with
+// --replica-alter-log-dirs-throttle.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { numberValue } from '../metadata/configs/config-definition.ts';
@@ -8,7 +9,7 @@ import { QuotaRate } from '../../wire/net/quota-rate.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const settingName = 'replica.alter.log.dirs.io.max.bytes.per.second';
-/** So that a limit that is lifted is noticed. */
+/** Waits are capped so that a raised or removed limit takes effect promptly. */
 const waitMsMax = 1000;
 
 export class MoveThrottle {
@@ -35,7 +36,7 @@ export class MoveThrottle {
     this.#rate.record(bytes, this.#clock.monotonicMs());
   }
 
-  /** 0: there is room. */
+  /** Returns how long to wait before copying more, or 0 to continue immediately. */
   waitMs(): number {
     const bound = numberValue(this.#settings.text(settingName, this.#image()) ?? '');
     if (!(bound > 0)) return 0;

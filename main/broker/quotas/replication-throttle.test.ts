@@ -1,4 +1,4 @@
-// Which replicas are slowed down, and how long they wait.
+// Tests which replicas are throttled, and for how long.
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
@@ -10,7 +10,7 @@ import { SharedReplicationThrottle } from './replication-throttle.ts';
 
 const topicId = 'AAAAAAAAAAAAAAAAAAAAZA';
 
-it('only named replicas that are out of sync share the rate', async () => {
+it('throttles only listed replicas that are out of sync, at a shared rate', async () => {
   const delta = new MetadataDelta(emptyMetadataImage);
   delta.replay({ name: 'TopicRecord', version: 0, value: { name: 't', topicId } });
   for (const partitionId of [0, 1]) {
@@ -37,7 +37,7 @@ it('only named replicas that are out of sync share the rate', async () => {
   const throttle = new SharedReplicationThrottle('leader', { clock, settings, image: () => image });
 
   expect(throttle.isThrottled('t', 0, 2)).toBe(true);
-  // In sync, not named for this broker, of another topic.
+  // Not throttled: an in-sync replica, a partition not listed for this broker, and another topic.
   expect(throttle.isThrottled('t', 0, 1)).toBe(false);
   expect(throttle.isThrottled('t', 1, 2)).toBe(false);
   expect(throttle.isThrottled('u', 0, 2)).toBe(false);

@@ -1,5 +1,6 @@
-// Throttled replication (KIP-73): replicas that are behind, and named in their topic's settings, share a rate; what
-// keeps the ISR together is never slowed down. One for what this broker sends as leader, one for what it fetches.
+// Throttled replication (KIP-73). Out-of-sync replicas that are listed in their topic's config share one rate limit.
+// In-sync replicas are never throttled. A broker has one throttle for what it sends as a leader, and one for what it
+// fetches as a follower.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { listValues, numberValue } from '../metadata/configs/config-definition.ts';
@@ -20,7 +21,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
   #following: {
     readonly of: MetadataImage['configs'] | null;
     readonly bound: number;
-    /** Partitions by topic; null: all of it. */
+    /** The throttled partitions of each topic. Null means all partitions. */
     readonly topics: ReadonlyMap<string, ReadonlySet<number> | null>;
   } = { of: null, bound: Number.POSITIVE_INFINITY, topics: new Map() };
 
@@ -79,7 +80,7 @@ export class SharedReplicationThrottle implements ReplicationThrottle {
       topics.set(resource.name, isAll ? null : new Set(ours));
     }
     const bound = rate === undefined ? Number.NaN : numberValue(rate);
-    // A broker takes settings that it does not know, so this may be no number.
+    // Brokers accept unknown configs without validation, so the rate may not be a number.
     return { bound: bound >= 0 ? bound : Number.POSITIVE_INFINITY, topics };
   }
 }

@@ -1,5 +1,6 @@
-// Puts quotas around the handlers of the client listener: what a request uses is counted, the answer tells the time to
-// wait, and the connection is left unread for as long (KIP-219). Without any quota a request passes as it is.
+// Wraps the client listener's handlers in quota enforcement. It records each request's usage, returns the throttle time
+// in the response, and mutes the connection for that long (KIP-219). If no quotas are defined, requests pass straight
+// through.
 
 import type { RequestContext } from '../../wire/net/handler.ts';
 import type { Route } from '../../wire/net/route.ts';
@@ -12,7 +13,7 @@ import type { ClientQuotas } from './client-quotas.ts';
 
 type Answer = unknown;
 
-/** Requests between nodes are never slowed down for their use of threads. */
+/** APIs that are never throttled: transaction markers from other brokers, and connection setup. */
 const exemptApis: ReadonlySet<string> = new Set([
   'WriteTxnMarkers',
   'ApiVersions',
@@ -20,7 +21,7 @@ const exemptApis: ReadonlySet<string> = new Set([
   'SaslAuthenticate',
 ]);
 const noReplica = -1;
-/** A percentage of one thread, from milliseconds of it. */
+/** Converts milliseconds of handler time into a percentage of one thread-second. */
 const percentOfThread = 0.1;
 
 export function throttledRoutes(routes: readonly Route[], quotas: ClientQuotas, clock: Clock): Route[] {
@@ -47,10 +48,11 @@ function throttled(
   const request = isFetch ? withinQuota(quotas, context, asked as FetchRequest) : asked;
   const startedMs = clock.monotonicMs();
   const answer = route.handler(context, request);
-  // What runs later, on other events, is not this request's alone: Kafka counts the thread that serves it.
+  // Only the synchronous part of the handler is measured, because later work is not attributable to this request alone.
+  // Kafka likewise counts the time of the serving thread.
   const threadMs = clock.monotonicMs() - startedMs;
   const finish = (response: Answer): Answer => {
-    // The controller may have said so already, for what it was asked to change.
+    // The controller may already have set a throttle time for its mutation quota.
     const saidMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
     let throttleMs = Math.max(saidMs, quotas.use('request_percentage', context, threadMs * percentOfThread));
     let finished = response;
@@ -61,7 +63,7 @@ function throttled(
       const bandwidthMs = quotas.use('consumer_byte_rate', context, bytes);
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
-        // Nothing now: the client asks again when it is let.
+        // Return no records. The client fetches them again after the throttle time.
         quotas.giveBack('consumer_byte_rate', context, bytes);
         finished = emptied(asked as FetchRequest, response as Writable<FetchResponse>);
       }
@@ -100,7 +102,7 @@ function sizeOf(records: unknown): number {
   return 0;
 }
 
-/** Nothing but the wait, as Kafka answers: an incremental session goes on, a full fetch begins again. */
+/** Builds Kafka's empty throttled response. An incremental fetch keeps its session, and a full fetch gets none. */
 function emptied({ sessionEpoch }: FetchRequest, response: Writable<FetchResponse>): Writable<FetchResponse> {
   const isIncremental = sessionEpoch > 0;
   return { errorCode: ErrorCode.NONE, sessionId: isIncremental ? (response.sessionId ?? 0) : 0, responses: [] };

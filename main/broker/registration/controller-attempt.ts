@@ -1,4 +1,5 @@
-// One request to whoever is the active controller now. Tells whether it was answered, never set out, or may have been carried out.
+// A single attempt to send a request to the active controller. The outcome is a response, a request that was certainly
+// not applied (`not-sent`), or one that may have been applied (`unknown`).
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -9,7 +10,7 @@ export type ActiveController = { readonly leaderId: number | null; readonly epoc
 
 export type AttemptOptions = {
   readonly clock: Clock;
-  /** As raft knows it. */
+  /** The current leader according to this node's raft client. */
   readonly activeController: () => ActiveController;
 };
 
@@ -17,16 +18,16 @@ type Attempt<Q> = {
   readonly lane: NodeConnections;
   readonly request: Writable<Q>;
   readonly timeoutMs: number;
-  /** How long a controller that has lost its office is still waited for. */
+  /** How long to keep waiting for a response after the controller has lost leadership. */
   readonly formerAnswerTimeoutMs: number;
 };
 
 type Outcome<P> = { readonly kind: 'answered'; readonly response: P } | { readonly kind: 'not-sent' | 'unknown' };
 
-/** How often a request that is not answered yet looks for a new controller. */
+/** How often a pending request checks whether the active controller has changed. */
 const movedCheckMs = 100;
 
-/** Sends a request to the active controller; never waits for one that there is not. */
+/** Sends a request to the active controller. Returns `not-sent` immediately if there is none. */
 export function attempt<Q, P>(
   { clock, activeController }: AttemptOptions,
   api: Api<Q, P>,
@@ -36,7 +37,7 @@ export function attempt<Q, P>(
   const { leaderId } = controller;
   if (leaderId === null) return Promise.resolve({ kind: 'not-sent' });
   let isOnItsWay = false;
-  // Called in the moment in which the request is written.
+  // Called at the moment when the request is written to the connection.
   const body = (): Writable<Q> => {
     isOnItsWay = true;
     return request;
@@ -51,14 +52,17 @@ export function attempt<Q, P>(
   );
   const giveUp = (): Outcome<P> => {
     const known = unanswered();
-    // Neither may it still set out, nor its late answer meet the next request.
+    // Close the connection, so that the request cannot still be sent and a late response cannot reach the next request.
     lane.close(leaderId);
     return known;
   };
   return unlessMoved({ clock, activeController }, controller, outcome, rest.formerAnswerTimeoutMs, giveUp);
 }
 
-/** A controller that was frozen or cut off answers nothing: once there is another one, waiting for it is in vain. */
+/**
+ * Waits for the outcome, but gives up once another controller is active. A frozen or partitioned controller would never
+ * respond.
+ */
 function unlessMoved<P>(
   { clock, activeController }: AttemptOptions,
   asked: ActiveController,

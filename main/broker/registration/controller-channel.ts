@@ -1,8 +1,8 @@
-// The way to the active controller: finds it through raft, sends, and tries again while there is none or it moves,
-// until the caller's deadline. The only place in a broker that knows how controllers are reached.
+// The broker's only channel to the active controller. It finds the controller through raft, and retries until the
+// caller's deadline while there is none or leadership is changing.
 //
-// A request that may have been carried out is repeated only if a second time changes nothing, neither in the cluster nor
-// in the answer: else a client would read TOPIC_ALREADY_EXISTS of the topic that it has just created.
+// A request that may already have been applied is retried only if it is idempotent in both its effect and its response.
+// Otherwise a client could get TOPIC_ALREADY_EXISTS for the topic that it has just created.
 
 import { addressToBytes } from '../../core/ip-address.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -16,42 +16,45 @@ import { attempt, type AttemptOptions } from './controller-attempt.ts';
 import { ControllerLanes } from './controller-lanes.ts';
 
 export type SendToController = {
-  /** How long the whole attempt may take, retries included. */
+  /** The total time allowed, including retries. */
   readonly timeoutMs: number;
 };
 
 export type ForwardToController = {
-  /** The client's request, for messages. */
+  /** The API name of the client's request, for error messages. */
   readonly apiName: string;
-  /** Until when it may set out. Once it has, its answer is worth waiting for. */
+  /**
+   * The time within which the request must be sent. Once it is sent, the channel waits for the response even past this
+   * limit.
+   */
   readonly timeoutMs: number;
-  /** Carried out twice it is answered as if once. */
+  /** Whether applying the request twice gives the same response as applying it once. */
   readonly isRepeatable: boolean;
 };
 
-/** No controller answered in time. The message says whether the request may have been carried out. */
+/** No controller responded in time. The message states whether the request may have been applied. */
 export class ControllerUnavailableError extends Error {
   override readonly name = 'ControllerUnavailableError';
 }
 
 export type ControllerChannel = {
   /**
-   * For what a broker itself asks, which may be repeated. Rejects with ControllerUnavailableError. A response with
-   * NOT_CONTROLLER as its error never comes back.
+   * Sends one of the broker's own requests, which must be safe to repeat. NOT_CONTROLLER responses are retried and
+   * never returned. Rejects with ControllerUnavailableError.
    */
   send<Q, P>(api: Api<Q, P>, request: Writable<Q>, options: SendToController): Promise<P>;
-  /** Passes a client's request on in an Envelope; resolves to the response as it goes on the wire, header first. */
+  /** Forwards a client's request in an Envelope. Resolves to the serialized response, including its header. */
   forward(context: RequestContext, options: ForwardToController): Promise<Buffer>;
 };
 
 export type ControllerChannelOptions = AttemptOptions & {
-  /** New connections to controller listeners, by node id. */
+  /** Creates a new set of connections to the controller listeners, addressed by node id. */
   readonly connections: () => NodeConnections;
-  /** `controller.socket.timeout.ms`: how long an answer is waited for. */
+  /** How long to wait for a response (`controller.socket.timeout.ms`). */
   readonly answerTimeoutMs: number;
   /**
-   * How long for the answer of a controller that has lost its office. It knows what became of a client's request as soon as it
-   * follows the next one.
+   * How long to wait for a response from a controller that has lost leadership. It learns the outcome of a pending
+   * request as soon as it follows the new leader.
    */
   readonly formerAnswerTimeoutMs: number;
   readonly retryBackoffMs?: number;
@@ -59,9 +62,12 @@ export type ControllerChannelOptions = AttemptOptions & {
 
 const defaultRetryBackoffMs = 50;
 const principalVersion = 0;
-/** A client has one such request under way per connection. */
+/** The maximum number of concurrent forwarded requests. Each client connection has at most one in flight. */
 const clientLanesMax = 16;
-/** Heartbeats, ISR changes, directories, producer ids, registrations, topics: one of each at a time. */
+/**
+ * Enough for one request of each kind at a time: heartbeats, ISR changes, directory assignments, producer ids,
+ * registrations and topic creation.
+ */
 const brokerLanesMax = 16;
 
 export function createControllerChannel(options: ControllerChannelOptions): ControllerChannel & { closeAll(): void } {
@@ -138,7 +144,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
   };
 }
 
-/** `User:name` as Kafka's default principal serialises it: version, then type and name. */
+/** Serializes `User:name` like Kafka's default principal builder: the version, then the type and name. */
 function principalBytes(principal: string, tokenAuthenticated: boolean): Buffer {
   const colon = principal.indexOf(':');
   const body = { type: principal.slice(0, colon), name: principal.slice(colon + 1), tokenAuthenticated };

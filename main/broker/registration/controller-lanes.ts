@@ -1,10 +1,10 @@
-// Connections to the controllers that carry one request at a time each. One that hangs or breaks takes no other with it,
-// and of a connection that broke it is known which request was on its way.
+// A pool of controller connections (lanes) that each carry one request at a time. A connection that hangs or breaks
+// affects only its own request, and it is always known which request was in flight on it.
 
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 
-/** `controllerLanesMax`: further requests wait for one that ends. */
+/** Once `controllerLanesMax` lanes are in use, further requests wait for one to be released. */
 export type ControllerLanesOptions = {
   readonly clock: Clock;
   readonly open: () => NodeConnections;
@@ -22,7 +22,10 @@ export class ControllerLanes {
     this.#options = options;
   }
 
-  /** Null: none was free until the deadline. Whoever takes one gives it back. Throws NetworkError once they are closed. */
+  /**
+   * Acquires a lane, which the caller must release. Resolves to null if none is free before the deadline. Throws
+   * NetworkError once the pool is closed.
+   */
   async take(deadlineMs: number): Promise<NodeConnections | null> {
     if (this.#isClosed) throw new NetworkError('closed', 'the connections to the controllers are closed');
     const { clock, open, controllerLanesMax } = this.#options;

@@ -1,5 +1,5 @@
-// Tells the cluster where this node's controller listens, once per start and again if the log says otherwise
-// (KIP-919). Driven by metadata: sends only when the registration in the image is not this incarnation's.
+// Registers this node's controller endpoint with the cluster (KIP-919). It is driven by metadata updates, and sends a
+// request whenever the image has no registration for this incarnation.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { controllerRegistrationApi } from '../../wire/protocol/messages/controller-registration.ts';
@@ -20,7 +20,7 @@ export type ControllerRegistrationOptions = {
 
 const retryMs = 1000;
 
-/** A publisher to install in the loader; `stop` ends its retries. */
+/** Returns a publisher to install in the metadata loader. `stop` ends its retries. */
 export function controllerRegistration(options: ControllerRegistrationOptions): MetadataPublisher & { stop(): void } {
   const { clock, channel, nodeId, incarnationId, endpoints, features, timeoutMs } = options;
   let isRegistered = false;
@@ -33,7 +33,7 @@ export function controllerRegistration(options: ControllerRegistrationOptions): 
     const request = { controllerId: nodeId, incarnationId, zkMigrationReady: false, listeners: endpoints, features };
     const response = await channel.send(controllerRegistrationApi, request, { timeoutMs }).catch(() => null);
     isSending = false;
-    // When it was taken the image will say so; until then, and on any failure, once more in a while.
+    // An accepted registration shows up in the image. After any failure, retry later.
     if (response?.errorCode === ErrorCode.NONE) return;
     clock.at(clock.monotonicMs() + retryMs, () => void register());
   }
@@ -41,7 +41,7 @@ export function controllerRegistration(options: ControllerRegistrationOptions): 
   return {
     name: 'controller registration',
     onUpdate(_delta, image) {
-      // Before the first features there is no cluster to register with.
+      // The cluster is not bootstrapped until metadata.version has been written.
       if (image.features.metadataVersion === null) return;
       isRegistered = image.cluster.controllers.get(nodeId)?.incarnationId === incarnationId;
       if (!isRegistered) void register();

@@ -1,5 +1,5 @@
-// Tells the controller in which log directory replicas are (AssignReplicasToDirs, KIP-858): in batches, again and
-// again until it has them. As Kafka's AssignmentsManager.
+// Reports the log directory of each replica to the controller (AssignReplicasToDirs, KIP-858). Like Kafka's
+// AssignmentsManager, it sends batches and retries until they are accepted.
 
 import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -29,14 +29,14 @@ export type DirectoryAssignmentsOptions = {
   readonly image: () => MetadataImage;
 };
 
-/** Kafka's bound of one request. */
+/** Kafka's limit for one request. */
 const assignmentsPerRequestMax = 2250;
 const retryMs = 500;
 const requestTimeoutMs = 10_000;
 
 export class DirectoryAssignments implements Assignments {
   readonly #options: DirectoryAssignmentsOptions;
-  /** The newest wish for each replica: as many as this broker has. */
+  /** The latest unsent assignment of each replica, so the size is bounded by this broker's replica count. */
   readonly #waiting = new Map<string, Assignment>();
   #isSending = false;
   #timer: Timer | null = null;
@@ -48,7 +48,7 @@ export class DirectoryAssignments implements Assignments {
 
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void {
     this.#waiting.set(partitionName(topicId, partition), { topicId, partition, directoryId, onAccepted });
-    // Not at once: what changes in the same event shares a request.
+    // Defer the send, so that assignments made in the same event share one request.
     this.#arm(0);
   }
 
@@ -68,7 +68,7 @@ export class DirectoryAssignments implements Assignments {
     this.#timer = delayMs === 0 ? clock.soon(start) : clock.at(clock.monotonicMs() + delayMs, start);
   }
 
-  /** Never rejects. */
+  /** Sends one batch and requeues the assignments that failed. Never rejects. */
   async #send(): Promise<void> {
     const batch = this.#takeDue();
     if (batch.length === 0) return;
@@ -83,13 +83,16 @@ export class DirectoryAssignments implements Assignments {
     for (const each of batch) {
       const key = partitionName(each.topicId, each.partition);
       if (accepted.has(key)) each.onAccepted();
-      // Unless there is a newer wish.
+      // Retry, unless a newer assignment has replaced this one.
       else if (!this.#waiting.has(key)) this.#waiting.set(key, each);
     }
     if (this.#waiting.size > 0) this.#arm(accepted.size === batch.length ? 0 : retryMs);
   }
 
-  /** Without what the metadata says already, and what it does not give to this broker any more. */
+  /**
+   * Takes the next batch, skipping assignments that the metadata already has and replicas that this broker no longer
+   * hosts.
+   */
   #takeDue(): Assignment[] {
     const { image, nodeId } = this.#options;
     const batch: Assignment[] = [];

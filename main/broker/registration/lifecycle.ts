@@ -1,8 +1,10 @@
-// A broker's life as the controller sees it: registers, sends heartbeats, is unfenced once it is ready, asks leave to
-// stop.
+// The broker's lifecycle with respect to the controller: it registers, sends heartbeats, is unfenced once it is ready,
+// and requests a controlled shutdown.
 //
 // starting → fenced (registered) → running (unfenced) → stopping (controlled shutdown) → stopped
-// A heartbeat that is refused because of its epoch leads back to starting: the controller knows another incarnation.
+//
+// If a heartbeat is rejected because the controller no longer has this registration, the broker returns to `starting`
+// and registers again.
 
 import { nextBeat } from '../../core/beat.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -19,27 +21,30 @@ export type BrokerLifecycleOptions = {
   readonly channel: ControllerChannel;
   readonly nodeId: number;
   readonly clusterId: string;
-  /** A uuid of this start of the process. */
+  /** A UUID that identifies this run of the process. */
   readonly incarnationId: string;
   readonly endpoints: readonly Endpoint[];
   readonly features: readonly SupportedFeature[];
   readonly rack: string | null;
-  /** Ids of its log directories. */
+  /** The ids of the broker's log directories. */
   readonly directories: readonly string[];
-  /** Ids of those that are cordoned; null: the cluster's metadata has no place for that yet. */
+  /** The ids of the cordoned directories, or null if the metadata version does not support cordoning. */
   readonly cordonedDirectories: () => readonly string[] | null;
-  /** Of the last clean stop; −1 when there was none. */
+  /** The broker epoch at the last clean shutdown, or -1 if the last shutdown was not clean. */
   readonly previousBrokerEpoch: number;
-  /** `broker.heartbeat.interval.ms`, `broker.session.timeout.ms`, `initial.broker.registration.timeout.ms`. */
+  /**
+   * These three come from `broker.heartbeat.interval.ms`, `broker.session.timeout.ms` and
+   * `initial.broker.registration.timeout.ms`.
+   */
   readonly heartbeatIntervalMs: number;
   readonly sessionTimeoutMs: number;
   readonly registrationTimeoutMs: number;
   /** The last metadata offset that this broker has applied. */
   readonly metadataOffset: () => number;
   readonly onPhase: (phase: LifecyclePhase, brokerEpoch: number | null) => void;
-  /** The controller answered a heartbeat sent at `sentMs` and does not fence this broker. */
+  /** Called when the controller responds to the heartbeat sent at `sentMs` and reports this broker as unfenced. */
   readonly onUnfencedHeartbeat?: (sentMs: number) => void;
-  /** The broker can't go on: refused for good, or not registered in time. */
+  /** Called when registration is rejected permanently or times out. The broker cannot continue. */
   readonly onFailure: (message: string) => void;
 };
 
@@ -77,7 +82,7 @@ export class BrokerLifecycle {
     return this.#brokerEpoch;
   }
 
-  /** Registers and keeps the session from then on. Resolves with the broker's epoch. */
+  /** Registers the broker and starts sending heartbeats. Resolves to the broker epoch. */
   async start(): Promise<number> {
     const { clock, registrationTimeoutMs } = this.#options;
     this.#registrationDeadlineMs = clock.monotonicMs() + registrationTimeoutMs;
@@ -86,19 +91,22 @@ export class BrokerLifecycle {
     return this.#brokerEpoch ?? -1;
   }
 
-  /** Resolves once the controller finds that this broker has read the metadata up to its own registration. */
+  /** Resolves once the controller confirms that this broker has read the metadata log up to its own registration. */
   caughtUp(): Promise<void> {
     return this.#until(() => this.#isCaughtUp);
   }
 
-  /** The broker can serve: asks to be unfenced and resolves when it is. */
+  /** Requests unfencing, and resolves once the broker is unfenced. Call it when the broker is ready to serve. */
   unfence(): Promise<void> {
     this.#isReadyToUnfence = true;
     this.#heartbeatNow();
     return this.#until(() => this.#phase === 'running');
   }
 
-  /** Asks the controller to take the leaders away; resolves when it may stop, or after `timeoutMs`. */
+  /**
+   * Requests a controlled shutdown, which moves leadership away. Resolves when the controller approves, or after
+   * `timeoutMs`.
+   */
   async controlledShutdown(timeoutMs: number): Promise<void> {
     const { clock } = this.#options;
     if (this.#phase === 'stopped') return;
@@ -115,25 +123,28 @@ export class BrokerLifecycle {
     this.stop();
   }
 
-  /** A log directory failed: told with the next heartbeat, which goes out at once. */
+  /** Reports a failed log directory with an immediate heartbeat. */
   directoryFailed(directoryId: string): void {
     this.#offlineDirectories.add(directoryId);
     this.#heartbeatNow();
   }
 
-  /** Other log directories are cordoned now. */
+  /** Reports a change in the cordoned log directories with an immediate heartbeat. */
   cordonedChanged(): void {
     if (this.#isCaughtUp) this.#heartbeatNow();
   }
 
-  /** New metadata was applied: a broker that waits to be found caught up says so at once. */
+  /**
+   * Call after applying metadata. A fenced broker that has caught up sends a heartbeat immediately instead of waiting
+   * for the next interval.
+   */
   metadataApplied(): void {
     const waits = this.#phase === 'fenced' && (!this.#isCaughtUp || this.#isReadyToUnfence);
     const epoch = this.#brokerEpoch;
     if (waits && epoch !== null && this.#options.metadataOffset() >= epoch) this.#heartbeatNow();
   }
 
-  /** No more heartbeats. */
+  /** Stops sending heartbeats. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
@@ -188,7 +199,8 @@ export class BrokerLifecycle {
       return;
     }
     const why = response === null ? 'no controller answered' : errorName(response.errorCode);
-    // Another incarnation's session has to end first, a controller has to be found, or it has too much to do just now.
+    // Retry if the previous incarnation's session has not expired yet, no controller is available, or the controller is
+    // overloaded.
     const canRetry = response === null || worthWaitingFor.has(response.errorCode);
     if (!canRetry || clock.monotonicMs() >= this.#registrationDeadlineMs) {
       this.#options.onFailure(`broker ${nodeId} could not register: ${why}`);
@@ -215,10 +227,10 @@ export class BrokerLifecycle {
       wantFence: !this.#isReadyToUnfence,
       wantShutDown: this.#wantsShutDown,
       offlineLogDirs: [...this.#offlineDirectories],
-      // Before it has caught up it does not know which they are.
+      // The cordoned directories are a dynamic config, which is unknown until the broker has caught up.
       cordonedLogDirs: this.#isCaughtUp ? this.#options.cordonedDirectories() : null,
     };
-    // An answer later than the session is worth nothing.
+    // A response is useless once the session has expired, so time out early enough to retry.
     const timeoutMs = Math.max(sessionTimeoutMs / 2, heartbeatIntervalMs);
     const sentMs = this.#options.clock.monotonicMs();
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);
@@ -233,7 +245,7 @@ export class BrokerLifecycle {
     this.#schedule(this.#nextHeartbeatMs(response), () => this.#heartbeatNow());
   }
 
-  /** A broker that waits for something asks more often; one that failed to reach the controller as well. */
+  /** Heartbeats are more frequent while the broker waits for unfencing or shutdown, and after a failed attempt. */
   #nextHeartbeatMs(response: BrokerHeartbeatResponse | null): number {
     const { clock, heartbeatIntervalMs } = this.#options;
     const nowMs = clock.monotonicMs();
@@ -242,7 +254,7 @@ export class BrokerLifecycle {
     return nextBeat(nowMs, heartbeatIntervalMs);
   }
 
-  /** False when the heartbeats of this registration are over. */
+  /** Handles a heartbeat response. Returns false if this registration should send no more heartbeats. */
   #answered(response: BrokerHeartbeatResponse): boolean {
     const { clock, registrationTimeoutMs } = this.#options;
     if (

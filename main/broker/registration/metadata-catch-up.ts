@@ -1,10 +1,14 @@
-// Waits until this node has read all metadata that is known to be committed. A broker must act on the present, not
-// replay history: an old leader in an old record would make it create, truncate and delete what is long settled.
+// Waits until this node has read all metadata that is known to be committed. A broker must act only on the current
+// state. Acting on historical records would make it create, truncate and delete logs for leadership changes that were
+// superseded long ago.
 
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
 import type { LeaderAndEpoch, RaftListener } from '../raft/contract.ts';
 
-/** A raft listener to be registered after the loader; `whenCaughtUp` resolves once. */
+/**
+ * A raft listener that must be registered after the metadata loader. `whenCaughtUp` resolves the first time that the
+ * node catches up.
+ */
 export class MetadataCatchUp<R> implements RaftListener<R> {
   readonly whenCaughtUp: Promise<void>;
   readonly #highWatermark: () => number | null;
@@ -33,7 +37,7 @@ export class MetadataCatchUp<R> implements RaftListener<R> {
 
   check(): void {
     const highWatermark = this.#highWatermark();
-    // The first committed thing of a new cluster is its leader's change record: before it there is nothing to read.
+    // A high watermark of 0 means that a new cluster has not even committed its first leader change record.
     if (highWatermark !== null && highWatermark > 0 && this.#loader.lastOffset + 1 >= highWatermark) this.#resolve();
   }
 }

@@ -1,4 +1,4 @@
-// Makes a snapshot of the metadata when raft says that one is due, from the image that the loader holds.
+// Writes a snapshot of the loader's metadata image whenever raft reports that one is due.
 
 import { imageToRecords } from '../metadata/metadata-image.ts';
 import type { MetadataLoader } from '../metadata/metadata-loader.ts';
@@ -6,7 +6,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import type { RaftListener } from '../raft/contract.ts';
 import type { RaftNode } from '../raft/raft-node.ts';
 
-/** A raft listener to be registered after the loader. */
+/** Returns a raft listener that must be registered after the metadata loader. */
 export function metadataSnapshots(
   raft: RaftNode<MetadataRecord>,
   loader: MetadataLoader,
@@ -17,7 +17,8 @@ export function metadataSnapshots(
       const reason = raft.snapshotDue();
       if (reason === null) return;
       const { provenance } = loader.image;
-      // In the middle of a metadata transaction the image is older than what is committed: it still is a true one.
+      // During a metadata transaction the image lags behind the committed log, but it is still consistent as of its own
+      // offset.
       const id = { offset: provenance.lastContainedOffset + 1, epoch: provenance.lastContainedEpoch };
       if (id.offset <= (raft.latestSnapshotId()?.offset ?? 0)) return;
       raft.createSnapshot(id, provenance.lastContainedLogTimeMs, imageToRecords(loader.image));

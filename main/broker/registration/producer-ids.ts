@@ -1,10 +1,10 @@
-// Producer ids for idempotent producers: taken one by one from blocks that the controller hands out.
+// Hands out producer ids for idempotent producers, from blocks that the controller allocates.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { allocateProducerIdsApi } from '../../wire/protocol/messages/allocate-producer-ids.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 
-/** Below this share of a block left, the next one is fetched ahead. */
+/** The next block is prefetched when less than this fraction of the current one remains. */
 const prefetchShare = 0.1;
 const defaultTimeoutMs = 5000;
 
@@ -31,10 +31,10 @@ export class ProducerIds {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** A producer id that nobody else gets, or null when the controller gave no block in time. */
+  /** Resolves to a unique producer id, or to null if no block could be allocated in time. */
   async next(): Promise<number | null> {
     if (!this.#hasOne()) await this.#allocate();
-    // Others waited for the same block: it may be used up again.
+    // The allocation may have failed, or other waiting callers may have used up the block.
     if (!this.#hasOne()) return null;
     const id = this.#block.next++;
     const left = this.#block.end - this.#block.next;

@@ -1,5 +1,5 @@
-// Carries the quorum's requests over sockets. Fetches wait at the leader, so they have connections of their own:
-// a vote must never stand in line behind a long poll.
+// Sends raft requests over the network. Fetches are long polls and use separate connections, so that a vote never
+// queues behind one.
 
 import { NodeConnections, type NodeConnectionsOptions } from '../../wire/net/node-connections.ts';
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
@@ -31,7 +31,10 @@ const apis: {
 
 export type NetworkRaftTransport = RaftTransport & { close(): void };
 
-/** A dead peer is asked for again and again while nobody leads: the pause between attempts stays short. */
+/**
+ * During an election, a dead peer is retried constantly and must be reached as soon as it returns, so the backoff stays
+ * short.
+ */
 const reconnectBackoffMs = 20;
 const reconnectBackoffMsMax = 200;
 
@@ -42,7 +45,7 @@ export type RaftTransportOptions = Pick<NodeConnectionsOptions, 'connectTimeoutM
 
 export function createRaftTransport({ runtime, nodeId, ...shared }: RaftTransportOptions): NetworkRaftTransport {
   const { clock, network, random } = runtime;
-  // The quorum says with each request where to: voters come and go, and may move.
+  // Raft passes the destination with every request, because voters can be added, removed or moved.
   const addresses = new Map<number, Voter>();
   const endpointOf = (id: number): Voter | null => addresses.get(id) ?? null;
   const open = (purpose: string): NodeConnections =>

@@ -9,7 +9,7 @@ async function create(): Promise<{ world: SimulatedWorld; lease: SessionLease }>
   return { world, lease: new SessionLease(clock, 1000) };
 }
 
-it('is held from the first answered heartbeat, for a session from when it was sent', async () => {
+it('is held for one session timeout, measured from when the acknowledged heartbeat was sent', async () => {
   const { world, lease } = await create();
   expect(lease.isHeld).toBe(false);
   lease.renew(world.nowMs - 5);
@@ -20,7 +20,7 @@ it('is held from the first answered heartbeat, for a session from when it was se
   expect(lease.isHeld).toBe(false);
 });
 
-it('stays held while heartbeats are answered', async () => {
+it('stays held while heartbeats are acknowledged', async () => {
   const { world, lease } = await create();
   for (let round = 0; round < 10; round++) {
     lease.renew(world.nowMs);
@@ -29,7 +29,7 @@ it('stays held while heartbeats are answered', async () => {
   }
 });
 
-it('once lapsed it takes a whole session of answers to be trusted again', async () => {
+it('after it expires, is held again only after a full session of acknowledged heartbeats', async () => {
   const { world, lease } = await create();
   lease.renew(world.nowMs);
   await world.runFor(1500);

@@ -1,6 +1,7 @@
-// How long a broker may trust that nobody was elected in its place: the controller takes leaders away from a broker
-// only when its session is over, and the session lasts at least this long after a heartbeat was sent that it
-// answered. A broker that was frozen or cut off finds its lease lapsed before it has heard what happened meanwhile.
+// A lease that bounds how long a broker may assume that it still leads its partitions. The controller fences an
+// unresponsive broker only after its session expires, and a session lasts at least the session timeout from when an
+// acknowledged heartbeat was sent. A broker that was frozen or partitioned therefore finds its lease expired, even
+// before it learns of any new leaders.
 
 import type { Clock } from '../../runtime/runtime.ts';
 
@@ -8,7 +9,10 @@ export class SessionLease {
   readonly #clock: Clock;
   readonly #sessionTimeoutMs: number;
   #endMs: number | null = null;
-  /** After a lapse there is a session of doubt: the first answers may come before the news. */
+  /**
+   * After the lease expires, it stays invalid for another session timeout, because heartbeat responses may arrive
+   * before the metadata that names new leaders.
+   */
   #doubtEndMs = 0;
 
   constructor(clock: Clock, sessionTimeoutMs: number) {
@@ -16,7 +20,9 @@ export class SessionLease {
     this.#sessionTimeoutMs = sessionTimeoutMs;
   }
 
-  /** The controller answered a heartbeat sent at `sentMs`: this broker is registered and not fenced. */
+  /**
+   * Extends the lease after the controller has acknowledged the heartbeat sent at `sentMs` without fencing this broker.
+   */
   renew(sentMs: number): void {
     const nowMs = this.#clock.monotonicMs();
     if (this.#endMs !== null && nowMs >= this.#endMs) this.#doubtEndMs = nowMs + this.#sessionTimeoutMs;

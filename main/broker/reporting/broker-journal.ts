@@ -1,9 +1,9 @@
-// The broker's end of the one journal: numbers events and keeps them until telemetry takes them.
+// The broker's side of the journal. Numbers events and buffers them until telemetry collects them.
 
 import type { EventId, Journal, JournalEntry, JournalEvent } from '../../core/journal.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-/** Events kept while nobody takes them; the oldest go first, and the gap shows in `sequence`. */
+/** The buffer limit. Beyond it the oldest events are dropped, which shows as a gap in `sequence`. */
 const pendingEventsMax = 10_000;
 
 export class BrokerJournal implements Journal {
@@ -37,7 +37,7 @@ export class BrokerJournal implements Journal {
     return id;
   }
 
-  /** The oldest first. */
+  /** Removes and returns up to `max` events, oldest first. */
   take(max: number): readonly JournalEvent[] {
     if (this.#pending.length > max) return this.#pending.splice(0, max);
     const taken = this.#pending;

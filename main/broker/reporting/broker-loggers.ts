@@ -1,21 +1,21 @@
-// The loggers of a broker, under the names that Kafka's have, and what the journal tells each of them. The levels of the
-// start are those of Kafka's log4j2.yaml.
+// A broker's loggers, named after Kafka's, and the mapping of journal events to them. The initial levels match Kafka's
+// log4j2.yaml.
 
 import type { JournalEntry } from '../../core/journal.ts';
 import { Loggers, type Logger } from '../../core/loggers.ts';
 import { present } from '../../core/assert.ts';
 
-/** What each is for. Its messages of the level INFO are few; more comes with DEBUG and TRACE. */
+/** The logger name of each component. Loggers write little at INFO, and more at DEBUG and TRACE. */
 export const loggerNames = {
-  /** From start to end. */
+  /** Node startup and shutdown. */
   node: 'kafka.server.KafkaRaftServer',
-  /** What it serves. */
+  /** The broker's services. */
   broker: 'kafka.server.BrokerServer',
-  /** Each request: DEBUG, with what it asked: TRACE. */
+  /** Logs every request at DEBUG, and includes its body at TRACE. */
   requests: 'kafka.request.logger',
-  /** Who was denied what. */
+  /** Authorization decisions. */
   access: 'kafka.authorizer.logger',
-  /** Connections that were refused or had to be closed. */
+  /** Connections that were rejected or closed because of an error. */
   network: 'org.apache.kafka.common.network.Selector',
   logs: 'kafka.log.LogManager',
   replicas: 'kafka.server.ReplicaManager',
@@ -37,7 +37,7 @@ export class BrokerLoggers extends Loggers {
     return present(this.get(loggerNames[part]), `the logger of ${part}`);
   }
 
-  /** Everything that stands in the journal, for whoever wants it in the log, too. */
+  /** Writes a journal event to its component's logger at DEBUG. */
   note(entry: JournalEntry): void {
     const logger = this.of(partOf(entry.kind));
     if (!logger.isOn('DEBUG')) return;

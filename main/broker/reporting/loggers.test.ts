@@ -1,4 +1,4 @@
-// Levels of loggers that an admin changes are what the broker writes from then on, and nothing that it keeps.
+// Tests that changed logger levels take effect immediately and do not survive a restart.
 
 import { describe, expect, it } from 'vitest';
 import { RpcClient } from '../../wire/net/rpc-client.ts';
@@ -31,7 +31,7 @@ async function change(cluster: SimulatedCluster, name: string, value: string | n
 }
 
 describe('broker loggers', () => {
-  it('have Kafka’s names, and write more when they are asked to', async () => {
+  it('use Kafka’s names, and apply level changes until the next restart', async () => {
     const cluster = await start();
     expect(await levels(cluster)).toMatchObject({ root: 'INFO', kafka: 'INFO', 'kafka.request.logger': 'WARN' });
     const ask = () => cluster.send(1, metadataApi, { topics: [] });
@@ -48,7 +48,7 @@ describe('broker loggers', () => {
     expect((await levels(cluster))['kafka.request.logger']).toBe('WARN');
   });
 
-  it('change over the controllers’ listener, too', async () => {
+  it('accept level changes on the controller listener', async () => {
     const cluster = await start();
     const configs = [{ name: 'kafka', configOperation: 0, value: 'WARN' }];
     const resources = [{ resourceType: loggerResource, resourceName: '1', configs }];
@@ -75,10 +75,13 @@ describe('broker loggers', () => {
       'APPEND operation is not allowed for the BROKER_LOGGER resource',
     ],
     ['kafka', 'INFO', 0, '2', ErrorCode.INVALID_REQUEST, 'Unexpected node id. Expected 1, but received 2'],
-  ])('%s to %s (operation %i) on broker %s is refused', async (name, value, operation, broker, errorCode, message) => {
-    const cluster = await start();
-    const answer = await change(cluster, name, value, operation, broker);
-    expect(answer?.errorCode).toBe(errorCode);
-    expect(answer?.errorMessage).toMatch(message);
-  });
+  ])(
+    'reject setting %s to %s (operation %i) on broker %s',
+    async (name, value, operation, broker, errorCode, message) => {
+      const cluster = await start();
+      const answer = await change(cluster, name, value, operation, broker);
+      expect(answer?.errorCode).toBe(errorCode);
+      expect(answer?.errorMessage).toMatch(message);
+    },
+  );
 });

@@ -1,5 +1,5 @@
-// Where partitions end for readers, asked of their leaders: for the lag of share groups, whose coordinator may lead
-// none of the partitions they read.
+// Looks up the high watermarks of partitions from their leaders. The share group coordinator needs them to compute lag,
+// and may lead none of those partitions itself.
 
 import type { PartitionEnd } from '../coordinators/group/share/share-groups.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -21,7 +21,7 @@ type Asked = { readonly topic: string; readonly partition: number };
 const latest = -1;
 const consumerId = -1;
 
-/** In the order of the question. */
+/** Returns a lookup function whose results are in the same order as its input. */
 export function partitionEnds(
   options: PartitionEndsOptions,
 ): (partitions: readonly Asked[]) => Promise<readonly PartitionEnd[]> {

@@ -1,4 +1,4 @@
-// Each request as a line in the broker's log, as Kafka's request logger writes them, for whoever sets that to DEBUG.
+// Logs each request in the format of Kafka's request logger, when that logger is set to DEBUG.
 
 import type { Logger } from '../../core/loggers.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
@@ -12,7 +12,7 @@ export function loggedRoutes(routes: readonly Route[], logger: Logger, clock: Cl
       ...route,
       handler: (context, request) => {
         if (!logger.isOn('DEBUG')) return handler(context, request);
-        // Records are changed in place when they are appended.
+        // Capture the request first, because appending modifies its records in place.
         const asked = logger.isOn('TRACE') ? { request: shown(request, secretFields[api.name]) } : {};
         const answer = handler(context, request);
         const completed = <Answer>(response: Answer): Answer => {
@@ -34,7 +34,7 @@ function lineOf(name: string, context: RequestContext, nowMs: number, asked: obj
       requestApiVersion: apiVersion,
       correlationId,
       clientId,
-      // As Kafka writes it: DESCRIBE_CONFIGS.
+      // Kafka logs API names in upper snake case, such as DESCRIBE_CONFIGS.
       requestApiKeyName: name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toUpperCase(),
     },
     ...asked,
@@ -46,10 +46,10 @@ function lineOf(name: string, context: RequestContext, nowMs: number, asked: obj
   });
 }
 
-/** What may be a password, by API. */
+/** For each API, the field that may contain a password. */
 const secretFields: Readonly<Record<string, string>> = { IncrementalAlterConfigs: 'value', AlterConfigs: 'value' };
 
-/** Bytes are counted, secrets left out. */
+/** Prepares a request for logging: byte arrays are replaced by their length, and secrets are redacted. */
 function shown(value: unknown, secretField: string | undefined): unknown {
   if (value instanceof Uint8Array) return `${value.length} bytes`;
   if (Array.isArray(value)) return value.map((each: unknown) => shown(each, secretField));

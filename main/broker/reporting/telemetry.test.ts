@@ -8,7 +8,7 @@ import { Telemetry } from './telemetry.ts';
 
 const provenance = { lastContainedOffset: 0, lastContainedEpoch: 0, lastContainedLogTimeMs: 0 };
 
-/** A node whose metadata the test changes; it becomes the active controller when the test says so. */
+/** A node whose metadata and active controller status the test controls. */
 class Node {
   isActive = false;
   readonly #reports: BrokerReport[] = [];
@@ -29,7 +29,7 @@ class Node {
     (report) => this.#reports.push(report),
   );
 
-  /** All that a broker hears of at once. */
+  /** Applies deletions and creations as a single metadata delta. */
   change(deletedIds: readonly string[], created: readonly { readonly name: string; readonly topicId: string }[]): void {
     const delta = new MetadataDelta(this.#image);
     for (const topicId of deletedIds) delta.replay({ name: 'RemoveTopicRecord', version: 0, value: { topicId } });
@@ -38,7 +38,7 @@ class Node {
     this.#telemetry.publisher().onUpdate(delta, this.#image, { offset: 0, epoch: 0 });
   }
 
-  /** What the reports say of topics that are there, and of those that are gone. */
+  /** Runs the telemetry and returns the topics that it reports as existing and as removed. */
   async report() {
     this.#telemetry.start();
     await this.#world.runFor(100);
@@ -53,7 +53,7 @@ class Node {
 
 const idOf = (index: number): string => toTopicId(String(index).padStart(22, 'A'));
 
-test('a node that takes over after months does not know every topic that was ever deleted', async () => {
+test('a standby controller remembers only the 10,000 most recently deleted topics', async () => {
   const node = new Node();
   const topics = Array.from({ length: 10_100 }, (_, index) => ({ name: `run-${index}`, topicId: idOf(index) }));
   node.change([], topics);
@@ -67,7 +67,7 @@ test('a node that takes over after months does not know every topic that was eve
   expect(gone.at(-1)).toBe('run-10099');
 });
 
-test('a topic that was deleted and made anew at once is there', async () => {
+test('a topic that is deleted and recreated in one delta is reported as existing', async () => {
   const node = new Node();
   node.isActive = true;
   node.change([], [{ name: 'orders', topicId: idOf(1) }]);

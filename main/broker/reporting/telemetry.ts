@@ -1,5 +1,6 @@
-// What a broker tells its supervisor: changes at most every `intervalMs` while there are any, and one line every two
-// seconds otherwise so that CPU and memory stay true. Asks each part only for what changed since it was asked last.
+// Sends a broker's state to its supervisor. While state is changing, it reports at most once per `intervalMs`.
+// Otherwise it reports every two seconds, to keep the CPU and memory figures current. Each source returns only what has
+// changed since the previous report.
 
 import { nextBeat } from '../../core/beat.ts';
 import type { JournalEvent } from '../../core/journal.ts';
@@ -31,15 +32,21 @@ export type TelemetrySources = {
   groups(): { readonly changed: readonly GroupReport[]; readonly removed: readonly string[] };
   quorum(): QuorumReport | null;
   counters(): BrokerCounters;
-  /** Whether this node is the active controller: only it reports topics and registrations. */
+  /** Whether this node is the active controller, which alone reports topics and broker registrations. */
   isActiveController(): boolean;
   image(): MetadataImage;
 };
 
 const idleIntervalMs = 2000;
-/** Events, replicas and partitions of topics in one report: a turn of some milliseconds. The rest follows with the next. */
+/**
+ * The limit on events, replicas and topic partitions in one report, which keeps it to a few milliseconds of work. The
+ * rest goes into the next report.
+ */
 const perReportMax = 1000;
-/** Deleted topics that a node knows of which may have to take over: the controller before it has told all but the last. */
+/**
+ * How many deleted topics a standby controller remembers in case it takes over. The previous controller will have
+ * reported all but the most recent ones.
+ */
 const removedTopicsMax = 10_000;
 
 export class Telemetry {
@@ -67,26 +74,29 @@ export class Telemetry {
     this.#schedule(this.#clock.monotonicMs());
   }
 
-  /** Something changed that a person wants to see soon: an event, a leader, an offset. Cheap when one is due already. */
+  /**
+   * Schedules a report soon, because something visible has changed, such as an event, a leader or an offset. This is
+   * cheap if a report is already due.
+   */
   poke(): void {
     if (this.#dueMs - this.#clock.monotonicMs() > this.#intervalMs) {
       this.#schedule(Math.max(this.#clock.monotonicMs(), this.#lastSentMs + this.#intervalMs));
     }
   }
 
-  /** Sends what is left; nothing after it. */
+  /** Sends a final report with everything that is pending. */
   stop(): void {
     this.#timer?.cancel();
     if (!this.#stopped) this.#report(Infinity);
     this.#stopped = true;
   }
 
-  /** Follows the metadata image for the time when this node is the active controller. */
+  /** Tracks metadata changes, which are reported while this node is the active controller. */
   publisher(): MetadataPublisher {
     return {
       name: 'telemetry',
       onUpdate: (delta) => {
-        // Most of an idle cluster's metadata are records that change nothing.
+        // Most metadata records in an idle cluster are no-ops.
         if (delta.topics === null && delta.changedBrokers.size === 0) return;
         this.#noteDelta(delta);
         this.poke();
@@ -95,7 +105,7 @@ export class Telemetry {
   }
 
   #noteDelta(delta: MetadataDelta): void {
-    // First: there may be a new topic of that name since.
+    // Handle deletions first, because the same delta may recreate a topic with the same name.
     for (const topic of delta.topics?.deleted.values() ?? []) {
       this.#changedTopics.delete(topic.name);
       this.#removedTopics.add(topic.name);
@@ -126,7 +136,7 @@ export class Telemetry {
     });
   }
 
-  /** Returns whether anything but the counters was in it. */
+  /** Sends one report. Returns whether it contained any events or changed replicas, groups or topics. */
   #report(max: number): boolean {
     const { events, replicas, groups, quorum, counters, isActiveController, image } = this.#sources;
     const isController = isActiveController();
@@ -161,7 +171,7 @@ export class Telemetry {
     max: number,
   ): { topics: TopicReport[]; removedTopics: string[] } {
     if (!isController) return { topics: [], removedTopics: [] };
-    // A controller that has just taken over tells everything: what the one before it said last may be lost with it.
+    // A new active controller reports everything, because its predecessor's last reports may have been lost.
     if (!this.#wasActiveController) {
       this.#brokersChanged = true;
       for (const name of image.topics.byName.keys()) this.#changedTopics.add(name);
@@ -208,7 +218,7 @@ function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
   };
 }
 
-/** A broker that is gone is reported for itself. */
+/** Lists the replicas whose log directory is offline. Brokers that are down are reported separately. */
 function withoutDirectory(
   registration: PartitionRegistration,
   { cluster }: MetadataImage,

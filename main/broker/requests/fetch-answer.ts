@@ -1,5 +1,5 @@
-// What is kept of an answer to Fetch. Controllers answer with the metadata log, whose records hold passwords of
-// settings and SCRAM keys: of these only the headers of batches stay, however short they are. Pure.
+// Captures a Fetch response for inspection. Controllers serve the metadata log, whose records contain password configs
+// and SCRAM keys, so only its batch headers are kept, no matter how short the batches are.
 
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
 import { readResponseHeader } from '../../wire/protocol/headers.ts';
@@ -9,7 +9,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import type { KeptBytes } from '../contract.ts';
 import { keepFrame } from './kept-bytes.ts';
 
-/** Null: it can't be read, so nobody knows what it holds. */
+/** Returns null if the response cannot be decoded, since it might then contain secrets. */
 export function keepFetchAnswer(frame: Buffer, apiVersion: number): KeptBytes | null {
   try {
     const reader = new WireReader(frame);

@@ -1,4 +1,4 @@
-// What the supervisor is told of a message that stops on its way.
+// Builds the supervisor's report about a message that a `hold` fault has intercepted.
 
 import type { CaughtMessage } from '../../runtime/faulty/message-gate.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
@@ -25,6 +25,6 @@ function keptOf({ request, message, frame, frameBytes }: CaughtMessage): KeptByt
   const { apiKey, apiVersion } = request;
   if (message === 'request') return secretApis.has(apiKey) ? null : keepBeginning(frame, frameBytes);
   if (secretAnswers.has(apiKey)) return null;
-  // Answers are held whole.
+  // Held responses are always complete, so they can be decoded.
   return apiKey === ApiKey.Fetch ? keepFetchAnswer(frame, apiVersion) : keepBeginning(frame, frameBytes);
 }

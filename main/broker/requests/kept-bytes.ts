@@ -1,17 +1,20 @@
-// Copies of frames for somebody to look at, small whatever the frame: of long record sets the batch headers stay, of
-// anything else the beginning. Pure.
+// Makes size-limited copies of frames for inspection. Long record sets are reduced to their batch headers, and the rest
+// of the frame is truncated at the limit.
 
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import { referenceBytesMin } from '../../wire/protocol/wire-writer.ts';
 import type { KeptBytes } from '../contract.ts';
 
-/** Of one frame. */
+/** The maximum number of bytes captured from one frame. */
 const keptBytesMax = 16 * 1024;
 const batchesMax = 16;
 const lengthPrefixBytes = 4;
 
-/** `records`: views on the frame, in their order. Those of fewer than `longFrom` bytes are kept whole. */
+/**
+ * Captures a complete frame. `records` are views into the frame, in order. Record sets shorter than `longFrom` are kept
+ * in full.
+ */
 export function keepFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): KeptBytes {
   const keeper = new Keeper();
   let from = 0;
@@ -26,7 +29,7 @@ export function keepFrame(frame: Buffer, records: readonly Buffer[], longFrom = 
   return keeper.result();
 }
 
-/** `records`: what the answer refers to; long ones are chunks of their own. */
+/** Captures an encoded response. `records` are its record sets, of which the long ones appear as separate chunks. */
 export function keepAnswer({ chunks }: EncodedChunks, records: readonly Buffer[]): KeptBytes {
   const keeper = new Keeper();
   for (const [index, chunk] of chunks.entries()) {
@@ -36,7 +39,7 @@ export function keepAnswer({ chunks }: EncodedChunks, records: readonly Buffer[]
   return keeper.result();
 }
 
-/** Of a frame that may not be there whole. */
+/** Captures the start of a frame of `frameBytes` bytes, which may have been received only in part. */
 export function keepBeginning(frame: Buffer, frameBytes: number): KeptBytes {
   const keeper = new Keeper();
   keeper.keep(frame);
@@ -62,7 +65,7 @@ class Keeper {
     let at = 0;
     for (let count = 0; count < batchesMax && at + recordBatchOverheadBytes <= records.length; count++) {
       const batchBytes = records.readInt32BE(at + 8) + logOverheadBytes;
-      // An old format, or the middle of a batch.
+      // Stop at an old message format, or if this is not the start of a batch.
       if (records[at + 16] !== 2 || batchBytes < recordBatchOverheadBytes) break;
       const end = Math.min(at + batchBytes, records.length);
       this.keep(records.subarray(at, at + recordBatchOverheadBytes));
@@ -72,7 +75,7 @@ class Keeper {
     this.skip(records.length - at);
   }
 
-  /** The frames change or go after this: what is kept is copied here. */
+  /** Copies the captured bytes, because the frame may be modified or released afterwards. */
   result(): KeptBytes {
     return { size: this.#size, bytes: Buffer.concat(this.#kept).toString('base64'), gaps: this.#gaps };
   }

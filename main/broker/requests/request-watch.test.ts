@@ -58,7 +58,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-test('who is connected already is reported, and what is asked from then on, with its answer', async () => {
+test('reports existing connections, and later requests with their responses', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: () => ({ errorCode: ErrorCode.REBALANCE_IN_PROGRESS, throttleTimeMs: 7 }),
   });
@@ -79,12 +79,12 @@ test('who is connected already is reported, and what is asked from then on, with
     throttleMs: 7,
     waitedMs: 0,
   });
-  // The frame without its length prefix, whole.
+  // The complete frame is captured, without its length prefix.
   expect(Buffer.from(request?.request?.bytes ?? '', 'base64')).toEqual(heartbeatFrame(2).subarray(4));
   expect([...connections.values()]).toMatchObject([{ requests: 1, errors: 1, throttledMs: 7 }]);
 });
 
-test('what waits is reported under way, and then with its end; what is cut off, as lost', async () => {
+test('reports a slow request while in progress and again when it ends, or as lost if the connection closes', async () => {
   const answers: (() => void)[] = [];
   const { server, watch, requests } = await watched({
     heartbeat: () => new Promise((resolve) => answers.push(() => resolve({}))),
@@ -105,10 +105,10 @@ test('what waits is reported under way, and then with its end; what is cut off, 
   await until(() => requests.at(-1)?.outcome?.kind === 'lost');
 });
 
-test('of long records only the headers of batches are kept, as the client sent them', async () => {
+test('captures only the batch headers of long records, as the client sent them', async () => {
   const { server, watch, requests } = await watched({
     produce: (_context, { topicData }) => {
-      // As a leader does: in place.
+      // Modify the batch in place, as a leader does.
       topicData[0]?.partitionData[0]?.records?.writeInt32BE(99, 4);
       return {};
     },
@@ -125,7 +125,7 @@ test('of long records only the headers of batches are kept, as the client sent t
   expect(bytes.includes(batch.subarray(0, 61))).toBe(true);
 });
 
-test.each([12, 17])('no record of the metadata log is kept: it may hold a password (Fetch %i)', async (version) => {
+test.each([12, 17])('never captures metadata log records, which may contain passwords (Fetch v%i)', async (version) => {
   const batch = buildBatch({ baseOffset: 7 }, [{ key: null, value: Buffer.from('a SCRAM key'), timestamp: 0 }]);
   const partitions = [{ partitionIndex: 0, highWatermark: 8, records: batch }];
   const responses = [{ topic: metadataTopicName, topicId: metadataTopicId, partitions }];
@@ -158,14 +158,14 @@ test.each([12, 17])('no record of the metadata log is kept: it may hold a passwo
   for (const kept of [requests[0]?.outcome?.answer, held.type === 'message-held' ? held.frame : null]) {
     const bytes = Buffer.from(kept?.bytes ?? '', 'base64');
     expect(bytes.includes('a SCRAM key')).toBe(false);
-    // All the rest is there, with what the batch says of itself.
+    // Everything else is captured, including the batch header.
     expect(bytes.includes(batch.subarray(0, recordBatchOverheadBytes))).toBe(true);
     expect(kept?.size).toBe(frame.length);
     expect(kept?.gaps).toEqual([frame.indexOf('a SCRAM key') - 6, batch.length - recordBatchOverheadBytes]);
   }
 });
 
-test('what is not served is reported before its connection closes', async () => {
+test('reports an unsupported request before its connection closes', async () => {
   const { server, watch, requests, connections } = await watched();
   watch.watch(5000, false);
   const client = await byteClient(server.port);
@@ -176,7 +176,7 @@ test('what is not served is reported before its connection closes', async () => 
   expect([...connections.values()]).toMatchObject([{ errors: 1, isOpen: false }]);
 });
 
-test('too many at once are counted and not described, save for those that went wrong', async () => {
+test('only counts requests over the reporting limit, but still reports failed ones', async () => {
   const { server, watch, requests, connections } = await watched({
     heartbeat: ({ correlationId }) => ({ errorCode: correlationId === 400 ? ErrorCode.UNKNOWN_MEMBER_ID : 0 }),
   });
@@ -191,7 +191,7 @@ test('too many at once are counted and not described, save for those that went w
   expect(requests.map(({ correlationId }) => correlationId)).toContain(400);
 });
 
-test('left alone it ends by itself, and costs nothing from then on', async () => {
+test('stops reporting when the watch is not renewed', async () => {
   const { server, watch, requests, reports } = await watched();
   watch.watch(50, false);
   const client = await byteClient(server.port);

@@ -1,5 +1,6 @@
-// Reports to the supervisor what clients ask, while somebody looks. Counts everything; describes so many requests that
-// neither clients nor the supervisor feel it, those with errors first of all. Ends by itself.
+// Reports client requests to the supervisor while a watch is active. Every request is counted, but only a limited
+// number are described in detail, so that neither clients nor the supervisor are slowed down. Failed requests have an
+// extra allowance. The watch expires unless it is renewed.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 import type { RequestTap, RequestTrace } from '../../wire/net/request-tap.ts';
@@ -15,21 +16,21 @@ import { secretAnswers, secretApis } from './secret-apis.ts';
 import { survey, type Survey } from './survey.ts';
 
 const intervalMs = 100;
-/** Within one interval: requests described, of all connections and of one, and those with errors beyond that. */
+/** Limits per interval on described requests: in total, per connection, and for additional failed requests. */
 const describedMax = 100;
 const describedPerConnectionMax = 30;
 const errorsDescribedMax = 20;
-/** Base64 characters within one interval; beyond it requests are described without their bytes. */
+/** The limit on captured base64 characters per interval. Beyond it, requests are described without their bytes. */
 const keptMax = 1024 * 1024;
 
 type Watched = {
   readonly report: { -readonly [K in keyof ConnectionReport]: ConnectionReport[K] };
   isChanged: boolean;
-  /** Within this interval. */
+  /** The number of requests described in the current interval. */
   described: number;
 };
 
-/** API key, version, correlation id. */
+/** The size of the API key, API version and correlation id. */
 const headerBytesMin = 8;
 const lengthPrefixBytes = 4;
 
@@ -40,7 +41,7 @@ export class RequestWatch implements RequestTap {
   readonly #servers: readonly RpcServer[];
   readonly #send: (report: BrokerReport) => void;
   readonly #connections = new Map<string, Watched>();
-  /** Described and not answered. */
+  /** Described requests that have no response yet. */
   readonly #underWay = new Set<Trace>();
   #reports: RequestReport[] = [];
   #requestCount = 0;
@@ -57,7 +58,7 @@ export class RequestWatch implements RequestTap {
     this.#send = send;
   }
 
-  /** Begins, goes on for so long from now, or ends (0). */
+  /** Starts the watch or extends it to `forMs` from now. A value of 0 stops it. */
   watch(forMs: number, withBrokers: boolean): void {
     if (forMs === 0) return this.stop();
     this.#untilMs = this.#clock.monotonicMs() + forMs;
@@ -66,7 +67,7 @@ export class RequestWatch implements RequestTap {
     for (const server of this.#servers) {
       server.tap = this;
       for (const each of server.connections) {
-        // Who has not asked anything yet is nobody's client.
+        // A connection has no client id until its first request.
         if (each.clientId === null) continue;
         const { connectionId, clientId, clientSoftware, clientAddress, principal } = each;
         const { listenerName } = server.router;
@@ -108,7 +109,7 @@ export class RequestWatch implements RequestTap {
   }
 
   refused(frame: Buffer, source: RequestSource): void {
-    // Without a whole header there is nothing to tell of it.
+    // A frame without a complete header cannot be described.
     if (frame.length < headerBytesMin || !this.takesError()) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const who = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
@@ -158,13 +159,13 @@ export class RequestWatch implements RequestTap {
     return kept && this.#counted(kept);
   }
 
-  /** A request whose turn it was not, and that went wrong: is there room for it all the same? */
+  /** Uses up one slot of the extra allowance for failed requests. Returns false if none is left in this interval. */
   takesError(): boolean {
     return this.#errorsDescribed++ < errorsDescribedMax;
   }
 
   ended(trace: Trace, report: RequestReport | null): void {
-    // Of a watch that is over.
+    // Ignore requests that finish after the watch has stopped.
     if (this.#timer === null) return;
     this.#underWay.delete(trace);
     if (report !== null) this.#reports.push(report);
@@ -299,14 +300,14 @@ class Trace implements RequestTrace {
     this.#watch.ended(this, this.#report(outcome));
   }
 
-  /** Its connection closed. */
+  /** Ends the trace because its connection has closed. */
   lost(): void {
     const durations = this.#durations(this.#watch.nowMs);
     const rest = { heldMs: 0, bytes: 0, errors: [], throttleMs: 0, answer: null };
     this.#watch.ended(this, this.#report({ kind: 'lost', ...durations, ...rest }));
   }
 
-  /** null: that was said already. */
+  /** Returns the in-progress report, or null if it has already been sent. */
   underWay(): RequestReport | null {
     return this.#isReported ? null : this.#report(null);
   }

@@ -1,8 +1,8 @@
-// Requests and answers whose bytes are shown to nobody who looks on.
+// The APIs whose request or response bytes are never captured for inspection.
 
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 
-/** Passwords, keys and tokens, and requests that may carry any of them. */
+/** APIs whose requests may contain passwords, keys or tokens. */
 export const secretApis: ReadonlySet<number> = new Set([
   ApiKey.AlterConfigs,
   ApiKey.IncrementalAlterConfigs,
@@ -15,5 +15,7 @@ export const secretApis: ReadonlySet<number> = new Set([
   ApiKey.Envelope,
 ]);
 
-/** The same, and snapshots of the metadata log: it holds passwords of settings, and SCRAM keys. */
+/**
+ * APIs whose responses may contain secrets. This adds metadata snapshots, which hold password configs and SCRAM keys.
+ */
 export const secretAnswers: ReadonlySet<number> = new Set([...secretApis, ApiKey.FetchSnapshot]);

@@ -1,13 +1,12 @@
-// What a decoded message holds that matters to whoever looks at it from outside: error codes and record sets, wherever
-// they stand. Pure.
+// Scans a decoded message for error codes and record sets, at any depth.
 
 export type Survey = {
-  /** Each once. */
+  /** The distinct non-zero error codes. */
   readonly errors: number[];
   readonly records: Buffer[];
 };
 
-/** Objects looked at; an answer about thousands of partitions costs no more than this. */
+/** The maximum number of objects to visit, which bounds the cost for a response with thousands of partitions. */
 const objectsMax = 2000;
 
 export function survey(message: object): Survey {
