@@ -1,9 +1,12 @@
-// The records of a partition that a share group is working on (KIP-932), as ranges of offsets. Pure: what a member is
-// given, what it says of it, locks that run out. Ranges lie side by side from `startOffset` to `nextOffset` without
-// gaps; what nobody was given yet below `nextOffset` is available with no delivery.
-// State of a range: available → acquired (each time one delivery more) → available | acknowledged | archived.
-// While a change is being written to the share coordinator the range remembers what it was (`before`), and nobody else
-// may touch it.
+// Tracks the in-flight records of one share partition (KIP-932) as offset ranges: acquisition, acknowledgement and lock
+// expiry. It does no I/O.
+//
+// The ranges cover every offset from `startOffset` up to `nextOffset` without gaps. Offsets in that span that were
+// never delivered are available with a delivery count of 0. A range goes from available to acquired, which increments
+// its delivery count, and from there to available, acknowledged or archived.
+//
+// While a change is being written to the share coordinator, the range keeps its previous state in `before` for
+// rollback, and no other operation may modify it.
 
 import { assert } from '../../core/assert.ts';
 
@@ -12,22 +15,22 @@ export type DeliveryState = 'available' | 'acquired' | 'acknowledged' | 'archive
 type Condition = {
   readonly state: DeliveryState;
   readonly deliveryCount: number;
-  /** Who holds it; empty: nobody. */
+  /** The member that acquired the range, or empty if none has. */
   readonly memberId: string;
-  /** Monotonic; when the hold ends. */
+  /** Monotonic time at which the acquisition lock expires. */
   readonly lockedUntilMs: number;
 };
 
 type Range = Condition & {
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** How many were given out together at first: parts of them are measured by it. */
+  /** The size of the original range before any split. Throttled redeliveries are a fraction of it. */
   readonly togetherCount: number;
   readonly change: Change | null;
   readonly before: Condition | null;
 };
 
-/** A change on its way to the share coordinator. Ranges name it; nothing else is known of it. */
+/** Identifies a change that is being written to the share coordinator. The affected ranges refer to this token. */
 export type Change = { readonly id: symbol };
 
 export type DeliveredRange = {
@@ -36,7 +39,7 @@ export type DeliveredRange = {
   readonly deliveryCount: number;
 };
 
-/** As it is stored; numbers as in Kafka's `RecordState`. */
+/** A range as it is persisted. `deliveryState` uses the ids of Kafka's `RecordState`. */
 export type StoredRange = DeliveredRange & { readonly deliveryState: number };
 
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -44,24 +47,27 @@ export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
 export type AcknowledgedBatch = {
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** One for all offsets, or one for each. */
+  /** Either one type for the whole batch, or one per offset. */
   readonly types: readonly AcknowledgeType[];
 };
 
-/** Limits that hold for the group now. */
+/** The group's current limits. */
 export type DeliveryLimits = { readonly deliveryCountLimit: number; readonly recordLocksMax: number };
 
 export type Acquisition = {
   readonly memberId: string;
   readonly lockedUntilMs: number;
-  /** Where the records below were asked for from. */
+  /** The offset that `batches` were read from. */
   readonly fetchOffset: number;
-  /** Bounds of the batches that were read, in order. */
+  /** The offset bounds of the batches that were read, in order. */
   readonly batches: readonly { readonly firstOffset: number; readonly lastOffset: number }[];
   readonly recordsMax: number;
-  /** So many records make a row of the answer, as far as batches allow; as Kafka's optimization of it. */
+  /**
+   * The target number of records per acquired range in the response (the request's BatchSize). Ranges are only split at
+   * batch boundaries, as in Kafka.
+   */
   readonly rowRecords: number;
-  /** Never more than `recordsMax`; otherwise whole batches may exceed it. */
+  /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
   readonly isStrict: boolean;
 };
 
@@ -74,10 +80,13 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
   archived: 4,
 };
 const nobody = '';
-/** From so many deliveries on fewer records are given out together, so that one that can't be handled is found. */
+/**
+ * The lowest delivery count at which throttling can start. Throttled records are redelivered in smaller groups, to
+ * isolate a record that cannot be processed.
+ */
 const throttledDeliveriesMin = 2;
 
-/** Of the batch that holds it; the offset itself where none does. */
+/** Returns the last offset of the batch that contains `offset`, or `offset` itself if no batch does. */
 function endOfBatch(batches: Acquisition['batches'], offset: number): number {
   return (
     batches.find(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)?.lastOffset ?? offset
@@ -85,13 +94,13 @@ function endOfBatch(batches: Acquisition['batches'], offset: number): number {
 }
 
 export class InFlightRecords {
-  /** Everything before is done with. */
+  /** Delivery is complete for all offsets below this one. */
   startOffset = 0;
-  /** Nobody was given this offset or any beyond. */
+  /** No offset from this one on has been delivered yet. */
   nextOffset = 0;
   #ranges: Range[] = [];
 
-  /** From what the share coordinator keeps: ranges without gaps come of it. */
+  /** Restores the state persisted by the share coordinator. Gaps between stored ranges become available ranges. */
   load(startOffset: number, stored: readonly StoredRange[]): void {
     this.startOffset = startOffset;
     this.nextOffset = startOffset;
@@ -107,9 +116,9 @@ export class InFlightRecords {
     this.advance();
   }
 
-  // ── questions ──
+  // ── queries ──
 
-  /** Where a member's next records begin. */
+  /** The first offset that can be acquired. */
   get nextFetchOffset(): number {
     const free = this.#ranges.find(isFree);
     return free === undefined ? this.nextOffset : free.firstOffset;
@@ -123,14 +132,14 @@ export class InFlightRecords {
     return this.nextOffset - this.startOffset;
   }
 
-  /** Records at or beyond the start that are done with. */
+  /** The number of acknowledged or archived records at or after `startOffset`. */
   get deliveryCompleteCount(): number {
     let count = 0;
     for (const range of this.#ranges) if (isTerminal(range)) count += range.lastOffset - range.firstOffset + 1;
     return count;
   }
 
-  /** When the first hold ends; null: nobody holds anything. */
+  /** The earliest lock expiry, or null if no records are locked. */
   get nextUnlockMs(): number | null {
     let first: number | null = null;
     for (const { state, change, lockedUntilMs } of this.#ranges) {
@@ -141,7 +150,7 @@ export class InFlightRecords {
 
   // ── delivery ──
 
-  /** Gives a member what is free of the batches that were read. */
+  /** Acquires the available records within the batches that were read. */
   acquire(wanted: Acquisition, limits: DeliveryLimits): DeliveredRange[] {
     const { batches, fetchOffset } = wanted;
     const firstRead = batches[0]?.firstOffset;
@@ -150,13 +159,13 @@ export class InFlightRecords {
     let room = Math.min(wanted.recordsMax, limits.recordLocksMax - this.#inFlightCount);
     let last = lastRead;
     if (room <= 0) {
-      // There is no room for more, but for what lies before.
+      // The in-flight limit is reached, but records that are already in flight can still be redelivered.
       if (fetchOffset >= this.nextOffset) return [];
       room = Math.min(wanted.recordsMax, this.nextOffset - fetchOffset);
       last = Math.min(lastRead, this.nextOffset - 1);
     }
     if (room <= 0) return [];
-    // What is no longer in the log (compacted away) can't be delivered.
+    // Archive offsets that compaction has removed from the log, since they cannot be delivered.
     this.#archiveFree(fetchOffset, firstRead - 1);
     const given: DeliveredRange[] = [];
     const isThrottled = this.#giveAgain(wanted, limits, { first: firstRead, last, room }, given);
@@ -167,7 +176,10 @@ export class InFlightRecords {
     return given;
   }
 
-  /** What was given before and came back, or lies between. True when further records must wait. */
+  /**
+   * Acquires available records below `nextOffset`. Returns true if delivery is throttled, in which case no further
+   * records may be acquired.
+   */
   #giveAgain(
     { memberId, lockedUntilMs, batches, isStrict }: Acquisition,
     { deliveryCountLimit }: DeliveryLimits,
@@ -195,7 +207,7 @@ export class InFlightRecords {
         to = Math.min(to, from + fewer(range, throttledFrom, deliveryCountLimit) - 1);
       }
       const limit = Math.min(to, from + (room - taken) - 1);
-      // As with new ones: a batch that is begun goes to one member.
+      // As with new records, a member gets the rest of a batch that it has started.
       to = isStrict ? limit : Math.min(to, endOfBatch(batches, limit));
       const deliveryCount = range.deliveryCount + 1;
       const acquired = { state: 'acquired', deliveryCount, memberId, lockedUntilMs } as const;
@@ -210,7 +222,7 @@ export class InFlightRecords {
   #giveNew(wanted: Acquisition, first: number, lastRead: number, room: number, given: DeliveredRange[]): void {
     const { batches, memberId, lockedUntilMs, isStrict, rowRecords } = wanted;
     if (this.#ranges.length === 0) {
-      // What was compacted away before the first record is nobody's.
+      // Skip the offsets that compaction removed before the first record.
       this.startOffset = Math.max(this.startOffset, first);
       this.nextOffset = Math.max(this.nextOffset, first);
     } else if (first > this.nextOffset) {
@@ -228,7 +240,9 @@ export class InFlightRecords {
     given.push({ firstOffset: rowFirst, lastOffset: last, deliveryCount: 1 });
   }
 
-  /** Takes records that a member was just given out of delivery for good: those of aborted transactions. */
+  /**
+   * Archives records that were just acquired but belong to an aborted transaction, so that they are never delivered.
+   */
   archiveAcquired(first: number, last: number): void {
     this.#map(first, last, (part) =>
       part.state === 'acquired' ? { ...part, ...fresh('archived', part.deliveryCount) } : part,
@@ -239,9 +253,12 @@ export class InFlightRecords {
     this.#map(first, last, (part) => (isFree(part) ? { ...part, ...fresh('archived', part.deliveryCount) } : part));
   }
 
-  // ── what becomes of it ──
+  // ── acknowledgement and release ──
 
-  /** What a member says of records it holds. Nothing changes when any of it is refused. */
+  /**
+   * Applies a member's acknowledgements atomically. Returns the ranges to persist, or the reason for rejecting all of
+   * them.
+   */
   acknowledge(
     memberId: string,
     batches: readonly AcknowledgedBatch[],
@@ -283,12 +300,12 @@ export class InFlightRecords {
     return null;
   }
 
-  /** A member is gone: all it holds is free again, or given up for good when it was given too often. */
+  /** Releases all records of a departed member. Records that have reached the delivery count limit are archived. */
   release(memberId: string, change: Change, deliveryCountLimit: number): StoredRange[] {
     return this.#giveBack(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
 
-  /** Holds that have ended. They are free at once, whether or not that can be stored. */
+  /** Releases the records whose lock has expired. This takes effect immediately, even if it cannot be persisted. */
   expire(nowMs: number, deliveryCountLimit: number): StoredRange[] {
     return this.#giveBack(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
   }
@@ -305,28 +322,28 @@ export class InFlightRecords {
     return stored;
   }
 
-  /** The share coordinator has it (or not): the change stands, or all is as it was before. */
+  /** Finishes a change: keeps it if the share coordinator stored it, and otherwise rolls it back. */
   complete(change: Change, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
     this.#ranges = this.#ranges.map((range) => {
       if (range.change !== change) return range;
       const { before } = range;
       const settled = { ...range, change: null, before: null };
       if (isStored || before === null) return settled;
-      // The hold may have ended meanwhile.
+      // The lock may have expired during the write.
       const isOver = before.state === 'acquired' && before.lockedUntilMs <= nowMs;
       return { ...settled, ...(isOver ? afterType('release', before, deliveryCountLimit) : before) };
     });
     if (isStored) this.advance();
   }
 
-  /** The log begins later now: what stood before can't be delivered any more. */
+  /** Drops the records below a new log start offset, which can no longer be delivered. */
   startAt(logStartOffset: number): void {
     if (logStartOffset <= this.startOffset) return;
     this.#dropBefore(logStartOffset);
     this.nextOffset = Math.max(this.nextOffset, logStartOffset);
   }
 
-  /** Leaves behind what is done with. Call it once that is stored. */
+  /** Advances `startOffset` past acknowledged and archived records. Call it after their state has been persisted. */
   advance(): void {
     let start = this.startOffset;
     for (const range of this.#ranges) {
@@ -389,7 +406,10 @@ function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: C
   }
 }
 
-/** A record that failed often is given out with ever fewer others, and alone before its last time. */
+/**
+ * Returns how many records of a throttled range to deliver together. The number halves with each attempt, and is 1 on
+ * the last.
+ */
 function fewer({ togetherCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;
   return Math.max(1, togetherCount >> (deliveryCount - throttledFrom + 1));
@@ -403,7 +423,7 @@ function split(range: Range, from: number, to: number, change: (part: Range) => 
   return parts;
 }
 
-/** Neighbouring offsets of the same type; what lies before the start is past. */
+/** Groups consecutive offsets with the same acknowledge type, ignoring offsets below the start offset. */
 function runsOf({ firstOffset, lastOffset, types }: AcknowledgedBatch, startOffset: number) {
   const runs: { first: number; last: number; type: AcknowledgeType }[] = [];
   const [only = 'gap'] = types;
@@ -434,7 +454,10 @@ function storedOf({ firstOffset, lastOffset, state, deliveryCount }: Range): Sto
   return { firstOffset, lastOffset, deliveryState: stateCodes[state], deliveryCount };
 }
 
-/** Only what can be stored: nobody holds anything after a restart. */
+/**
+ * Converts a persisted state. Acquisitions do not survive a reload, so any state that is not terminal becomes
+ * available.
+ */
 function stateOf(code: number): DeliveryState {
   switch (code) {
     case stateCodes.acknowledged:

@@ -1,9 +1,9 @@
-// Durations as ISO 8601 and Java's `Duration` write them: `P1DT2H`, `PT30S`. Days have 24 hours.
+// Parses ISO 8601 durations as Java's `Duration` writes them, such as `P1DT2H` or `PT30S`. A day is 24 hours.
 
 const pattern = /^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i;
 const unitsMs = [86_400_000, 3_600_000, 60_000, 1000];
 
-/** Milliseconds; null when it is no such duration. */
+/** Returns the duration in milliseconds, or null if the text is not a valid duration. */
 export function isoDurationMs(text: string): number | null {
   const match = pattern.exec(text);
   if (match === null) return null;

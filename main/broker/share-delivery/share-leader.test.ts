@@ -1,4 +1,4 @@
-// A leader of share partitions, with a log of its own and a share coordinator that always agrees.
+// Tests ShareLeader on a real partition log, with a stub share coordinator that accepts every request.
 
 import { expect, it } from 'vitest';
 import { ReplicaCluster, testTopicId } from '../../../tests/support/replica-cluster.ts';
@@ -29,7 +29,7 @@ const agreeable: ShareStateStore = {
   write: () => Promise.resolve({ results: [{ topicId: testTopicId, partitions: [fine] }] }),
 };
 
-/** `settings`: of the group. */
+/** `settings` are group configs. */
 async function start(settings: Readonly<Record<string, string>> = {}) {
   const logConfig = { minInsyncReplicas: 1, transactionPartitionVerificationEnable: false };
   const cluster = new ReplicaCluster({ seed: 1, nodeCount: 1, logConfig });
@@ -52,7 +52,10 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
     find: (topicId: TopicId, partition) => cluster.node(1).replicas.find(topicId, '', partition),
     onBytesOut: () => undefined,
   });
-  /** Each member has a connection of its own name. Gives the offsets it got, null while it waits. */
+  /**
+   * Starts a fetch on a connection named after the member. The result holds the first offset of each acquired range, or
+   * null while the fetch is waiting.
+   */
   const fetch = (memberId: string, connectionId = memberId) => {
     const member = { groupId, memberId, epoch: 0, connectionId };
     leader.openSession({ ...member, added: [asked], forgotten: [], hasAcknowledgements: false });
@@ -66,7 +69,7 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
   return { cluster, world, leader, fetch };
 }
 
-it('a member that is gone gets nothing any more, though it was waiting', async () => {
+it('a disconnected member’s waiting fetch acquires no records', async () => {
   const { cluster, world, leader, fetch } = await start();
   fetch('gone');
   const waiting = fetch('there');
@@ -77,7 +80,7 @@ it('a member that is gone gets nothing any more, though it was waiting', async (
   expect(waiting.offsets).toEqual([0]);
 });
 
-it('what a member held goes to the others when it is gone, not to its own next request', async () => {
+it('a disconnected member’s records go to other members, not to its own waiting fetch', async () => {
   const { cluster, world, leader, fetch } = await start();
   await world.settle(cluster.produce(1, ['a']), 1000);
   const first = fetch('gone');
@@ -91,7 +94,7 @@ it('what a member held goes to the others when it is gone, not to its own next r
   expect(waiting.offsets).toEqual([0]);
 });
 
-it('a member that comes back over another connection gets what is new there, not where it waited before', async () => {
+it('a member that reconnects gets new records on the new connection, not on the old one', async () => {
   const { cluster, world, leader, fetch } = await start();
   const lost = fetch('a', 'lost');
   await world.runFor(100);
@@ -105,7 +108,7 @@ it('a member that comes back over another connection gets what is new there, not
   expect(leader.sessions.hasMembers(groupId)).toBe(true);
 });
 
-it('aborted transactions hold up nobody, however large', async () => {
+it('a large aborted transaction does not delay the records after it', async () => {
   const { cluster, world, fetch } = await start({ 'share.isolation.level': 'read_committed' });
   const partition = cluster.node(1).partition();
   const producer = { producerId: 1, producerEpoch: 0 };

@@ -1,5 +1,5 @@
-// What this broker does for share groups as leader of partitions (KIP-932, Kafka's SharePartitionManager): keeps
-// sessions of members, share partitions, and who waits for records. The requests' own rules: share-requests.ts.
+// The partition leader's side of share groups (KIP-932, Kafka's SharePartitionManager). It manages share sessions,
+// share partitions and waiting fetches. Request validation is in share-requests.ts.
 
 import { partitionName, type TopicId } from '../../core/ids.ts';
 import { shareGroupSettings, type ShareGroupConfig } from '../coordinators/group/share/share-group-config.ts';
@@ -22,14 +22,14 @@ export type ShareLeaderOptions = {
   readonly image: () => MetadataImage;
   readonly config: () => ShareGroupConfig;
   readonly state: ShareStateStore;
-  /** The hosted partition, or the error code that says why it can't be had here. */
+  /** Returns the local partition, or an error code if it is not available on this broker. */
   readonly find: (topicId: TopicId, partition: number) => Partition | number;
   readonly onBytesOut: (bytes: number) => void;
 };
 
 type Cached = { readonly share: SharePartition; readonly led: Partition; readonly watcher: PartitionWatcher };
 
-/** A partition that can't be read now, with the row that says so. */
+/** A partition that cannot be read, with the error to return for it. */
 export type UnreadablePartition = SessionPartition & ShareError;
 
 export type MemberRead = Omit<ShareRead, 'partitions' | 'isReadCommitted'> & {
@@ -63,7 +63,8 @@ export class ShareLeader {
 
   openSession(request: SessionRequest): readonly SessionPartition[] | number {
     const { groupId, memberId, epoch } = request;
-    // Who begins anew has lost the connection over which it waited, though its end may not have been heard of here.
+    // A member that opens a new session has lost its old connection, even if the close has not been noticed yet. Cancel
+    // the fetches waiting there.
     const former = epoch === initialEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
     for (const share of this.#sharesOf(groupId, former)) this.#reads.giveUp(share, memberId);
     return this.sessions.fetch(request);
@@ -76,10 +77,10 @@ export class ShareLeader {
     });
   }
 
-  /** Ends the session of a member that goes: what it holds is free again. */
+  /** Closes a member's session and releases the records that it has acquired. */
   async closeSession(groupId: string, memberId: string): Promise<void> {
     const shares = this.#sharesOf(groupId, this.sessions.close(groupId, memberId) ?? []);
-    // First of all, for it would be given again what it gives back.
+    // Cancel its waiting fetches first, or they would acquire the released records again.
     for (const share of shares) this.#reads.giveUp(share, memberId);
     await Promise.all(shares.map((share) => share.release(memberId)));
     if (!this.sessions.hasMembers(groupId)) this.#forgetGroup(groupId);
@@ -103,7 +104,7 @@ export class ShareLeader {
     }
     const { groupId } = read;
     if (partitions.length === 0 || read.recordsMax <= 0 || read.maxBytes <= 0) return { rows: [], unreadable };
-    // An error is told at once: the member has to find another leader.
+    // Return errors immediately, so that the member can look for the new leader.
     const maxWaitMs = unreadable.length > 0 ? 0 : read.maxWaitMs;
     const { isReadCommitted } = this.settings(groupId);
     const rows = await this.#reads.read({ ...read, partitions, maxWaitMs, isReadCommitted });
@@ -172,7 +173,7 @@ export class ShareLeader {
     return cached.led;
   }
 
-  /** The next read makes it anew, from what the share coordinator keeps. */
+  /** Evicts a share partition. The next read reloads it from the share coordinator. */
   #forget(share: SharePartition): void {
     const key = cacheKey(share.groupId, share.topicId, share.partition);
     const cached = this.#cached.get(key);

@@ -1,4 +1,4 @@
-// One share partition at its leader, with a share coordinator that answers when the test says so.
+// Tests one share partition, with a stub share coordinator whose responses the test controls.
 
 import { expect, it } from 'vitest';
 import { toLeaderEpoch, toTopicId } from '../../core/ids.ts';
@@ -11,7 +11,7 @@ import { SharePartition } from './share-partition.ts';
 const topicId = toTopicId('fZOYrdsgQeS0sd3Y312nGQ');
 const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 
-it('nobody is told that a record is accepted once another object may have read the state without it', async () => {
+it('an acknowledgement fails if the share partition is fenced while it is being written', async () => {
   const answers: ((response: WriteShareGroupStateResponse) => void)[] = [];
   const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
   const stored = { ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] };

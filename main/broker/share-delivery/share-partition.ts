@@ -1,5 +1,7 @@
-// One partition that a share group reads, at its leader (KIP-932): what is in flight, and how that gets to the share
-// coordinator. unloaded → loading → active → fenced; loading may fail, and is then begun anew by a fresh object.
+// One share partition on its leader (KIP-932). It holds the in-flight records and persists their state through the
+// share coordinator.
+//
+// The lifecycle is unloaded → loading → active → fenced. If loading fails, a new instance has to retry it.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import type { ShareGroupSettings } from '../coordinators/group/share/share-group-config.ts';
@@ -24,13 +26,16 @@ export type SharePartitionOptions = {
   readonly leaderEpoch: LeaderEpoch;
   readonly clock: Clock;
   readonly state: ShareStateStore;
-  /** Of the group, as they are now. */
+  /** Returns the group's current settings. */
   readonly settings: () => ShareGroupSettings;
-  /** Where a group begins that never read this partition; an error code when that can't be said. */
+  /** Returns the start offset for a group that has never read this partition, or an error. */
   readonly firstOffset: () => Promise<number | ShareError>;
-  /** Records became free, or the partition is loaded: who waits may look again. */
+  /** Called when records become available or loading ends, so that waiting fetches can retry. */
   readonly onProgress: (partition: SharePartition) => void;
-  /** The share coordinator has another leader, or no such group: this object is of no use any more. */
+  /**
+   * Called when a write shows that this instance is obsolete: it was fenced, or the group or partition no longer
+   * exists.
+   */
   readonly onUnusable: (partition: SharePartition) => void;
 };
 
@@ -44,13 +49,16 @@ export class SharePartition {
   readonly topic: string;
   readonly partition: number;
   phase: 'unloaded' | 'loading' | 'active' | 'failed' | 'fenced' = 'unloaded';
-  /** Why it could not be loaded. */
+  /** The reason why loading failed. */
   failure: ShareError = noError;
   readonly #options: SharePartitionOptions;
   readonly #records = new InFlightRecords();
   #stateEpoch = 0;
   #unlock: Timer | null = null;
-  /** Waits for the write under way: one at a time, so that the share coordinator sees the start offset only grow. */
+  /**
+   * State changes queued behind the write in flight. Writing one request at a time ensures that the share coordinator
+   * never sees the start offset decrease.
+   */
   #unwritten: { readonly stored: readonly StoredRange[]; readonly settle: (outcome: ShareError) => void }[] = [];
   #isWriting = false;
 
@@ -63,7 +71,7 @@ export class SharePartition {
     this.partition = partition;
   }
 
-  // ── life ──
+  // ── lifecycle ──
 
   async load(): Promise<void> {
     if (this.phase !== 'unloaded') return;
@@ -92,12 +100,12 @@ export class SharePartition {
     this.#options.onProgress(this);
   }
 
-  /** Asked after a wait: fencing may have happened meanwhile. */
+  /** Check this after every await, because the partition may have been fenced in the meantime. */
   get #isFenced(): boolean {
     return this.phase === 'fenced';
   }
 
-  /** Another broker leads the partition now, or nobody reads it here any more. */
+  /** Retires this instance, because leadership has moved or the group no longer reads the partition here. */
   fence(): void {
     this.phase = 'fenced';
     this.#unlock?.cancel();
@@ -127,14 +135,15 @@ export class SharePartition {
     return given;
   }
 
-  /** Records of aborted transactions, which a member that reads committed ones does not get. */
+  /** Archives records of aborted transactions, which a read_committed group must not receive. */
   archiveAcquired(first: number, last: number): void {
     this.#records.archiveAcquired(first, last);
-    // Nobody will say what becomes of them. The log says it to whoever comes after this leader.
+    // These records will never be acknowledged, so advance now. This need not be persisted: a later leader sees in the
+    // log that they were aborted.
     this.#records.advance();
   }
 
-  // ── what becomes of it ──
+  // ── acknowledgement and release ──
 
   async acknowledge(memberId: string, batches: readonly AcknowledgedBatch[]): Promise<ShareError> {
     if (this.phase !== 'active') return clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
@@ -154,7 +163,7 @@ export class SharePartition {
     return this.#store(change, stored);
   }
 
-  /** A member is gone. */
+  /** Releases all records of a departed member. */
   async release(memberId: string): Promise<ShareError> {
     if (this.phase !== 'active') return noError;
     const change: Change = { id: Symbol(memberId) };
@@ -167,7 +176,7 @@ export class SharePartition {
     const { clock, onProgress, onUnusable } = this.#options;
     const isStored = failure.errorCode === ErrorCode.NONE;
     this.#records.complete(change, isStored, clock.monotonicMs(), this.#limits.deliveryCountLimit);
-    // Another object, or another broker, has read the state by now, perhaps without this: nobody may rely on it.
+    // A successor may already have loaded the state without this write, so it must not be reported as successful.
     if (this.#isFenced) return isStored ? clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null) : failure;
     this.#armUnlock();
     if (isUnusable(failure.errorCode)) onUnusable(this);
@@ -204,12 +213,12 @@ export class SharePartition {
     return outcome.errorCode === ErrorCode.NONE ? noError : clientError(outcome.errorCode, outcome.errorMessage);
   }
 
-  /** Its log begins later now. */
+  /** Applies a new log start offset. */
   startAt(logStartOffset: number): void {
     this.#records.startAt(logStartOffset);
   }
 
-  // ── holds ──
+  // ── acquisition locks ──
 
   #armUnlock(): void {
     this.#unlock?.cancel();
@@ -225,13 +234,13 @@ export class SharePartition {
     const stored = this.#records.expire(clock.monotonicMs(), this.#limits.deliveryCountLimit);
     this.#armUnlock();
     if (stored.length === 0) return;
-    // Should this not get through, the records are free all the same: the next leader delivers them again.
+    // The records are available even if this write fails. The next leader would deliver them again in either case.
     void this.#write(stored).then(() => this.#records.advance());
     onProgress(this);
   }
 }
 
-/** What a client is told about an error of the share coordinator: it knows leaders of partitions only. */
+/** Maps a share coordinator error to one that clients expect from a partition leader. */
 function clientError(errorCode: number, errorMessage: string | null): ShareError {
   const message = errorMessage ?? errorName(errorCode);
   switch (errorCode) {

@@ -1,5 +1,5 @@
-// Gives members of share groups records to work on (KIP-932, Kafka's DelayedShareFetch): reads at once what there is,
-// or waits until enough is there, something else is to be told, or the time is up.
+// Serves share fetches (KIP-932, Kafka's DelayedShareFetch). A fetch completes immediately if enough records are
+// available, and otherwise waits for more data, an error or its timeout.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { OffsetOutOfRange } from '../log/log-error.ts';
@@ -12,7 +12,7 @@ import type { SharePartition } from './share-partition.ts';
 
 export type ShareRead = {
   readonly memberId: string;
-  /** In the order in which they are to be served. */
+  /** In the order in which they should be served. */
   readonly partitions: readonly SharePartition[];
   readonly maxWaitMs: number;
   readonly minBytes: number;
@@ -23,7 +23,7 @@ export type ShareRead = {
   readonly isReadCommitted: boolean;
 };
 
-/** What came of one partition; one that can't be read from at the moment has no row. */
+/** The result for one partition. A partition that cannot acquire records at the moment has no result. */
 export type SharedRow = {
   readonly partition: SharePartition;
   readonly errorCode: number;
@@ -44,12 +44,12 @@ type Found =
 
 export type ShareReadsOptions = {
   readonly clock: Clock;
-  /** The led partition underneath, or the error code that says why it can't be had. */
+  /** Returns the underlying leader partition, or an error code if it is not available. */
   readonly led: (partition: SharePartition) => Partition | number;
   readonly onBytesOut: (bytes: number) => void;
 };
 
-/** Requests that wait at the same time; one more is answered at once with what there is. */
+/** The maximum number of waiting fetches. Further fetches return immediately with whatever is available. */
 const waitingMax = 10_000;
 
 export class ShareReads {
@@ -78,7 +78,7 @@ export class ShareReads {
     });
   }
 
-  /** Something about the partition changed: whoever waits for it looks again, once this event is over. */
+  /** Schedules a retry, in a microtask, of the fetches that are waiting for this partition. */
   wake(partition: SharePartition): void {
     const waiting = this.#waiting.get(partition);
     if (waiting === undefined) return;
@@ -86,7 +86,7 @@ export class ShareReads {
     for (const each of waiting) this.#woken.add(each);
   }
 
-  /** The member is gone: what comes now is for the others. */
+  /** Completes a member's waiting fetches with an empty result, so that new records go to other members. */
   giveUp(partition: SharePartition, memberId: string): void {
     for (const each of [...(this.#waiting.get(partition) ?? [])]) {
       if (each.read.memberId === memberId) this.#settle(each, []);
@@ -117,7 +117,7 @@ export class ShareReads {
     waiting.settle(rows);
   }
 
-  /** Null: not enough yet. */
+  /** Tries to complete a fetch. Returns null if it should keep waiting. */
   #attempt(read: ShareRead, isLastTime: boolean): SharedRow[] | null {
     const failed = read.partitions.filter(({ phase }) => phase === 'failed' || phase === 'fenced');
     const free = read.partitions.filter((partition) => partition.canAcquire);
@@ -129,7 +129,7 @@ export class ShareReads {
       if ('result' in each) bytes += each.result.sizeBytes;
       else isUrgent = true;
     }
-    // Who wants no bytes only asks whether the partitions are served.
+    // With minBytes 0, the fetch completes as soon as any partition can be served, even without data.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
     if (!isLastTime && !isUrgent && !isEnough) return null;
     const rows: SharedRow[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
@@ -156,7 +156,7 @@ export class ShareReads {
     const led = this.#options.led(partition);
     if (typeof led === 'number') return { partition, errorCode: led, errorMessage: null };
     const limit: ReadLimit = isReadCommitted ? 'last-stable' : 'high-watermark';
-    // Retention or DeleteRecords may have taken what was next.
+    // Retention or DeleteRecords may have removed the next records.
     partition.startAt(led.log.logStartOffset);
     const offset = Math.max(partition.nextFetchOffset, led.log.logStartOffset);
     try {
@@ -164,7 +164,7 @@ export class ShareReads {
     } catch (error) {
       if (error instanceof DiskError)
         return { partition, errorCode: ErrorCode.KAFKA_STORAGE_ERROR, errorMessage: null };
-      // Behind an unclean election the log may end before what was delivered.
+      // After an unclean leader election, the log may end before offsets that were already delivered.
       if (error instanceof OffsetOutOfRange) {
         return { partition, errorCode: ErrorCode.OFFSET_OUT_OF_RANGE, errorMessage: null };
       }
@@ -191,7 +191,7 @@ export class ShareReads {
     const first = acquired[0]?.firstOffset;
     const last = acquired.at(-1)?.lastOffset;
     if (first === undefined || last === undefined) {
-      // All of it was aborted: nobody need wait for news to see what comes behind.
+      // All acquired records were aborted. Retry right away, because the records after them may already be in the log.
       if (given.length > 0) this.#options.clock.soon(() => this.wake(partition));
       return null;
     }

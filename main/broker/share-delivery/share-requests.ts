@@ -1,5 +1,6 @@
-// ShareFetch and ShareAcknowledge (KIP-932, 1222 renewing, 1206 strict numbers of records): what a request may say,
-// the acknowledgements that come with it, and its answer put together. Kafka's KafkaApis.
+// Handles ShareFetch and ShareAcknowledge (KIP-932), including lock renewal (KIP-1222) and strict record limits
+// (KIP-1206). It validates requests, applies their acknowledgements and builds the responses, as Kafka's KafkaApis
+// does.
 
 import { isShareMemberId } from '../coordinators/group/share/share-group-member.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -29,14 +30,14 @@ export type ShareRequestsOptions = {
   readonly clock: Clock;
   readonly image: () => MetadataImage;
   readonly leader: ShareLeader;
-  /** `fetch.max.bytes`. */
+  /** Returns the broker's `fetch.max.bytes`. */
   readonly fetchBytesMax: () => number;
 };
 
-/** Who asks, over which connection, in which version of the request. */
+/** The connection and API version of a request. */
 export type ShareRequestSource = { readonly connectionId: string; readonly apiVersion: number };
 
-/** Partitions that a request may touch; the rest is answered with the code. */
+/** Authorizes access to a topic. Returns NONE, or the error code for all of its partitions. */
 export type ShareAccess = (topicName: string) => number;
 
 const renewFrom = 2;
@@ -76,7 +77,7 @@ export class ShareRequests {
       hasAcknowledgements: acknowledged.length > 0,
     });
     if (typeof session === 'number') {
-      // A client that is rejected because the cache is full would retry at once.
+      // Delay the response, because a client that is rejected for a full session cache would retry immediately.
       if (session === ErrorCode.SHARE_SESSION_LIMIT_REACHED) await pause(clock, Math.max(0, request.maxWaitMs));
       return { errorCode: session };
     }
@@ -122,7 +123,7 @@ export class ShareRequests {
     return { acquisitionLockTimeoutMs, responses: byTopic(rows) };
   }
 
-  // ── parts ──
+  // ── helpers ──
 
   async #read(
     { shareSessionEpoch, maxWaitMs, minBytes, maxBytes, maxRecords, batchSize, shareAcquireMode }: ShareFetchRequest,
@@ -216,12 +217,12 @@ function byTopic<Row>(
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-/** Renewing must not wait: by the time records came along the holds might be over. */
+/** A renewal request must not also fetch, because its locks could expire while it waits for records. */
 function asksForRecords({ maxBytes, minBytes, maxRecords, maxWaitMs }: ShareFetchRequest): boolean {
   return maxBytes !== 0 || minBytes !== 0 || maxRecords !== 0 || maxWaitMs !== 0;
 }
 
-/** Null when they make no sense. */
+/** Parses and validates acknowledgement batches. Returns null if they are invalid. */
 function parsedBatches(
   batches: RequestedBatches,
   isRenewKnown: boolean,
@@ -245,7 +246,7 @@ function parsedBatches(
   return parsed;
 }
 
-/** Without words, as Kafka does where no partition was asked. */
+/** An outcome without an error message. Kafka sends none if the acknowledgement did not reach the share partition. */
 function refused(errorCode: number): Outcome {
   return { errorCode, errorMessage: null };
 }

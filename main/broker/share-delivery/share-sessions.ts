@@ -1,5 +1,5 @@
-// Share sessions (KIP-932): which partitions a member of a share group reads from this broker, kept between its
-// requests. A session ends with the connection that opened it, or when the member says so.
+// Share sessions (KIP-932) remember between requests which partitions a member fetches from this broker. A session ends
+// when its connection closes or the member closes it.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 
@@ -11,7 +11,10 @@ type Session = {
   readonly connectionId: string;
   epoch: number;
   readonly partitions: Map<string, SessionPartition>;
-  /** Added later, or failed: their next answer counts even without records. */
+  /**
+   * Partitions that were added to the session or had an error. They are included in the next response even without
+   * records.
+   */
   readonly untold: Set<string>;
 };
 
@@ -20,7 +23,7 @@ export type SessionRequest = {
   readonly memberId: string;
   readonly epoch: number;
   readonly connectionId: string;
-  /** To be read from now on. */
+  /** Partitions to add to the session. */
   readonly added: readonly SessionPartition[];
   readonly forgotten: readonly SessionPartition[];
   readonly hasAcknowledgements: boolean;
@@ -32,7 +35,7 @@ const epochMax = 0x7fff_ffff;
 
 export class ShareSessions {
   readonly #sessions = new Map<string, Session>();
-  /** The session that a connection opened last. */
+  /** Maps each connection id to the key of the session that it opened last. */
   readonly #byConnection = new Map<string, string>();
   readonly #sessionsMax: () => number;
 
@@ -40,7 +43,7 @@ export class ShareSessions {
     this.#sessionsMax = sessionsMax;
   }
 
-  /** What a ShareFetch reads, or the error code that speaks against it. */
+  /** Opens or updates the session for a ShareFetch. Returns the partitions to read, or an error code. */
   fetch(request: SessionRequest): readonly SessionPartition[] | number {
     const { groupId, memberId, epoch, connectionId, added, forgotten } = request;
     const key = keyOf(groupId, memberId);
@@ -71,7 +74,7 @@ export class ShareSessions {
     return [...known.partitions.values()];
   }
 
-  /** A ShareAcknowledge counts as a request of the session. NONE, or what speaks against it. */
+  /** Validates and advances the session epoch for a ShareAcknowledge. Returns an error code, or NONE. */
   acknowledge(groupId: string, memberId: string, epoch: number): number {
     if (epoch === initialEpoch) return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     const known = this.#sessions.get(keyOf(groupId, memberId));
@@ -82,7 +85,10 @@ export class ShareSessions {
     return ErrorCode.NONE;
   }
 
-  /** Whether a member hears of a partition. Without records only once: when it is new to it, or works again. */
+  /**
+   * Whether to include a partition in the response. Without records or an error, it is included only once: after it was
+   * added, or after it recovered from an error.
+   */
   tells(
     groupId: string,
     memberId: string,
@@ -95,7 +101,10 @@ export class ShareSessions {
     return isNews || outcome !== 'nothing';
   }
 
-  /** What was delivered is served last by the next request, so that a busy partition does not starve the others. */
+  /**
+   * Moves the partitions that delivered records to the end of the session's order, so that a busy partition does not
+   * starve the others.
+   */
   delivered(groupId: string, memberId: string, partitions: readonly SessionPartition[]): void {
     const session = this.#sessions.get(keyOf(groupId, memberId));
     if (session === undefined) return;
@@ -105,12 +114,12 @@ export class ShareSessions {
     }
   }
 
-  /** What its session reads; nothing when there is none. */
+  /** Returns the partitions of a member's session, or an empty list if it has none. */
   partitionsOf(groupId: string, memberId: string): readonly SessionPartition[] {
     return [...(this.#sessions.get(keyOf(groupId, memberId))?.partitions.values() ?? [])];
   }
 
-  /** Ends a session; null when there is none. */
+  /** Closes a session and returns its partitions, or null if there is no such session. */
   close(groupId: string, memberId: string): readonly SessionPartition[] | null {
     const key = keyOf(groupId, memberId);
     const session = this.#sessions.get(key);
@@ -119,11 +128,11 @@ export class ShareSessions {
     return [...session.partitions.values()];
   }
 
-  /** Whose session ends with this connection; null when it has none. */
+  /** Returns the member whose session belongs to this connection, or null. */
   memberOf(connectionId: string): { readonly groupId: string; readonly memberId: string } | null {
     const key = this.#byConnection.get(connectionId);
     const session = key === undefined ? undefined : this.#sessions.get(key);
-    // The member may have opened another one over a newer connection.
+    // The member may since have opened another session on a newer connection.
     return session?.connectionId === connectionId ? session : null;
   }
 
@@ -146,7 +155,9 @@ function nextEpoch(epoch: number): number {
   return epoch === epochMax ? 1 : epoch + 1;
 }
 
-/** A group id may hold any character but not this one's place in a member id. */
+/**
+ * NUL separates the parts of the key, so that different group and member ids do not produce the same key in practice.
+ */
 function keyOf(groupId: string, memberId: string): string {
   return `${groupId}\0${memberId}`;
 }

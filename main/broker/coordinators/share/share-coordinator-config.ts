@@ -1,4 +1,4 @@
-// The broker settings that the share coordinator reads, by Kafka's names with the dots taken out.
+// The broker settings that the share coordinator uses, named after Kafka's configs in camel case.
 
 import type { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
@@ -11,7 +11,7 @@ export type ShareCoordinatorConfig = {
   readonly coldPartitionSnapshotIntervalMs: number;
   readonly loadBufferSize: number;
   readonly writeTimeoutMs: number;
-  /** Largest batch that goes into the topic. */
+  /** The maximum size of a batch written to the share state topic. */
   readonly messageMaxBytes: number;
 };
 

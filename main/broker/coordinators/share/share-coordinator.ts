@@ -1,5 +1,5 @@
-// The share coordinator of one broker (KIP-932): one method per request, for the share partitions whose state lies in
-// a partition of `__share_group_state` that this broker leads. Answers with Kafka's error codes, partition by partition.
+// One broker's share coordinator (KIP-932), with one method per request type. It serves the share partitions whose
+// `__share_group_state` partition this broker leads. Errors are returned per partition as Kafka error codes.
 
 import type { LeaderEpoch } from '../../../core/ids.ts';
 import type { Journal } from '../../../core/journal.ts';
@@ -42,19 +42,22 @@ import { ShareMachine, type Refusal, type ShareOutcome } from './share-machine.t
 import type { SharePartitionKey, ShareState } from './share-state.ts';
 
 export const shareStateTopic = '__share_group_state';
-/** Read and replayed in one event while loading. */
+/** Bytes read and replayed per event-loop iteration while loading. */
 const loadChunkBytesMax = 256 * 1024;
 
 export type ShareCoordinatorOptions = {
   readonly nodeId: number;
   readonly config: ShareCoordinatorConfig;
   readonly host: PartitionHost;
-  /** Lets go of what stands before an offset of a partition of the topic. */
+  /** Deletes the records before an offset in a partition of the state topic. */
   readonly deleteRecords: (topic: string, partition: number, beforeOffset: number) => void;
   readonly clock: Clock;
   readonly journal: Journal;
   readonly image: () => MetadataImage;
-  /** False when another broker may lead by now and this one not know: reads are proved by a record then. */
+  /**
+   * Returns false if this broker may have lost leadership without knowing it. Reads then verify leadership with a
+   * write.
+   */
   readonly isLeadershipCertain?: () => boolean;
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
@@ -70,7 +73,7 @@ export class ShareCoordinator {
   readonly #options: ShareCoordinatorOptions;
   readonly #runtime: CoordinatorRuntime<ShareCoordinatorRecord, ShareMachine>;
   readonly #timers: Timer[] = [];
-  /** By partition of the topic: what was let go of already. */
+  /** The offset that each state topic partition was last pruned up to. */
   readonly #prunedBefore = new Map<number, number>();
   #isActive = true;
 
@@ -94,13 +97,13 @@ export class ShareCoordinator {
     this.#every(config.coldPartitionSnapshotIntervalMs, () => this.#snapshotColdPartitions());
   }
 
-  // ── which partitions are ours ──
+  // ── partition ownership ──
 
-  /** Call after replicas have taken over what the delta gives them. */
+  /** Must be called after the local replicas have applied the delta. */
   onMetadataUpdate(delta: MetadataDelta): void {
     if (delta.topics === null || !this.#isActive) return;
     const { leading, following, removed } = delta.topics.localChanges(this.#options.nodeId);
-    // First: the topic may have been made anew since.
+    // Handle removals first, because the same delta may recreate the topic.
     for (const { topic, partition } of removed) if (topic === shareStateTopic) this.#resign(partition, null);
     for (const { topic, partition, registration } of leading) {
       if (topic === shareStateTopic) this.#runtime.onElection(partition, registration.leaderEpoch);
@@ -120,12 +123,12 @@ export class ShareCoordinator {
     this.#writeEverywhere((machine) => machine.tombstonesOf(topicIds));
   }
 
-  /** Partition of `__share_group_state` that keeps the share partition's state. */
+  /** Returns the `__share_group_state` partition that stores a share partition's state. */
   partitionFor({ groupId, topicId, partition }: SharePartitionKey): number {
     return this.partitionForKey(shareCoordinatorKey(groupId, topicId, partition));
   }
 
-  /** The same for a key as FindCoordinator has it: group, topic id and partition with colons between them. */
+  /** Like `partitionFor`, for a FindCoordinator key of the form `group:topicId:partition`. */
   partitionForKey(key: string): number {
     const topic = this.#options.image().topics.byName.get(shareStateTopic);
     return coordinatorPartition(key, topic?.partitions.size ?? this.#options.config.stateTopicNumPartitions);
@@ -196,7 +199,7 @@ export class ShareCoordinator {
     };
   }
 
-  /** Runs one operation per partition of a request, each where its state lies, and gathers what came of them. */
+  /** Runs one operation per requested partition, on the state machine that owns it, and collects the results. */
   async #perPartition<Partition extends { readonly partition: number }, Result, Row = object>(
     groupId: string,
     topics: RequestedTopics<Partition>,
@@ -208,7 +211,7 @@ export class ShareCoordinator {
     ) => Decision<ShareCoordinatorRecord, Outcome<Result>>,
     rowOf: (result: Result) => Row | null = () => null,
   ) {
-    // As Kafka does with requests that name nothing.
+    // Like Kafka, return no results if the group id or a partition list is empty.
     if (groupId.trim() === '' || topics.some(({ partitions }) => partitions.length === 0)) return [];
     return Promise.all(
       topics.map(async ({ topicId, partitions }) => ({
@@ -269,10 +272,14 @@ export class ShareCoordinator {
     this.#runtime.writeEverywhere((machine) => ({ records: recordsOf(machine), response: null, isAtomic: false }));
   }
 
-  /** The topic is kept for ever, so that what is said again later has to be let go of by hand. */
+  /**
+   * The state topic has unlimited retention, so records that newer snapshots have superseded must be deleted
+   * explicitly.
+   */
   #prune(): void {
     for (const partition of this.#runtime.partitions) {
-      // Without a record the answer waits for the commit of all before it.
+      // A write without records completes once all earlier records are committed, so only committed snapshots justify a
+      // deletion.
       this.#runtime.write(
         partition,
         (machine) => ({ records: [], response: machine.redundantBefore }),
@@ -299,7 +306,7 @@ function isRefusal<Result>(outcome: Outcome<Result>): outcome is Refusal {
   return outcome.errorCode !== ErrorCode.NONE;
 }
 
-/** Of a share partition that nobody has initialized: what Kafka gives for "unknown". */
+/** The values that Kafka returns for an uninitialized share partition. */
 const noSummary = { startOffset: -1, deliveryCompleteCount: -1, leaderEpoch: 0, stateEpoch: 0 };
 
 function summaryOf(state: ShareState | null) {

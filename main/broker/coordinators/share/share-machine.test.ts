@@ -1,4 +1,4 @@
-// What the share coordinator keeps of what the leaders of share partitions write.
+// Tests how the share coordinator applies writes from share partition leaders.
 
 import { expect, it } from 'vitest';
 import { BrokerSettings } from '../../metadata/configs/broker-settings.ts';
@@ -23,7 +23,7 @@ function imageWithTopic(): MetadataImage {
   return delta.apply({ lastContainedOffset: 0, lastContainedEpoch: 0, lastContainedLogTimeMs: 0 });
 }
 
-it('a write that comes late does not take the start offset back', () => {
+it('a delayed write does not move the start offset backwards', () => {
   const image = imageWithTopic();
   const config = shareCoordinatorConfig(new BrokerSettings({}));
   const machine = new ShareMachine({ config, clock: { wallMs: () => 0 }, image: () => image });

@@ -1,5 +1,5 @@
-// The state machine of one partition of `__share_group_state`: how far each share group has come in each partition of
-// a topic. KIP-932; Kafka's ShareCoordinatorShard.
+// The state machine of one `__share_group_state` partition, which stores the delivery progress of share partitions
+// (KIP-932, Kafka's ShareCoordinatorShard).
 
 import { assert } from '../../../core/assert.ts';
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
@@ -25,7 +25,7 @@ export type ShareMachineSurroundings = {
   readonly image: () => MetadataImage;
 };
 
-/** Of one share partition. `state`: null when there is none, and the error says why. */
+/** The error for one share partition. */
 export type Refusal = { readonly errorCode: number; readonly errorMessage: string };
 export type ShareOutcome<Result> = Refusal | (Result & { readonly errorCode: typeof ErrorCode.NONE });
 type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Result>>;
@@ -33,7 +33,7 @@ type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Resul
 export type StateWrite = {
   readonly stateEpoch: number;
   readonly leaderEpoch: number;
-  /** −1: as it was. */
+  /** −1 to leave it unchanged. */
   readonly startOffset: number;
   readonly deliveryCompleteCount: number;
   readonly stateBatches: readonly StateBatch[];
@@ -55,7 +55,7 @@ type Undo = { readonly offset: number; readonly id: string; readonly before: Sha
 export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
   readonly #surroundings: ShareMachineSurroundings;
   readonly #states = new Map<string, ShareState>();
-  /** By rising offset. */
+  /** Undo entries for the uncommitted records, in offset order. */
   #undos: Undo[] = [];
   #isTracking = false;
   #tombstoneOffset = 0;
@@ -83,7 +83,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
     else this.#states.set(id, state);
   }
 
-  /** The topic holds none. */
+  /** `__share_group_state` contains no transaction markers. */
   replayEndTransactionMarker(): void {}
 
   commitUpTo(offset: number): void {
@@ -144,8 +144,9 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   /**
-   * A new leader of the partition reads what its predecessors wrote and makes its epoch known, so that their late
-   * writes are fenced. `needsProof`: whether this coordinator still leads is shown by a record that gets committed.
+   * Returns the state to a new partition leader and records its leader epoch, which fences late writes from previous
+   * leaders. With `needsProof`, a record is always written: committing it proves that this coordinator is still the
+   * leader.
    */
   read(
     key: SharePartitionKey,
@@ -184,18 +185,21 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
 
   // ── housekeeping ──
 
-  /** Topics are gone, and with them all that groups have read of them. */
+  /** Returns tombstones for all share state of the given deleted topics. */
   tombstonesOf(topicIds: ReadonlySet<string>): ShareCoordinatorRecord[] {
     const gone = [...this.#states.values()].filter(({ key }) => topicIds.has(key.topicId));
     return gone.map(({ key }) => stateTombstone(key));
   }
 
-  /** Snapshots of what nobody has written for long, so that the log before them can go. */
+  /**
+   * Returns new snapshots for partitions that have not had one for a long time, so that the log before them can be
+   * pruned.
+   */
   coldSnapshots(): ShareCoordinatorRecord[] {
     const { clock, config } = this.#surroundings;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
-    // Once everything is at rest, no further snapshot would let go of anything.
+    // If every partition's latest snapshot is already a cold one, more snapshots would not allow any further pruning.
     if (states.every((state) => state.createTimestampMs !== state.writeTimestampMs)) return [];
     return states
       .filter((state) => nowMs - state.writeTimestampMs >= config.coldPartitionSnapshotIntervalMs)
@@ -204,7 +208,9 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
       );
   }
 
-  /** What stands before it in the log is said again behind it; 0: nothing is. */
+  /**
+   * The offset before which all records are superseded by later snapshots or tombstones. 0 if nothing can be pruned.
+   */
   get redundantBefore(): number {
     let least = Number.POSITIVE_INFINITY;
     for (const { snapshotOffset } of this.#states.values()) least = Math.min(least, snapshotOffset);
@@ -243,8 +249,8 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
 }
 
 /**
- * The start offset only grows. A write that would take it back was sent before others that are here already: by an attempt
- * that nobody waited for any more, in the same leader epoch. What it says of records beyond the start still counts.
+ * Keeps the start offset from decreasing. A write with a lower start offset is a delayed attempt from the same leader
+ * epoch, which later writes have overtaken. Its batches beyond the current start offset still apply.
  */
 function notBefore({ startOffset, deliveryCompleteCount }: ShareState, write: StateWrite): StateWrite {
   const isLate = write.startOffset !== -1 && write.startOffset < startOffset;

@@ -1,5 +1,5 @@
-// What group coordinators and leaders of share partitions need of the share coordinators, wherever those are. Owned
-// here, connected by the broker. Never rejects: what could not be done says so partition by partition.
+// The interface through which group coordinators and share partition leaders call the share coordinators, local or
+// remote. The broker provides the implementation. Its methods never reject; failures are returned per partition.
 
 import type {
   DeleteShareGroupStateRequest,

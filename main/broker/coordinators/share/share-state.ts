@@ -1,5 +1,5 @@
-// What the share coordinator knows of one share partition: where delivery begins, and how far it has come beyond.
-// Immutable; records make the next one.
+// The share coordinator's state for one share partition: the start offset, and the delivery state of the records after
+// it. States are immutable; replaying a record creates a new object.
 
 import type { ShareCoordinatorRecord } from '../../../wire/protocol/messages/share-coordinator-records.ts';
 import { combineStateBatches, type StateBatch } from './state-batches.ts';
@@ -8,34 +8,34 @@ export type SharePartitionKey = { readonly groupId: string; readonly topicId: st
 
 export type ShareState = {
   readonly key: SharePartitionKey;
-  /** Counts the snapshots. */
+  /** Incremented with each snapshot. */
   readonly snapshotEpoch: number;
-  /** Epoch of the group that initialized the partition last: who writes with an older one is fenced. */
+  /** The group epoch at the last initialization. Writes with an older epoch are fenced. */
   readonly stateEpoch: number;
-  /** Of the share partition's leader that wrote last. */
+  /** The leader epoch in the latest record for this share partition. */
   readonly leaderEpoch: number;
-  /** −1: where the group's `share.auto.offset.reset` says. */
+  /** −1 until it is determined from the group's `share.auto.offset.reset`. */
   readonly startOffset: number;
-  /** Records at or beyond the start that are done with; −1 when unknown. */
+  /** The number of acknowledged or archived records at or after the start offset, or −1 if unknown. */
   readonly deliveryCompleteCount: number;
   readonly batches: readonly StateBatch[];
-  /** Of the first snapshot since something changed. */
+  /** Time of the last regular snapshot. A cold snapshot keeps it and only updates `writeTimestampMs`. */
   readonly createTimestampMs: number;
   readonly writeTimestampMs: number;
-  // ── not in the records ──
-  /** The highest there were; a record may carry less. */
+  // ── not persisted ──
+  /** The highest epochs seen so far. A later record may carry lower ones. */
   readonly leaderEpochMax: number;
   readonly stateEpochMax: number;
-  /** Updates since the last full snapshot. */
+  /** The number of update records, which triggers a snapshot when it reaches the configured limit. */
   readonly updateCount: number;
-  /** What stands before it in the log says nothing new about this partition. */
+  /** Log offset of the latest snapshot, which supersedes all earlier records for this share partition. */
   readonly snapshotOffset: number;
 };
 
 const recordVersion = 0;
 const tombstoneVersion = -1;
 
-/** The state after `record`; null when it is gone. */
+/** Returns the state after applying `record`, or null if the record is a tombstone. */
 export function stateAfter(
   before: ShareState | null,
   record: ShareCoordinatorRecord,

@@ -8,12 +8,12 @@ const batch = (firstOffset: number, lastOffset: number, deliveryState = 0, deliv
   deliveryCount,
 });
 
-it('neighbours of one state become one batch', () => {
+it('merges adjacent batches with the same state', () => {
   expect(combineStateBatches([batch(0, 9)], [batch(10, 19)], -1)).toEqual([batch(0, 19)]);
   expect(combineStateBatches([batch(0, 9)], [batch(11, 19)], -1)).toEqual([batch(0, 9), batch(11, 19)]);
 });
 
-it('where batches overlap the one with more deliveries counts', () => {
+it('the higher delivery count wins where batches overlap', () => {
   const before = [batch(100, 130, 0, 1)];
   expect(combineStateBatches(before, [batch(110, 119, 0, 2)], -1)).toEqual([
     batch(100, 109),
@@ -27,7 +27,7 @@ it('where batches overlap the one with more deliveries counts', () => {
   ]);
 });
 
-it('of as many deliveries the later state counts', () => {
+it('the higher state wins when delivery counts are equal', () => {
   expect(combineStateBatches([batch(0, 9, 2, 1)], [batch(0, 9, 0, 1)], -1)).toEqual([batch(0, 9, 2, 1)]);
   expect(combineStateBatches([batch(0, 9, 0, 1)], [batch(5, 9, 4, 1)], -1)).toEqual([
     batch(0, 4, 0, 1),
@@ -35,12 +35,12 @@ it('of as many deliveries the later state counts', () => {
   ]);
 });
 
-it('what lies before the start offset is cut off', () => {
+it('drops offsets below the start offset', () => {
   expect(combineStateBatches([batch(0, 9), batch(20, 29, 2)], [], 5)).toEqual([batch(5, 9), batch(20, 29, 2)]);
   expect(combineStateBatches([batch(0, 9)], [batch(10, 19, 2)], 12)).toEqual([batch(12, 19, 2)]);
 });
 
-it('a batch over several others leaves none of them out', () => {
+it('a batch that spans several others only fills the gaps where they take precedence', () => {
   const before = [batch(0, 4, 0, 2), batch(10, 14, 0, 2)];
   expect(combineStateBatches(before, [batch(2, 20, 0, 1)], -1)).toEqual([
     batch(0, 4, 0, 2),

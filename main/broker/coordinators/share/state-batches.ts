@@ -1,5 +1,5 @@
-// Ranges of offsets of a share partition with how far their delivery has come (KIP-932), as its state keeps them.
-// Pure. Where ranges overlap the further one counts: more deliveries, then the later state.
+// Merges the persisted offset ranges of a share partition (KIP-932). Where ranges overlap, the higher delivery count
+// wins, and then the higher state. Pure.
 
 export type StateBatch = {
   readonly firstOffset: number;
@@ -9,7 +9,10 @@ export type StateBatch = {
   readonly deliveryCount: number;
 };
 
-/** `added` over `soFar`, which is sorted and without overlaps; so is the result. −1 as `startOffset`: nothing is cut. */
+/**
+ * Overlays `added` on `soFar` and drops offsets below `startOffset`, unless that is −1. Both `soFar` and the result are
+ * sorted and free of overlaps.
+ */
 export function combineStateBatches(
   soFar: readonly StateBatch[],
   added: readonly StateBatch[],
@@ -55,7 +58,7 @@ function isFurther(a: StateBatch, b: StateBatch): boolean {
   return a.deliveryState > b.deliveryState;
 }
 
-/** Neighbours of the same state become one. */
+/** Merges adjacent batches with the same state and delivery count. */
 function joined(batches: readonly StateBatch[]): readonly StateBatch[] {
   const result: StateBatch[] = [];
   for (const batch of batches) {

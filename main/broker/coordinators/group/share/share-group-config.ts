@@ -1,5 +1,5 @@
-// The broker settings of share groups (KIP-932), by Kafka's names with the dots taken out, and what one group may set
-// for itself within the broker's limits.
+// The broker settings for share groups (KIP-932), named after Kafka's configs in camel case, and the per-group
+// overrides within the broker's limits.
 
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
@@ -12,14 +12,14 @@ export type ShareGroupConfig = {
   readonly assignmentIntervalMs: Limited;
   readonly maxSize: number;
   readonly initializeRetryIntervalMs: number;
-  // ── read by the leaders of share partitions ──
+  // ── used by share partition leaders ──
   readonly recordLockDurationMs: Limited;
   readonly deliveryCountLimit: Limited;
   readonly partitionMaxRecordLocks: Limited;
   readonly maxShareSessions: number;
 };
 
-/** With `image`, including what was changed at run time. */
+/** Pass `image` to include dynamic config changes. */
 export function shareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
   const number = (name: string): number => settings.number(`group.share.${name}`, image);
   const limited = limitedBy(number);

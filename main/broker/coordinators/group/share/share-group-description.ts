@@ -1,4 +1,4 @@
-// ShareGroupDescribe: a share group as administrators see it.
+// Builds the ShareGroupDescribe response for one group.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';

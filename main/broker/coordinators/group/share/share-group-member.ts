@@ -1,5 +1,5 @@
-// One member of a share group (KIP-932): what it subscribed to and which partitions it is given. Immutable; records
-// make the next one. Partitions are shared, so that a member never waits for another: it is always stable.
+// A member of a share group (KIP-932): its subscription and assigned partitions. Members are immutable; replaying a
+// record creates a new object. Since partitions are shared, a member never waits for another and is always stable.
 
 import type {
   ShareGroupCurrentMemberAssignmentValue,
@@ -12,7 +12,7 @@ export type ShareGroupMember = {
   readonly rackId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
-  /** Sorted, each once. */
+  /** Sorted, without duplicates. */
   readonly subscribedTopicNames: readonly string[];
   readonly memberEpoch: number;
   readonly previousMemberEpoch: number;
@@ -23,7 +23,7 @@ export const noPartitions: TopicPartitions = new Map();
 const releasedEpoch = -1;
 const memberIdLengthMax = 36;
 
-/** Members name themselves, by the text of a UUID. */
+/** Members generate their own ids, normally UUID strings. Only the length is checked. */
 export function isShareMemberId(memberId: string | null): memberId is string {
   return memberId !== null && memberId !== '' && memberId.length <= memberIdLengthMax;
 }
@@ -41,7 +41,7 @@ export function newShareGroupMember(memberId: string): ShareGroupMember {
   };
 }
 
-/** Of what it told about itself: nothing changed. */
+/** Whether the metadata that the member reports about itself is unchanged. */
 export function isSameShareMember(a: ShareGroupMember, b: ShareGroupMember): boolean {
   return (
     a.rackId === b.rackId &&
@@ -68,7 +68,7 @@ export function withShareAssignment(
   return { ...member, memberEpoch, previousMemberEpoch, assigned };
 }
 
-/** As what all groups' subscriptions are computed from; share groups have no expressions. */
+/** Adapts a member to the input of `subscriptionOf`. Share groups have no regex subscriptions. */
 export function asSubscriber({ subscribedTopicNames }: ShareGroupMember) {
   return { subscribedTopicNames, subscribedTopicRegex: '' };
 }

@@ -6,7 +6,7 @@ import type { ShareGroupMember } from './share-group-member.ts';
 
 const valueVersion = 0;
 const tombstone = { valueVersion: -1, value: null } as const;
-/** `MemberState` of Kafka's records: stable, the only one here. */
+/** The id of Kafka's `MemberState.STABLE`, the only state that a share group member has. */
 const stable = 0;
 
 export function shareMemberRecord(groupId: string, member: ShareGroupMember): GroupCoordinatorRecord {
@@ -59,7 +59,7 @@ export function stored(target: TopicPartitions): { topicId: string; partitions: 
   return [...target].map(([topicId, partitions]) => ({ topicId, partitions: [...partitions].sort((a, b) => a - b) }));
 }
 
-/** What the member holds, what it was meant to hold, who it is. */
+/** Returns the tombstones for a member's current assignment, target assignment and metadata. */
 export function shareMemberTombstones(groupId: string, memberId: string): GroupCoordinatorRecord[] {
   const key = { groupId, memberId };
   return [
@@ -69,7 +69,10 @@ export function shareMemberTombstones(groupId: string, memberId: string): GroupC
   ];
 }
 
-/** Removes a group with these members: its own record last, since with it the group is gone. */
+/**
+ * Returns the tombstones for a whole group. The group's own tombstone comes last, because replaying it removes the
+ * group.
+ */
 export function shareGroupTombstones(groupId: string, memberIds: readonly string[]): GroupCoordinatorRecord[] {
   const key = { groupId };
   const each = (name: 'CurrentMemberAssignment' | 'TargetAssignmentMember' | 'MemberMetadata') =>

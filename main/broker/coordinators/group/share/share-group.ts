@@ -1,5 +1,6 @@
-// A share group (KIP-932) as its records describe it. Every change returns its undo, for records that could not be
-// appended. Decides nothing: see share-heartbeat.ts. State: Empty (no members) · Stable.
+// The state of a share group (KIP-932), built from its records. Every mutation returns an undo function, used if the
+// record cannot be appended. The decisions are made in share-heartbeat.ts. A group is Empty without members, and
+// otherwise Stable.
 
 import type { EventId } from '../../../../core/journal.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -20,7 +21,7 @@ export type ShareGroupState = 'Empty' | 'Stable';
 
 export type ShareRecord = Extract<GroupCoordinatorRecord, { name: `ShareGroup${string}` }>;
 
-/** Kafka's groups begin here: the first member brings the second epoch. */
+/** As in Kafka, a new group starts at epoch 1, so its first member moves it to epoch 2. */
 const firstEpoch = 1;
 
 export class ShareGroup {
@@ -29,13 +30,13 @@ export class ShareGroup {
   readonly groupId: string;
   epoch = firstEpoch;
   metadataHash = 0n;
-  /** The group epoch that the target assignment was made for. */
+  /** The group epoch that the target assignment was computed for. */
   assignmentEpoch = firstEpoch;
   assignmentTimestampMs = 0;
   topics: ShareTopics = noShareTopics;
-  /** Not in the log: when the topics are looked at anew; 0 at once. */
+  /** When to next check the subscribed topics for changes; 0 means at the next heartbeat. Not persisted. */
   metadataRefreshAtMs = 0;
-  /** The last journal event about this group: cause of what comes next. */
+  /** The group's latest journal event, used as the cause of the next one. */
   lastEvent: EventId | null = null;
   readonly #members = new Map<string, ShareGroupMember>();
   readonly #targets = new Map<string, TopicPartitions>();
@@ -44,7 +45,7 @@ export class ShareGroup {
     this.groupId = groupId;
   }
 
-  // ── questions ──
+  // ── queries ──
 
   get members(): ReadonlyMap<string, ShareGroupMember> {
     return this.#members;
@@ -62,7 +63,7 @@ export class ShareGroup {
     return this.isEmpty ? 'Empty' : 'Stable';
   }
 
-  /** Throws UNKNOWN_MEMBER_ID. */
+  /** Returns the member, or throws UNKNOWN_MEMBER_ID. */
   member(memberId: string): ShareGroupMember {
     const member = this.#members.get(memberId);
     if (member !== undefined) return member;
@@ -81,7 +82,7 @@ export class ShareGroup {
     return false;
   }
 
-  // ── offsets are kept by the share coordinator, not here ──
+  // ── offsets (stored by the share coordinator, so commits are rejected) ──
 
   validateOffsetCommit(): never {
     throw new CoordinatorError(ErrorCode.GROUP_ID_NOT_FOUND, `Group ${this.groupId} is not a consumer group.`);
@@ -91,9 +92,12 @@ export class ShareGroup {
     return shareGroupTombstones(this.groupId, [...this.#members.keys()]);
   }
 
-  // ── changes ──
+  // ── mutations ──
 
-  /** Everything but the group's own tombstone, with which the group as a whole goes. */
+  /**
+   * Applies a record and returns its undo function. The group's own tombstone is handled by the caller, which removes
+   * the whole group.
+   */
   apply(record: ShareRecord, nowMs: number): Undo {
     switch (record.name) {
       case 'ShareGroupMetadata': {
@@ -107,7 +111,7 @@ export class ShareGroup {
       }
       case 'ShareGroupCurrentMemberAssignment': {
         const { memberId } = record.key;
-        // That it is gone is its metadata's tombstone to say.
+        // This tombstone only releases the member's partitions. The member itself is removed by its metadata tombstone.
         if (record.value === null && !this.#members.has(memberId)) return () => {};
         return this.#setMember(memberId, withShareAssignment(this.#memberOrNew(memberId), record.value));
       }
@@ -141,7 +145,7 @@ export class ShareGroup {
     const { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics } = this;
     Object.assign(this, values);
     const before = { epoch, metadataHash, assignmentEpoch, assignmentTimestampMs, topics };
-    // Topics whose change did not get into the log are to be looked at again.
+    // On undo, force a metadata refresh, so that a topic change that was not persisted is detected again.
     return () => void Object.assign(this, { ...before, metadataRefreshAtMs: 0 });
   }
 

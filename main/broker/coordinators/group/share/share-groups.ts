@@ -1,5 +1,5 @@
-// Share groups at their coordinator (KIP-932): one method per request. Between two steps in the group's own log lie
-// calls to the share coordinators, which keep how far the group has come.
+// The group coordinator's API for share groups (KIP-932), with one method per request type. Delivery progress is stored
+// by the share coordinators, so many operations call them between two writes to the group's own log.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode, errorName } from '../../../../wire/protocol/errors.ts';
@@ -45,7 +45,7 @@ export type PartitionEnd =
 export type ShareGroupsOptions = {
   readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
   readonly state: ShareStateStore;
-  /** Where partitions end for readers, asked of their leaders; in the order of the question. */
+  /** Fetches the readable end offsets from the partition leaders. The results are in the order of the input. */
   readonly endOffsets: (
     partitions: readonly { readonly topic: string; readonly partition: number }[],
   ) => Promise<readonly PartitionEnd[]>;
@@ -58,10 +58,13 @@ type Settled<T> =
   | { readonly errorCode: number; readonly errorMessage: string; readonly value: null };
 
 const invalidGroupId = { errorCode: ErrorCode.INVALID_GROUP_ID, errorMessage: 'The group id is invalid.' };
-/** Of a partition without any state: no offset, no lag. */
+/** The result for a partition without share state. */
 const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
 
-/** Kafka's store of share states takes no such question, and then the whole group has no answer. */
+/**
+ * Kafka's share state persister rejects an empty or negative partition list, which fails the request for the whole
+ * group.
+ */
 const isAnswerable = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);
 const unanswerable = {
@@ -91,7 +94,7 @@ export class ShareGroups {
     );
     if (outcome.value === null) return { errorCode: outcome.errorCode };
     const { response, initialize } = outcome.value;
-    // The member need not wait: it is told of its partitions by a later heartbeat.
+    // Do not delay the response. The member gets these partitions in a later heartbeat.
     if (initialize !== null) void this.#initialize(groupId, initialize.stateEpoch, initialize.partitions);
     return response;
   }
@@ -124,7 +127,7 @@ export class ShareGroups {
 
   // ── offsets ──
 
-  /** `topics` null: all that the group keeps state of. */
+  /** If `topics` is null, describes all partitions that the group has state for. */
   async describeOffsets({
     groupId,
     topics,
@@ -180,7 +183,7 @@ export class ShareGroups {
         .filter((row) => row.topicId === topicId)
         .map((row) => {
           const { partition: partitionIndex, startOffset, leaderEpoch } = row;
-          // What can't be had is absent, not an error, as with OffsetFetch.
+          // As in OffsetFetch, state that cannot be read is reported as missing rather than as an error.
           if (row.errorCode !== ErrorCode.NONE) return { partitionIndex, ...noOffsets };
           const end = endOf.get(row);
           if (end === undefined) return { partitionIndex, startOffset, leaderEpoch, lag: -1 };
@@ -206,7 +209,7 @@ export class ShareGroups {
         partitions: [...byPartition].map(([partition, startOffset]) => ({ partition, stateEpoch, startOffset })),
       })),
     });
-    // Only when all went well: what failed is begun anew by whoever tries again.
+    // Mark the partitions as initialized only if all succeeded. Otherwise a retry starts over.
     if (sorted(results).failed.size === 0) await this.#noteInitialized(groupId, results);
     const { byName } = this.#options.image().topics;
     return {
@@ -254,7 +257,10 @@ export class ShareGroups {
     return { responses: [...unknown, ...told] };
   }
 
-  /** Before a group is deleted: what the share coordinators keep of it. The error code of what could not be. */
+  /**
+   * Deletes a group's state at the share coordinators, before the group itself is deleted. Returns the first error
+   * code, or NONE.
+   */
   async deleteStateOf(groupId: string): Promise<number> {
     const begun = await this.#write(groupId, (machine) => machine.shareOffsets.beginGroupDeletion(groupId));
     if (begun.errorCode !== ErrorCode.NONE) return begun.errorCode;
@@ -263,7 +269,7 @@ export class ShareGroups {
     return results.find(({ errorCode }) => errorCode !== ErrorCode.NONE)?.errorCode ?? ErrorCode.NONE;
   }
 
-  /** Topic by topic: no error, or the first of its partitions'. */
+  /** Deletes share state. The result for each topic is the first error among its partitions, or NONE. */
   async #deleteState(groupId: string, partitions: SharePartitions) {
     const { results } = await this.#options.state.delete({
       groupId,
@@ -278,11 +284,12 @@ export class ShareGroups {
     });
   }
 
-  // ── the group's log ──
+  // ── access to the group's log ──
 
   #write<T>(groupId: string, operation: (machine: GroupMachine) => GroupDecision<T>): Promise<Settled<T>> {
     const { runtime, partitionFor } = this.#options;
-    // Runs before `write` returns; an error of the operation itself carries Kafka's words.
+    // The operation runs synchronously inside `write`. Capture its error, because the runtime passes on the code but
+    // not the message.
     let refusal: CoordinatorError | null = null;
     return new Promise((resolve) =>
       runtime.write(

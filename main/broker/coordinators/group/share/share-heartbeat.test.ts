@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { present } from '../../../../core/assert.ts';
 import { GroupHarness } from '../../coordinators.test-kit.ts';
 
-it('a group comes to rest though its topic was deleted and made again while nobody coordinated it', async () => {
+it('the group epoch stabilizes after a topic is recreated while the group has no coordinator', async () => {
   const harness = await GroupHarness.create();
   harness.createTopics({ jobs: 2 });
   let memberEpoch = 0;
@@ -15,7 +15,7 @@ it('a group comes to rest though its topic was deleted and made again while nobo
       ),
     );
     expect(answer.errorCode ?? 0).toBe(0);
-    // Longer than the time between two assignments.
+    // Wait longer than the assignment interval.
     await harness.world.runFor(5000);
     return (memberEpoch = answer.memberEpoch ?? -1);
   };

@@ -1,6 +1,6 @@
-// ShareGroupHeartbeat (KIP-932): takes up what a member says, lets the group begin a new epoch when that matters,
-// computes the target when it is due and gives the member its part. Partitions nobody has state of yet are named to
-// the caller, who has the share coordinator initialize them; they are assigned once that is done.
+// Handles ShareGroupHeartbeat (KIP-932). It stores changes to the member, bumps the group epoch if needed, computes the
+// target assignment when it is due, and gives the member its partitions. Partitions without share state are returned to
+// the caller, which initializes them at the share coordinator. They are assigned only after that.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -40,11 +40,14 @@ import {
 
 export type ShareHeartbeatOutcome = {
   readonly response: Writable<ShareGroupHeartbeatResponse>;
-  /** To be initialized at the share coordinator under this epoch of the group, once the records are committed. */
+  /**
+   * The partitions to initialize at the share coordinator once the records are committed, with the group epoch as their
+   * state epoch.
+   */
   readonly initialize: { readonly stateEpoch: number; readonly partitions: SharePartitions } | null;
 };
 
-/** Topics are looked at anew after this time even when nothing is known to have changed; Kafka's. */
+/** Subscribed topics are rechecked after this interval even if no change was signaled. Same value as in Kafka. */
 const metadataRefreshIntervalMs = 2_147_483_647;
 const leaveEpoch = -1;
 
@@ -57,7 +60,7 @@ type Progress = {
   readonly records: GroupCoordinatorRecord[];
 };
 
-/** A request that makes no sense whatever the group's state, in Kafka's words; null when nothing speaks against it. */
+/** Validates a request independently of group state. Returns Kafka's error message, or null if the request is valid. */
 export function shareHeartbeatMistake(request: ShareGroupHeartbeatRequest): string | null {
   const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
   if (isBlank(memberId)) return "MemberId can't be empty.";
@@ -80,7 +83,7 @@ export class ShareHeartbeat {
     this.#hashes = hashes;
   }
 
-  /** Errors come as an answer: their messages belong to it. */
+  /** Errors are returned as a response rather than thrown, so that the client receives their message. */
   heartbeat(client: ClientIdentity, request: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
     try {
       return request.memberEpoch === leaveEpoch ? this.#leave(request) : this.#beat(client, request);
@@ -97,7 +100,7 @@ export class ShareHeartbeat {
     return { records, response: { response: { memberId, memberEpoch }, initialize: null } };
   }
 
-  /** Whoever beats and whoever leaves are told in different words. */
+  /** `what` selects the error text, which differs between a regular heartbeat and a leave. */
   #existing(groupId: string, what: 'Share group' | 'Group' = 'Share group'): ShareGroup {
     const group = this.#context.groups.get(groupId);
     if (group instanceof ShareGroup) return group;
@@ -109,7 +112,7 @@ export class ShareHeartbeat {
     const known = this.#context.groups.get(groupId);
     if (known === null) return new ShareGroup(groupId);
     if (!(known instanceof ClassicGroup) || !known.isEmpty) return this.#existing(groupId);
-    // An empty classic group makes room for any other.
+    // An empty classic group is replaced by the new share group.
     records.push(groupTombstone(groupId));
     return new ShareGroup(groupId);
   }
@@ -142,21 +145,21 @@ export class ShareHeartbeat {
     return { records, response: { response, initialize: this.#initializeIfDue(progress, epoch, subscription) } };
   }
 
-  // ── the steps ──
+  // ── heartbeat steps ──
 
-  /** Writes down what the member says of itself; true when it subscribes to other topics. */
+  /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topics changed. */
   #noteSubscription({ group, before, after, records }: Progress): boolean {
     if (group.members.has(after.memberId) && isSameShareMember(before, after)) return false;
     records.push(shareMemberRecord(group.groupId, after));
     return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
   }
 
-  /** Partitions of subscribed topics got their state, and nobody was given them since. */
+  /** Whether a subscribed topic has initialized partitions that the target assignment does not include yet. */
   #isInitializedUnassigned(group: ShareGroup): boolean {
     if (group.assignmentEpoch < group.epoch || group.isEmpty) return false;
     const { byId } = this.#context.image().topics;
     for (const [topicId, { name, partitions }] of group.topics.initialized) {
-      // One that was deleted while nobody coordinated the group stays here, and nobody is ever given it.
+      // A topic that was deleted while the group had no coordinator is still listed here, but can never be assigned.
       if (!group.isSubscribedTo(name) || !byId.has(topicId)) continue;
       const assigned = new Set<number>();
       for (const target of group.targets.values()) for (const each of target.get(topicId) ?? []) assigned.add(each);
@@ -184,7 +187,10 @@ export class ShareHeartbeat {
     return { epoch, isNewEpoch: true, subscription };
   }
 
-  /** The member's part of the target, computed anew when the group's epoch is beyond it. */
+  /**
+   * Returns the member's target assignment, after computing a new one if the group epoch is ahead and the assignment
+   * interval has passed.
+   */
   #targetIfDue({ group, before, after, records }: Progress, epoch: number, { isHomogeneous }: Subscription): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetOf(after.memberId) };
     if (group.assignmentEpoch >= epoch) return last;
@@ -204,7 +210,10 @@ export class ShareHeartbeat {
     return { epoch, partitions: targets.get(after.memberId) ?? new Map() };
   }
 
-  /** The member with what the target gives it: at once, since nobody has to give anything up. */
+  /**
+   * Returns the member with its target assignment applied. This is immediate, because no other member has to revoke
+   * anything.
+   */
   #given({ group, after, records }: Progress, target: Target, isChanged: boolean): ShareGroupMember {
     const isAtTarget = target.epoch === after.memberEpoch;
     if (isAtTarget && !isChanged) return after;
@@ -233,7 +242,8 @@ export class ShareHeartbeat {
 }
 
 function refuseWrongEpoch(member: ShareGroupMember, memberEpoch: number): void {
-  // Whoever was fenced may join again under its id; the answer that told the last epoch may have been lost.
+  // A fenced member may rejoin with epoch 0. The previous epoch is also accepted below, because the last response may
+  // have been lost.
   if (memberEpoch === 0 || memberEpoch === member.memberEpoch) return;
   const known = `than the one known by the group coordinator (${member.memberEpoch})`;
   const ending = 'The member must abandon all its partitions and rejoin.';

@@ -1,4 +1,4 @@
-// Who belongs to a share group (KIP-932): leaving, being let go when a session is over, and the deadlines of members.
+// Membership of share groups (KIP-932): leaving, session timers, and removal after a session timeout.
 
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
@@ -11,7 +11,7 @@ import { asSubscriber, type ShareGroupMember } from './share-group-member.ts';
 import { shareEpochRecord, shareMemberTombstones } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
 
-/** After a member could not be taken out. */
+/** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
 
 export class ShareMembership {
@@ -32,7 +32,7 @@ export class ShareMembership {
     );
   }
 
-  /** Takes a member out; the group begins a new epoch. */
+  /** Removes a member and bumps the group epoch. */
   remove(group: ShareGroup, { memberId }: ShareGroupMember, reason: string): GroupDecision<null> {
     const { groupId } = group;
     const gone = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
@@ -49,13 +49,13 @@ export class ShareMembership {
     };
   }
 
-  // ── deadlines ──
+  // ── timers ──
 
   get #timers() {
     return consumerTimers(this.#context.timers);
   }
 
-  /** The member lives. */
+  /** Restarts the member's session timer. */
   touch(groupId: string, memberId: string, timeoutMs = this.#sessionTimeoutMs(groupId)): void {
     this.#timers.session(groupId, memberId, timeoutMs, () => this.#removeLater(groupId, memberId, timeoutMs));
   }
@@ -71,7 +71,7 @@ export class ShareMembership {
       if (!(group instanceof ShareGroup) || member === undefined) return nothing;
       return {
         ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
-        // It could not be written down: the member is still there, and must not stay for ever.
+        // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.
         onSettled: (errorCode) => {
           if (errorCode !== ErrorCode.NONE) this.touch(groupId, memberId, fenceRetryMs);
         },
@@ -79,12 +79,12 @@ export class ShareMembership {
     });
   }
 
-  /** After a load: everyone gets a full session to find this coordinator. */
+  /** After a load, gives every member a full session timeout to find this coordinator. */
   loaded(group: ShareGroup): void {
     for (const memberId of group.members.keys()) this.touch(group.groupId, memberId);
   }
 
-  /** The group is no longer ours, or no longer this. */
+  /** Cancels the members' timers when the group is unloaded. */
   unloaded(group: ShareGroup): void {
     for (const memberId of group.members.keys()) this.#timers.cancelAll(group.groupId, memberId);
   }

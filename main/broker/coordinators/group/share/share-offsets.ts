@@ -1,6 +1,6 @@
-// What becomes of the state that a share group keeps at the share coordinators: begun and finished initialization,
-// offsets altered and deleted, the group's end (KIP-932). Each decides from the group's newest state; the calls to the
-// share coordinator between them are share-groups.ts's.
+// The group coordinator's records of a share group's state at the share coordinators (KIP-932): initialization,
+// altering and deleting offsets, and group deletion. Each method is one decision on the group's latest state.
+// share-groups.ts makes the share coordinator calls between them.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
@@ -23,13 +23,15 @@ import {
   withoutTopics,
 } from './share-topics.ts';
 
-/** New start offsets by topic id and partition, to be told to the share coordinator under this epoch. */
+/**
+ * New start offsets by topic id and partition, and the state epoch to initialize them with at the share coordinator.
+ */
 export type BegunAlteration = {
   readonly stateEpoch: number;
   readonly offsets: ReadonlyMap<string, ReadonlyMap<number, number>>;
 };
 
-/** State to delete, and topics of which there is none. */
+/** The partitions whose state must be deleted, and the requested topics that have no state. */
 export type BegunDeletion = { readonly partitions: SharePartitions; readonly unknownTopics: readonly UnknownTopic[] };
 export type UnknownTopic = { readonly topicName: string; readonly errorMessage: string };
 
@@ -105,7 +107,10 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, { ...group.topics, deleting })], response: null };
   }
 
-  /** All state of a group that is to go; null for a group of another kind, which keeps none. */
+  /**
+   * Marks all of a group's state for deletion and returns its partitions. Returns null if it has none or is not a share
+   * group.
+   */
   beginGroupDeletion(groupId: string): GroupDecision<SharePartitions | null> {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
@@ -115,7 +120,7 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, topics)], response: partitions };
   }
 
-  /** The share coordinators let go of what they have of deleted topics by themselves. */
+  /** Removes deleted topics from all share groups. The share coordinators delete their own state for those topics. */
   withoutDeletedTopics(topicIds: ReadonlySet<string>): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const group of this.#context.groups.values()) {

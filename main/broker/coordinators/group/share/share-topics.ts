@@ -1,5 +1,5 @@
-// Which partitions of which topics a share group keeps state of: what is being initialized at the share coordinator,
-// what is, and what is being deleted there. Pure. As a record: ShareGroupStatePartitionMetadata.
+// Tracks which partitions a share group has state for at the share coordinators: initializing, initialized or being
+// deleted. The functions are pure. The data is persisted as ShareGroupStatePartitionMetadata.
 
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
@@ -8,18 +8,18 @@ import type { ShareGroupStatePartitionMetadataValue } from '../../../../wire/pro
 export type ShareTopic = {
   readonly name: string;
   readonly partitions: ReadonlySet<number>;
-  /** When it came here, by the clock that nobody sets; not in the records. */
+  /** Monotonic time at which the entry was created or its record replayed. Not persisted. */
   readonly sinceMs: number;
 };
 
 export type ShareTopics = {
-  /** By topic id. */
+  /** Keyed by topic id. */
   readonly initializing: ReadonlyMap<string, ShareTopic>;
   readonly initialized: ReadonlyMap<string, ShareTopic>;
   readonly deleting: ReadonlySet<string>;
 };
 
-/** Partitions by topic id. */
+/** Partition indexes keyed by topic id. */
 export type SharePartitions = ReadonlyMap<string, ReadonlySet<number>>;
 
 export const noShareTopics: ShareTopics = { initializing: new Map(), initialized: new Map(), deleting: new Set() };
@@ -62,7 +62,10 @@ export function shareTopicsRecord(groupId: string, topics: ShareTopics, image: M
   };
 }
 
-/** Subscribed partitions without state, and those whose initialization was begun so long ago that it must have failed. */
+/**
+ * Returns the subscribed partitions that have no state, including those whose initialization started so long ago that
+ * it is assumed to have failed.
+ */
 export function uninitialized(
   topics: ShareTopics,
   subscribedNames: Iterable<string>,
@@ -90,7 +93,7 @@ export function withInitializing(topics: ShareTopics, added: ReadonlyMap<string,
   return { ...topics, initializing, deleting: without(topics.deleting, initializing.keys()) };
 }
 
-/** The share coordinator has them now. */
+/** Marks partitions as initialized at the share coordinator. */
 export function withInitialized(
   topics: ShareTopics,
   done: SharePartitions,
@@ -110,7 +113,7 @@ export function withInitialized(
   };
 }
 
-/** It could not be told: the next heartbeat begins anew. */
+/** Drops partitions whose initialization failed, so that the next heartbeat retries it. */
 export function withoutInitializing(topics: ShareTopics, failed: SharePartitions): ShareTopics {
   return { ...topics, initializing: lessPartitions(topics.initializing, failed) };
 }
@@ -133,7 +136,10 @@ export function hasTopicOf(topics: ShareTopics, topicIds: ReadonlySet<string>): 
   return false;
 }
 
-/** All of the group's state goes. What was being deleted and still exists is deleted again. */
+/**
+ * Marks all of the group's state for deletion. Topics that were already being deleted and still exist are included
+ * again.
+ */
 export function everythingToDelete(
   topics: ShareTopics,
   image: MetadataImage,
