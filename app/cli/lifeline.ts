@@ -1,8 +1,7 @@
 // Ends a cluster with the program that started it, so that a test runner that is killed leaves nothing behind.
 
 import { fstatSync } from 'node:fs';
-import { isRunning } from '../../main/runtime/node/lock-file.ts';
-import { processEntry } from '../../main/runtime/node/process-table.ts';
+import { isRunning, processEntry } from '../../main/runtime/node/process-table.ts';
 import { UsageError } from './usage.ts';
 
 /** Systems don't report that a parent has ended. */

@@ -10,7 +10,7 @@ import { statusOf } from '../../app/cli/commands/status.ts';
 import { askRunning } from '../../app/cli/running.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import { present } from '../../main/core/assert.ts';
-import { isRunning } from '../../main/runtime/node/lock-file.ts';
+import { isRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
 
 export { isRunning as isAlive };

@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { nodeProcesses } from '../../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
+import type { Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import type { Topology } from './topology.ts';
@@ -50,6 +51,30 @@ test('another format is told apart from damage, and what is no JSON says so', ()
   expect(() => directoryWith('cluster.json', 'null').readTopology()).toThrow('is damaged');
   expect(() => directoryWith('cluster.json', '{').readTopology()).toThrow('is not JSON');
   expect(() => directoryWith('running.json', '{"supervisorPid":0}').readRunning()).toThrow('is damaged: supervisorPid');
+});
+
+test('a damaged running.json without a live supervisor neither blocks a start nor counts as running', async () => {
+  const directory = directoryWith('running.json', '');
+  const processes = { ...nodeProcesses(), lockHolder: () => null };
+  expect(directory.readRunner(processes)).toBeNull();
+  await expect(directory.take(processes, nodeRuntime().clock, { ephemeral: false })).resolves.toBeUndefined();
+});
+
+test('a start waits for an exiting broker of a killed supervisor where command lines are unknown', async () => {
+  const brokers = [{ id: 1, pid: 308 }];
+  const running = { supervisorPid: 300, controlPort: 1, token: 'token', uiUrl: null, brokers };
+  const directory = directoryWith('running.json', JSON.stringify(running));
+  const holders = [308, 308, 308];
+  const signal = vi.fn<Processes['signal']>();
+  const processes: Processes = {
+    ...nodeProcesses(),
+    signal,
+    commandLine: () => null,
+    lockHolder: (path) => (path === '/d/highwater/node-1.lock' ? (holders.pop() ?? null) : null),
+  };
+  await directory.take(processes, nodeRuntime().clock, { ephemeral: false });
+  expect(holders).toEqual([]);
+  expect(signal).not.toHaveBeenCalled();
 });
 
 test('a directory that was taken for a cluster which is refused is as it was; one that holds a cluster keeps it', async () => {

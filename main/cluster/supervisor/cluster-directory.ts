@@ -126,21 +126,37 @@ export class ClusterDirectory {
    * unless the directory already holds one that is to be kept.
    */
   async take(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
-    const running = this.readRunning();
     const marker = ephemeral ? survey(this.#disk, this.path) : null;
     this.#prepare();
     this.#lock = this.#takeLock();
-    // A supervisor that was SIGKILLed while a broker was frozen leaves that broker behind: it could not see the channel close.
-    for (const { pid } of running?.brokers ?? []) {
-      if (processes.commandLine(pid)?.includes(this.file('broker-')) !== true) continue;
-      processes.signal(pid, 'SIGKILL');
-      const deadlineMs = clock.monotonicMs() + killedWithinMs;
-      while (processes.isAlive(pid) && clock.monotonicMs() < deadlineMs) {
-        await pause(clock, 5);
-      }
-    }
+    await this.#endOrphanedBrokers(processes, clock);
     if (marker !== null) writeMarker(this.#disk, this.path, marker);
     else removeMarker(this.#disk, this.path);
+  }
+
+  /**
+   * The brokers of a killed supervisor exit when their channel closes, which takes a moment. A frozen broker does not
+   * notice and is killed, but only if its command line proves that its pid has not passed to another program.
+   */
+  async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
+    for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
+      const isOrphan = processes.commandLine(pid)?.includes(this.file('broker-')) === true;
+      if (isOrphan) processes.signal(pid, 'SIGKILL');
+      const isPresent = () =>
+        isOrphan ? processes.isAlive(pid) : processes.lockHolder(this.file(`node-${id}.lock`)) === pid;
+      const deadlineMs = clock.monotonicMs() + killedWithinMs;
+      while (isPresent() && clock.monotonicMs() < deadlineMs) await pause(clock, 5);
+    }
+  }
+
+  /** A damaged file from a supervisor that is gone must not block a start. It is replaced when the brokers start. */
+  #readAbandonedRunning(): Running | null {
+    try {
+      return this.readRunning();
+    } catch (error) {
+      if (error instanceof ClusterError && error.code === 'DIRECTORY_DAMAGED') return null;
+      throw error;
+    }
   }
 
   /** The lock knows its holder from another program that was given the same process id since. */
@@ -200,10 +216,10 @@ export class ClusterDirectory {
   }
 
   /** Who runs it at this moment. One that was killed leaves its file behind, and its process id to any other program. */
-  readRunner(processes: Pick<Processes, 'isAlive' | 'lockHolder'>): Running | null {
-    const running = this.readRunning();
-    if (running === null || !processes.isAlive(running.supervisorPid)) return null;
-    return processes.lockHolder(this.file('lock')) === running.supervisorPid ? running : null;
+  readRunner(processes: Pick<Processes, 'lockHolder'>): Running | null {
+    const holder = processes.lockHolder(this.file('lock'));
+    const running = holder === null ? null : this.readRunning();
+    return running?.supervisorPid === holder ? running : null;
   }
 
   writeRunning(running: Running): void {

@@ -3,8 +3,8 @@
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { isRunning, lockHolder } from './lock-file.ts';
-import { processEntry } from './process-table.ts';
+import { lockHolder } from './lock-file.ts';
+import { isRunning, processEntry } from './process-table.ts';
 import { hasStopSignal, standStillCommand } from './standstill.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 

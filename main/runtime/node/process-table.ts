@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import { systemCode } from './disk-errors.ts';
 
 export type ProcessEntry = {
   readonly parent: number;
@@ -9,7 +10,43 @@ export type ProcessEntry = {
 };
 
 /** On Windows the path may lead to another system's: that of Linux below Wine. */
-export const hasFiles = process.platform !== 'win32' && existsSync('/proc/self/stat');
+const hasFiles = process.platform !== 'win32' && existsSync('/proc/self/stat');
+
+/** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
+export function isRunning(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+  } catch (error) {
+    return systemCode(error) === 'EPERM';
+  }
+  return statFields(pid)?.[0] !== 'Z';
+}
+
+/** The start time of a process in clock ticks since the boot. Null on systems other than Linux. */
+export function startTicks(pid: number): string | null {
+  return statFields(pid)?.[19] ?? null;
+}
+
+/** An id that changes with every boot. Null on systems other than Linux. */
+export function bootId(): string | null {
+  return readProcFile('sys/kernel/random/boot_id')?.trim() ?? null;
+}
+
+/** The fields of /proc/PID/stat after the name, which is in parentheses and may contain spaces and parentheses. */
+function statFields(pid: number): string[] | null {
+  const stat = readProcFile(`${pid}/stat`);
+  return stat?.slice(stat.lastIndexOf(')') + 2).split(' ') ?? null;
+}
+
+/** Null if there is no /proc, the process has ended, or /proc hides it. */
+function readProcFile(name: string): string | null {
+  if (!hasFiles) return null;
+  try {
+    return readFileSync(`/proc/${name}`, 'utf8');
+  } catch {
+    return null;
+  }
+}
 
 /** Null: there is none, or the system does not tell. */
 export function processEntry(pid: number): ProcessEntry | null {
@@ -17,14 +54,10 @@ export function processEntry(pid: number): ProcessEntry | null {
 }
 
 function entryInFiles(pid: number): ProcessEntry | null {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The name in parentheses may hold blanks and parentheses.
-    const parent = Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
-    return { parent, commandLine: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim() };
-  } catch {
-    return null;
-  }
+  const fields = statFields(pid);
+  const commandLine = readProcFile(`${pid}/cmdline`);
+  if (fields === null || commandLine === null) return null;
+  return { parent: Number(fields[1]), commandLine: commandLine.replaceAll('\0', ' ').trim() };
 }
 
 /** 5 ms a call. */
@@ -34,20 +67,25 @@ export function entryByPs(pid: number): ProcessEntry | null {
   return found === null ? null : { parent: Number(found[1]), commandLine: found[2] ?? '' };
 }
 
-/** Of processes that were asked for before: on Windows each answer takes half a second. */
-const startsOnWindows = new Map<number, number | null>();
-const startsKeptMax = 100;
-
-/** When a process that runs now began; null: the system does not tell. */
+/** The wall-clock start time of a running process, or null if the system does not report it. */
 export function startedMs(pid: number): number | null {
   if (pid === process.pid) return performance.timeOrigin;
-  if (process.platform !== 'win32') return startedMsByPs(pid);
-  const known = startsOnWindows.get(pid);
-  if (known !== undefined) return known;
-  if (startsOnWindows.size >= startsKeptMax) startsOnWindows.clear();
-  const found = startedMsByPowerShell(pid);
-  startsOnWindows.set(pid, found);
-  return found;
+  return process.platform === 'win32' ? startedMsByPowerShell(pid) : startedMsByPs(pid);
+}
+
+const cachedStarts = new Map<number, { readonly startMs: number | null; readonly expiresMs: number }>();
+const cachedStartsMax = 100;
+/** Entries must expire, because the pid may pass to another process. */
+const cachedStartMaxAgeMs = 10_000;
+
+/** `startedMs` for callers that poll: on Windows each lookup takes half a second. */
+export function cachedStartedMs(pid: number): number | null {
+  const cached = cachedStarts.get(pid);
+  if (cached !== undefined && performance.now() < cached.expiresMs) return cached.startMs;
+  if (cachedStarts.size >= cachedStartsMax) cachedStarts.clear();
+  const startMs = startedMs(pid);
+  cachedStarts.set(pid, { startMs, expiresMs: performance.now() + cachedStartMaxAgeMs });
+  return startMs;
 }
 
 function startedMsByPowerShell(pid: number): number | null {

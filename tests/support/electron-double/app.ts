@@ -3,7 +3,7 @@
 import { EventEmitter } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isRunning } from '../../../main/runtime/node/lock-file.ts';
+import { isRunning } from '../../../main/runtime/node/process-table.ts';
 import { PreventableEvent } from './events.ts';
 
 type Closable = { close(): boolean; destroy(): void };

@@ -1,0 +1,57 @@
+// A file that the operating system keeps locked for as long as its process exists, even while that process is frozen.
+// It proves whether the holder of a lock is alive without relying on its pid, which Windows reuses within seconds.
+// Node can take such a lock only through the flags of `open`, on Windows and macOS. Linux identifies processes in /proc.
+
+import { closeSync, constants, openSync, rmSync } from 'node:fs';
+import { systemCode } from './disk-errors.ts';
+import { onceFree } from './held-files.ts';
+
+/** `unknown`: the file is missing or can't be opened, or the system has no such locks. */
+export type GuardState = 'held' | 'abandoned' | 'unknown';
+
+export type LockGuards = {
+  /** Creates and locks the file. Returns null where the system or the file system can't lock it. */
+  hold(path: string): { release(): void } | null;
+  stateOf(path: string): GuardState;
+};
+
+/** Node passes these flags on, but has no constants for most of them. */
+const locking = {
+  // UV_FS_O_EXLOCK opens the file without sharing it, so that any other open fails.
+  win32: { holdFlags: 0x1000_0000, probeFlags: 0, heldCode: 'EBUSY' },
+  // O_EXLOCK and O_SHLOCK, each with O_NONBLOCK. Probes take a shared lock so that they don't exclude each other.
+  darwin: { holdFlags: 0x20 | 0x4, probeFlags: 0x10 | 0x4, heldCode: 'EAGAIN' },
+} as const;
+
+const system = process.platform === 'win32' || process.platform === 'darwin' ? locking[process.platform] : null;
+
+export const systemGuards: LockGuards = { hold, stateOf };
+
+function hold(path: string): { release(): void } | null {
+  if (system === null) return null;
+  let descriptor: number | null = null;
+  const release = (): void => {
+    if (descriptor !== null) closeSync(descriptor);
+    descriptor = null;
+    onceFree(() => rmSync(path, { force: true }));
+  };
+  try {
+    descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);
+  } catch {
+    // The file system has no locks. Any other cause is reported when the lock itself is written beside this file.
+  }
+  // A file system that accepts the flag without locking would make a live holder look dead.
+  if (descriptor !== null && stateOf(path) === 'held') return { release };
+  release();
+  return null;
+}
+
+function stateOf(path: string): GuardState {
+  if (system === null) return 'unknown';
+  try {
+    closeSync(openSync(path, constants.O_RDONLY | system.probeFlags));
+    return 'abandoned';
+  } catch (error) {
+    return systemCode(error) === system.heldCode ? 'held' : 'unknown';
+  }
+}
