@@ -10,6 +10,7 @@ import { WebSocketServer } from 'ws';
 import { clientMessageBytesMax } from '../../main/contract/contract.ts';
 import { openSession, type AppApi } from '../../main/contract/host.ts';
 import { localSockets } from '../../main/contract/page-policy.ts';
+import { requireUnsharedPort } from '../../main/runtime/node/shared-ports.ts';
 import { pageHeaders, rendererFile } from '../renderer-files.ts';
 import { EntryCodes } from './entry-codes.ts';
 import { boundWaitingConnections } from './waiting-connections.ts';
@@ -30,6 +31,7 @@ const headers = pageHeaders(localSockets);
 
 /** Serves `rendererDir` and the app on 127.0.0.1:`port` (0 picks a free one). */
 export async function serveUi(app: AppApi, options: { port: number; rendererDir: string }): Promise<UiServer> {
+  await requireUnsharedPort('127.0.0.1', options.port);
   const token = randomBytes(24).toString('base64url');
   const sockets = new WebSocketServer({ noServer: true, maxPayload: clientMessageBytesMax, perMessageDeflate: false });
   const codes = new EntryCodes();

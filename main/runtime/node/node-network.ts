@@ -12,6 +12,7 @@ import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
 import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
 import { pathToConnect, pathToListen, type PrivateSockets } from './private-sockets.ts';
+import { requireUnsharedPort } from './shared-ports.ts';
 
 /** What is larger has its own memory to land in (`roomForNext`): 0.25 to 0.5 CPU seconds per GB instead of 0.6. */
 const readBytesMax = 64 * 1024;
@@ -97,11 +98,12 @@ function ours(context: TlsContext): NodeTlsContext {
   throw new TypeError('a TLS context of another network');
 }
 
-function listen(
+async function listen(
   options: ListenOptions,
   onSocket: (socket: Socket) => void,
   path: string | null = null,
 ): Promise<Listener> {
+  if (path === null) await requireUnsharedPort(options.host, options.port);
   return new Promise((resolve, reject) => {
     const server = createServer({ pauseOnConnect: true, noDelay: true }, onSocket);
     server.once('error', (error) => reject(listenError(error, options)));

@@ -1,0 +1,55 @@
+// Detects a program that holds a port on another address which local clients also reach.
+//
+// macOS and Windows let a program bind 127.0.0.1:19092 while another one holds *:19092, as Docker does for a published
+// port. The more specific address then silently takes over the other program's clients. Every system also allows an
+// IPv6-only listener beside an IPv4 one, and `localhost` resolves to both.
+
+import { Socket } from 'node:net';
+import { NetworkError } from '../runtime.ts';
+import { systemCode } from './disk-errors.ts';
+
+/** Tests replace these. */
+export type PortChecks = {
+  readonly platform: NodeJS.Platform;
+  readonly isBound: (address: string, port: number) => Promise<boolean>;
+};
+
+const systemChecks: PortChecks = { platform: process.platform, isBound: isAddressBound };
+
+/** Call before listening on `host`. Throws 'address-in-use' if the port is held on a wildcard or loopback address. */
+export async function requireUnsharedPort(host: string, port: number, checks = systemChecks): Promise<void> {
+  if (port === 0) return;
+  // Linux rejects overlapping addresses itself. There, a wildcard check would also fail for a harmless listener on one
+  // external address, such as a forwarder, whereas ::1 conflicts with exactly :: and ::1.
+  const addresses = checks.platform === 'linux' ? ['::1'] : ['0.0.0.0', '::', '127.0.0.1', '::1'];
+  // One at a time, because the checks would conflict with each other. Listening checks `host` itself.
+  for (const address of addresses.filter((each) => each !== host)) {
+    if (!(await checks.isBound(address, port))) continue;
+    const where = address.includes(':') ? `[${address}]` : address;
+    throw new NetworkError('address-in-use', `${where}:${port} is in use by another program`);
+  }
+}
+
+/**
+ * Binds the address without listening, because listening on a wildcard address makes firewalls prompt the user. Node
+ * binds without listening only for the local end of a connection, so this connects to port 0, which reaches nothing.
+ */
+function isAddressBound(address: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = new Socket();
+    let isBound = false;
+    // Other errors, such as on a machine without IPv6, mean that no program holds the address.
+    socket.on('error', (error) => {
+      isBound = 'syscall' in error && error.syscall === 'bind' && systemCode(error) === 'EADDRINUSE';
+    });
+    socket.on('close', () => resolve(isBound));
+    socket.connect({
+      host: address.includes(':') ? '::1' : '127.0.0.1',
+      port: 0,
+      localAddress: address,
+      localPort: port,
+    });
+    // The bind happens in the next tick. The outcome of the connection attempt is irrelevant.
+    setImmediate(() => socket.destroy());
+  });
+}
