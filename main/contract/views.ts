@@ -168,6 +168,7 @@ export type WorkloadView = {
   readonly latencyP99Ms: number | null;
   /** Monotonic ms since the first unanswered send; null while writes go on. */
   readonly unavailableForMs: number | null;
+  /** The latest error since the last acknowledged write. */
   readonly lastError: string | null;
 };
 

@@ -1,4 +1,4 @@
-// The demo workload beside what a person has in the cluster: it never writes into a topic that it has not made.
+// The demo workload on real brokers: it never writes to a topic that it did not create, and it recovers from faults.
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -61,6 +61,64 @@ test('one that is stopped while it starts joins no group', async () => {
   cleanUps.push(() => admin.disconnect());
   expect((await admin.listGroups()).groups).toEqual([]);
 });
+
+test('the demo resumes while the only broker that it writes to stays cut off from the controller', async () => {
+  const engine = await start({ brokers: 3 });
+  const { handlers } = engine.api();
+  const workload = () => engine.view().workload;
+  await engine.startWorkload(100);
+  await handlers['workload.stop']({});
+  // Restarting the other brokers leaves broker 1 as the only leader, so the producer has no reason to contact them.
+  for (const brokerId of [2, 3]) {
+    await handlers['broker.stop']({ brokerId });
+    await handlers['broker.start']({ brokerId });
+    await eventually('all replicas are in sync', () =>
+      engine.view().partitions.every(({ inSyncReplicas }) => inSyncReplicas.length === 3),
+    );
+  }
+  await engine.startWorkload(100);
+  await eventually('orders are consumed', () => workload().consumed > 0);
+
+  const controller = engine.view().quorum.leaderId;
+  const peer = controller === null || controller === 1 ? 'brokers' : controller;
+  await handlers['fault.add']({ fault: { kind: 'cut', brokerId: 1, peer, direction: 'both' } });
+  await eventually('writes stall', () => (workload().unavailableForMs ?? 0) > 2000);
+  const { sent, consumed } = workload();
+  await eventually('writes resume', () => workload().acknowledged > sent + 100);
+  await eventually('reads resume', () => workload().consumed > consumed + 300);
+  expect(workload()).toMatchObject({ failed: 0, lastError: null });
+}, 120_000);
+
+test('every record that the demo counts as acknowledged is in the log after a leader change', async () => {
+  const engine = await start({ brokers: 3 });
+  const { handlers } = engine.api();
+  const workload = () => engine.view().workload;
+  await engine.startWorkload(1000);
+  await eventually('orders are written', () => workload().acknowledged > 0);
+  // A paused leader fails its part of a batch only after the other leaders have acknowledged theirs.
+  const brokerId = engine.view().quorum.leaderId === 1 ? 2 : 1;
+  await handlers['broker.pause']({ brokerId });
+  await eventually('writes stall', () => (workload().unavailableForMs ?? 0) > 2000);
+  const { sent } = workload();
+  await eventually('writes resume', () => workload().acknowledged > sent);
+  await handlers['broker.resume']({ brokerId });
+  await handlers['workload.stop']({});
+  const { acknowledged } = workload();
+  await eventually('the log has every acknowledged record', () => endOf(engine, 'orders') >= acknowledged);
+}, 120_000);
+
+test('the demo shows the error that it is retrying, and clears it when writes resume', async () => {
+  const engine = await start();
+  const { handlers } = engine.api();
+  const workload = () => engine.view().workload;
+  await engine.startWorkload(100);
+  await eventually('orders are written', () => workload().acknowledged > 0);
+  await handlers['broker.kill']({ brokerId: 1 });
+  await eventually('the error is shown', () => workload().lastError?.includes('ECONNREFUSED') === true);
+  const { sent } = workload();
+  await handlers['broker.start']({ brokerId: 1 });
+  await eventually('the error is cleared', () => workload().acknowledged > sent && workload().lastError === null);
+}, 120_000);
 
 function endOf(engine: Engine, topic: string): number {
   const own = engine.view().partitions.filter((each) => each.topic === topic);

@@ -6,9 +6,10 @@ import type { WorkloadView } from '../../contract/views.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { CounterRates } from '../../cluster/view/counter-rates.ts';
+import { BrokerSockets, type PlaceOf } from './broker-sockets.ts';
 import { usualNames, type DemoNames, type DemoOrder } from './demo-names.ts';
 import { LatencyWindow } from './latency-window.ts';
-import { loadKafka, type PlaceOf } from './kafkajs.ts';
+import { loadKafka, type LoadedKafka } from './kafkajs.ts';
 
 export type DemoWorkloadOptions = {
   readonly clock: Clock;
@@ -30,9 +31,18 @@ const viewIntervalMs = 250;
 const backlogMsMax = 1000;
 const keys = 500;
 const disconnectMsMax = 2000;
+/**
+ * kafkajs does not refresh metadata after a request timeout or an empty fetch, which is all that a deposed leader
+ * returns, so only expiry reveals the new leader. An unresponsive broker is avoided for the same time, so that the next
+ * refresh of both clients uses another broker.
+ */
+const metadataMaxAgeMs = 2000;
 
 export class DemoWorkload {
   readonly #options: DemoWorkloadOptions;
+  readonly #sockets: BrokerSockets;
+  /** The partition that kafkajs chose for each message in flight. */
+  readonly #partitions = new WeakMap<Message, number>();
   #producer: Producer | null = null;
   #consumer: Consumer | null = null;
   #timers: Timer[] = [];
@@ -49,12 +59,14 @@ export class DemoWorkload {
   #isSending = false;
   #lastBatchMs = 0;
   #unansweredSinceMs: number | null = null;
+  /** The latest error since the last acknowledged batch. */
   #lastError: string | null = null;
   readonly #rates = new CounterRates();
   readonly #latencies = new LatencyWindow();
 
   constructor(options: DemoWorkloadOptions) {
     this.#options = options;
+    this.#sockets = new BrokerSockets(options.clock, options.placeOf);
   }
 
   async start(messagesPerSecond: number): Promise<void> {
@@ -63,18 +75,23 @@ export class DemoWorkload {
     this.#running = true;
     const stops = this.#stops;
     try {
-      const kafka = await loadKafka('highwater-demo', this.#options.bootstrap, this.#options.placeOf);
+      const client = await loadKafka({
+        clientId: 'highwater-demo',
+        bootstrap: this.#options.bootstrap,
+        socketFactory: this.#sockets.connect,
+        onRetriedError: (message) => (this.#lastError = message),
+      });
       this.#names ??= (await this.#options.names?.()) ?? usualNames;
-      await createTopic(kafka, this.#topic, this.#options.replicationFactor);
+      await createTopic(client.kafka, this.#topic, this.#options.replicationFactor);
       await this.#options.untilKnown?.(this.#topic);
       if (stops !== this.#stops) return;
-      await this.#connectProducer(kafka);
+      await this.#connectProducer(client);
       if (stops !== this.#stops) return;
       this.#isSending = false;
       this.#lastBatchMs = this.#options.clock.monotonicMs();
-      this.#every(1000 / batchesPerSecond, () => this.#sendBatch(kafka));
+      this.#every(1000 / batchesPerSecond, () => this.#sendBatch(client));
       this.#every(viewIntervalMs, () => this.#publish());
-      await this.#startConsumer(kafka);
+      await this.#startConsumer(client.kafka);
     } catch (error) {
       this.#fail('demo', error);
       await this.stop();
@@ -110,21 +127,36 @@ export class DemoWorkload {
     (timer as Timer | null)?.cancel();
   }
 
-  async #connectProducer(kafka: Kafka): Promise<void> {
+  async #connectProducer({ kafka, defaultPartitioner }: LoadedKafka): Promise<void> {
     // kafkajs calls "durable" idempotent: acks=all, sequence numbers, retries until the deadline.
     const producer = kafka.producer({
       idempotent: true,
       maxInFlightRequests: 1,
       allowAutoTopicCreation: false,
+      metadataMaxAge: metadataMaxAgeMs,
+      createPartitioner: () => (placement) => {
+        const partition = defaultPartitioner(placement);
+        this.#partitions.set(placement.message, partition);
+        return partition;
+      },
       retry: { retries: Number.MAX_SAFE_INTEGER, initialRetryTime: 50, maxRetryTime: 500 },
     });
+    producer.on(producer.events.REQUEST_TIMEOUT, ({ payload }) =>
+      this.#sockets.avoid(payload.broker, metadataMaxAgeMs),
+    );
     this.#producer = producer;
     await producer.connect();
   }
 
   async #startConsumer(kafka: Kafka): Promise<void> {
     const { topic, groupId } = this.#names ?? usualNames;
-    const consumer = kafka.consumer({ groupId, sessionTimeout: 10_000, heartbeatInterval: 1000, maxWaitTimeInMs: 500 });
+    const consumer = kafka.consumer({
+      groupId,
+      sessionTimeout: 10_000,
+      heartbeatInterval: 1000,
+      maxWaitTimeInMs: 500,
+      metadataMaxAge: metadataMaxAgeMs,
+    });
     this.#consumer = consumer;
     consumer.on(consumer.events.CRASH, ({ payload }) => this.#fail('consumer', payload.error));
     await consumer.connect();
@@ -139,7 +171,7 @@ export class DemoWorkload {
     });
   }
 
-  #sendBatch(kafka: Kafka): void {
+  #sendBatch(client: LoadedKafka): void {
     if (this.#isSending) return;
     const { clock } = this.#options;
     const dueMs = Math.min(clock.monotonicMs() - this.#lastBatchMs, backlogMsMax);
@@ -149,7 +181,7 @@ export class DemoWorkload {
     this.#isSending = true;
     this.#lastBatchMs = sentMs;
     this.#unansweredSinceMs ??= sentMs;
-    void this.#send(kafka, messages).then(
+    void this.#send(client, messages).then(
       () => this.#answered(sentMs, count),
       (error: unknown) => {
         this.#isSending = false;
@@ -162,17 +194,22 @@ export class DemoWorkload {
   /**
    * kafkajs takes the numbers of a failed request back, also of what was written and only its answer lost. From then on it
    * is refused for ever: it needs a new producer id, as the Java client takes a new epoch.
+   *
+   * When kafkajs retries a send, it skips the brokers that have already responded, even if one of them has since become
+   * the leader of a failed partition. It then reports success, so messages without a result are sent again here.
    */
-  async #send(kafka: Kafka, messages: Message[]): Promise<void> {
-    for (;;) {
+  async #send(client: LoadedKafka, batch: Message[]): Promise<void> {
+    for (let messages = batch; messages.length > 0;) {
       const producer = this.#producer;
+      if (producer === null) throw new Error('the workload was stopped before the batch was acknowledged');
       try {
-        await producer?.send({ topic: this.#topic, acks: -1, messages });
-        return;
+        const results = await producer.send({ topic: this.#topic, acks: -1, messages });
+        const written = new Set<number | undefined>(results.map(({ partition }) => partition));
+        messages = messages.filter((message) => !written.has(this.#partitions.get(message)));
       } catch (error) {
         if (!this.#running || !isOutOfOrder(error)) throw error;
         this.#fail('producer', error);
-        await this.#connectProducer(kafka);
+        await this.#connectProducer(client);
         // What it still holds has no use: nobody waits for it.
         producer?.disconnect().catch(() => undefined);
       }
@@ -184,6 +221,7 @@ export class DemoWorkload {
     const unavailableMs = nowMs - (this.#unansweredSinceMs ?? nowMs);
     this.#isSending = false;
     this.#unansweredSinceMs = null;
+    this.#lastError = null;
     this.#acknowledged += count;
     this.#latencies.add(nowMs, nowMs - sentMs);
     if (unavailableMs >= unavailableFromMs) {

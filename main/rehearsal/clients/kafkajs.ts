@@ -1,12 +1,9 @@
-// kafkajs, loaded when first used (it costs 20 MB), with the codecs it lacks and its log kept quiet.
+// kafkajs, loaded on first use because it takes 20 MB.
 
-import type { NetConnectOpts } from 'node:net';
-import type { Kafka } from 'kafkajs';
+import type { ICustomPartitioner, ISocketFactory, Kafka } from 'kafkajs';
+import { errorMessage } from '../../core/error-message.ts';
 import { pathToConnect } from '../../runtime/node/private-sockets.ts';
-import { CheckedSocket } from './checked-socket.ts';
-
-/** Where a broker that metadata names is reached. */
-export type PlaceOf = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
+import type { PlaceOf } from './broker-sockets.ts';
 
 /** `socketDirectory`: of ports that only this account may reach. */
 export function placesWith(socketDirectory: string): PlaceOf {
@@ -16,17 +13,37 @@ export function placesWith(socketDirectory: string): PlaceOf {
   };
 }
 
-/** A client of the cluster at `bootstrap` (comma separated). */
-export async function loadKafka(clientId: string, bootstrap: string, placeOf: PlaceOf): Promise<Kafka> {
+export type KafkaOptions = {
+  readonly clientId: string;
+  /** Comma-separated `host:port` list. */
+  readonly bootstrap: string;
+  readonly socketFactory: ISocketFactory;
+  /** Receives the errors of sends and connection attempts that kafkajs retries, which it reports only in its log. */
+  readonly onRetriedError: (message: string) => void;
+};
+
+export type LoadedKafka = {
+  readonly kafka: Kafka;
+  readonly defaultPartitioner: ReturnType<ICustomPartitioner>;
+};
+
+const retryingNamespaces: ReadonlySet<string> = new Set(['Producer', 'BrokerPool']);
+
+export async function loadKafka(options: KafkaOptions): Promise<LoadedKafka> {
   const { default: kafkajs } = await import('kafkajs');
-  return new kafkajs.Kafka({
-    clientId,
-    brokers: bootstrap.split(','),
-    socketFactory: ({ host, port, onConnect }) => new CheckedSocket().connect(placeOf({ host, port }), onConnect),
-    // What goes wrong is told by the workload's own events.
-    logLevel: kafkajs.logLevel.NOTHING,
+  const kafka = new kafkajs.Kafka({
+    clientId: options.clientId,
+    brokers: options.bootstrap.split(','),
+    socketFactory: options.socketFactory,
+    logLevel: kafkajs.logLevel.ERROR,
+    logCreator: () => (entry) => {
+      if (entry.level !== kafkajs.logLevel.ERROR || !retryingNamespaces.has(entry.namespace)) return;
+      // Despite its type, the message is sometimes an Error.
+      options.onRetriedError(errorMessage(entry.log.message));
+    },
     connectionTimeout: 1000,
     requestTimeout: 5000,
     retry: { retries: 20, initialRetryTime: 50, maxRetryTime: 500 },
   });
+  return { kafka, defaultPartitioner: kafkajs.Partitioners.DefaultPartitioner() };
 }

@@ -1,0 +1,46 @@
+// The sockets of a kafkajs client, with a way to steer it away from one broker.
+//
+// kafkajs requests metadata only from brokers that it is already connected to. A broker that is cut off from the
+// controller keeps reporting itself as the leader, so a client that is connected only to that broker never learns of
+// the new leaders. Closing its connections and refusing new ones for a moment makes kafkajs use another broker.
+
+import type { NetConnectOpts, Socket } from 'node:net';
+import type { ISocketFactory } from 'kafkajs';
+import { NetworkError, type Clock } from '../../runtime/runtime.ts';
+import { CheckedSocket } from './checked-socket.ts';
+
+/** Resolves the address at which a broker from the metadata is reached. */
+export type PlaceOf = (broker: { readonly host: string; readonly port: number }) => NetConnectOpts;
+
+export class BrokerSockets {
+  readonly #clock: Clock;
+  readonly #placeOf: PlaceOf;
+  /** Open sockets, each with the `host:port` of its broker. */
+  readonly #open = new Map<Socket, string>();
+  readonly #avoidedUntilMs = new Map<string, number>();
+
+  constructor(clock: Clock, placeOf: PlaceOf) {
+    this.#clock = clock;
+    this.#placeOf = placeOf;
+  }
+
+  readonly connect: ISocketFactory = ({ host, port, onConnect }) => {
+    const broker = `${host}:${port}`;
+    const socket = new CheckedSocket();
+    const isAvoided = this.#clock.monotonicMs() < (this.#avoidedUntilMs.get(broker) ?? -Infinity);
+    if (isAvoided) return socket.destroy(unresponsive(broker));
+    this.#open.set(socket, broker);
+    socket.once('close', () => this.#open.delete(socket));
+    return socket.connect(this.#placeOf({ host, port }), onConnect);
+  };
+
+  /** Closes all connections to `broker` (`host:port`) and refuses new ones for `durationMs`. */
+  avoid(broker: string, durationMs: number): void {
+    this.#avoidedUntilMs.set(broker, this.#clock.monotonicMs() + durationMs);
+    for (const [socket, peer] of this.#open) if (peer === broker) socket.destroy(unresponsive(broker));
+  }
+}
+
+function unresponsive(broker: string): NetworkError {
+  return new NetworkError('timeout', `a request to ${broker} timed out`);
+}
