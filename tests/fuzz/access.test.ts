@@ -1,5 +1,5 @@
-// Guards under requests and answers of every shape their schemas allow, in every version, with none of the rights and
-// with some of them: what comes out is always a response of that version.
+// Runs the authorization guards on random requests and responses of every API version, with no ACLs and with partial
+// ones. The result must always be a valid response of that version.
 
 import { expect, it } from 'vitest';
 import { accessRule, guarded } from '../../main/broker/access/guarded-routes.ts';
@@ -25,28 +25,31 @@ const cases = (['client', 'controller'] as const).flatMap((listener) =>
     .map((api) => [api.name, listener, api] as const),
 );
 
-it.each(cases)('%s on the %s listener', async (name, listener, api) => {
-  const random = seededRandom(7, `access ${name} ${listener}`);
-  const make = (side: 'request' | 'response', version: number): unknown => {
-    const message = api[side];
-    const value = randomStruct(message.fields, version, random, words) as never;
-    return message.decodeFrom(message.encodeToBuffer(version, value), version);
-  };
-  for (const acls of rights) {
-    const access = await testAccess({ acls, topics: ['a'] });
-    for (let apiVersion = api.versions.min; apiVersion <= api.versions.max; apiVersion++) {
-      for (let count = 0; count < requestsPerVersion; count++) {
-        const asking = { principal: 'User:alice', clientAddress: '127.0.0.1', apiVersion };
-        const request = make('request', apiVersion);
-        const serve = (): never => make('response', apiVersion) as never;
-        try {
-          const answer = await guarded(access, listener, api.key, asking, request, serve);
-          expect(api.response.encodeToBuffer(apiVersion, answer as never).length).toBeGreaterThan(0);
-        } catch (error) {
-          // Produce with acks=0 has no other way to tell.
-          if (!(error instanceof CloseConnection && name === 'Produce')) throw error;
+it.each(cases)(
+  'the guard of %s on the %s listener always returns an encodable response',
+  async (name, listener, api) => {
+    const random = seededRandom(7, `access ${name} ${listener}`);
+    const make = (side: 'request' | 'response', version: number): unknown => {
+      const message = api[side];
+      const value = randomStruct(message.fields, version, random, words) as never;
+      return message.decodeFrom(message.encodeToBuffer(version, value), version);
+    };
+    for (const acls of rights) {
+      const access = await testAccess({ acls, topics: ['a'] });
+      for (let apiVersion = api.versions.min; apiVersion <= api.versions.max; apiVersion++) {
+        for (let count = 0; count < requestsPerVersion; count++) {
+          const asking = { principal: 'User:alice', clientAddress: '127.0.0.1', apiVersion };
+          const request = make('request', apiVersion);
+          const serve = (): never => make('response', apiVersion) as never;
+          try {
+            const answer = await guarded(access, listener, api.key, asking, request, serve);
+            expect(api.response.encodeToBuffer(apiVersion, answer as never).length).toBeGreaterThan(0);
+          } catch (error) {
+            // Produce with acks=0 can only report an error by closing the connection.
+            if (!(error instanceof CloseConnection && name === 'Produce')) throw error;
+          }
         }
       }
     }
-  }
-});
+  },
+);

@@ -1,5 +1,5 @@
-// A broker in the simulated world that hostile clients talk to: whole requests made from the schemas, spoilt ones and
-// rubbish, over many connections. The broker lives, no handler fails, and a client beside them is served as ever.
+// Fuzzes a simulated broker with random schema-valid requests, corrupted requests and random bytes over many
+// connections. The broker must not crash, no handler may fail, and a well-behaved client must still be served.
 
 import { NodeConnections } from '../../main/wire/net/node-connections.ts';
 import { apis, ApiKey, latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
@@ -34,7 +34,7 @@ const framesPerRound = 8;
 const answerMsMax = 10_000;
 const goodTopic = 'good';
 
-/** What clients may rightly ask for and nobody is then served as before: it says nothing about robustness. */
+/** APIs whose valid use would disrupt the well-behaved client. Such a disruption is not a robustness failure. */
 const rightfulHarm: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
@@ -43,7 +43,7 @@ const rightfulHarm: ReadonlySet<number> = new Set([
 
 const attackable = apis.filter(({ key, listeners }) => listeners.includes('broker') && !rightfulHarm.has(key));
 
-/** Whole requests of every API that a client may send, right as to their form. */
+/** Generates well-formed requests with random contents for the APIs that clients may send. */
 class RequestFrames {
   readonly #random: Random;
 
@@ -61,7 +61,7 @@ class RequestFrames {
   }
 }
 
-/** What byte fields hold between clients and brokers: batches, subscriptions, assignments. */
+/** Realistic contents for byte fields: record batches, subscriptions and assignments. */
 function someBlobs(): Buffer[] {
   const rows = [{ key: Buffer.from('k'), value: Buffer.from('v'), timestamp: 1_767_225_600_000 }];
   const version = Buffer.from([0, 1]);
@@ -106,7 +106,7 @@ class HostileSession {
     this.#brokers = new SimulatedBrokers({
       world: this.#world,
       brokerCount: 1,
-      // One broker alone: nothing but the frames may trouble it.
+      // Use a single broker, so that any failure is caused by the fuzzed frames.
       properties: loneBroker,
       onTelemetry: () => undefined,
       onRegistered: () => undefined,
@@ -151,12 +151,13 @@ class HostileSession {
     return this.#world.settle(this.#good.send(brokerId, api, request, { timeoutMs: answerMsMax }), answerMsMax + 1000);
   }
 
-  /** Some frames to some connections, then a moment in which the broker does with them what it does. */
+  /** Sends a round of frames over several connections, then gives the broker time to process them. */
   async #attack(): Promise<void> {
     this.#lastFrames.length = 0;
     for (let count = 0; count < framesPerRound; count++) {
       const kind = this.#random.below(10);
-      // Of the controller's listener only what cannot be a request: peers may rightly depose each other there.
+      // The controller listener gets only random bytes, because valid quorum requests could legitimately depose the
+      // leader.
       const isController = kind === 0;
       const isWhole = kind > 2;
       const connection = isWhole ? await this.#whole() : await this.#connect(isController);
@@ -174,7 +175,9 @@ class HostileSession {
     await this.#world.runFor(20 + this.#random.below(200));
   }
 
-  /** One of the connections that carry whole requests only; long polls block some, so new ones come all the time. */
+  /**
+   * Picks a connection that carries only well-formed requests. Long polls block some, so new ones are opened regularly.
+   */
   async #whole(): Promise<Connection> {
     const known = this.#open[this.#random.below(30)];
     if (known !== undefined) return known;
@@ -197,7 +200,7 @@ class HostileSession {
         },
         onDrain: () => undefined,
       });
-      // Some never read what they are answered.
+      // Some connections never read their responses.
       if (this.#random.below(8) === 0) connection.pause();
       return connection;
     });
@@ -209,7 +212,7 @@ class HostileSession {
     if (isController || random.below(3) === 0) return this.#rubbish();
     const request = this.#frames.next(this.vocabulary);
     if (random.below(2) === 0) return mutate(request, random);
-    // With a right length, so that it is the decoder's.
+    // Use a correct length prefix, so that the corrupted body reaches the decoder.
     const body = mutate(request.subarray(4), random);
     const length = Buffer.alloc(4);
     length.writeInt32BE(body.length);
@@ -220,7 +223,7 @@ class HostileSession {
     return Buffer.from(this.#random.bytes(1 + this.#random.below(300)));
   }
 
-  /** What a client does all day: it must be answered soon and rightly. */
+  /** Produces and fetches as a normal client would. Both must succeed in time and return the right data. */
   async #beGood(round: number): Promise<void> {
     const text = `value ${round}`;
     const records = Buffer.from(

@@ -1,5 +1,6 @@
-// Every message of every API and version, and the records of every log and file: what was encoded decodes to the
-// same; spoilt or random bytes decode to a value that can be written again, or to a ProtocolError, soon and cheaply.
+// Fuzzes the codecs of every API version and every stored record type. Encoded values must round-trip. Corrupted or
+// random bytes must either decode to a value that can be encoded again or throw ProtocolError, within time and memory
+// limits.
 
 import { isDeepStrictEqual } from 'node:util';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -45,11 +46,14 @@ const families = [
   shareCoordinator.shareCoordinatorRecords,
 ];
 
-/** Decoding costs some fixed work a byte; these are far above it and far below what a length field could ask for. */
+/**
+ * Decoding is linear in the input size. This limit is far above that cost, and far below what a bogus length could
+ * cause.
+ */
 const decodeMsMax = 500;
 const spoiltPerMessage = 12;
 
-/** Null after a ProtocolError; anything else that is thrown is a finding. */
+/** Returns null on ProtocolError. Any other error, or exceeding the time limit, is a finding. */
 export function decodes<T>(what: string, bytes: Buffer, decode: () => T): T | null {
   const startMs = cpuMs();
   try {
@@ -77,7 +81,7 @@ function roundTrip(message: Message<unknown>, version: number, random: Random): 
   return bytes;
 }
 
-/** Buffers and frozen defaults compared by what they hold; unknown tags in the order in which they are written. */
+/** Normalizes a value for comparison: buffers become hex, and unknown tags are sorted in wire order. */
 function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('hex');
   if (Array.isArray(value)) return value.map(plain);
@@ -102,7 +106,7 @@ function decodeSpoilt(message: Message<unknown>, version: number, bytes: Buffer)
   const what = `${message.name} version ${version}`;
   const value = decodes(what, bytes, () => message.decodeFrom(bytes, version));
   if (value === null) return;
-  // What a client made us understand we can say again, and then it is the same.
+  // Any value that decodes must also encode, and must then decode to the same value.
   const again = decodes(what, bytes, () => message.encodeToBuffer(version, value));
   if (again === null) throw new Finding(`${what}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
   const second = message.decodeFrom(again, version);
@@ -162,7 +166,7 @@ const rawBytes: FuzzTarget = {
   },
 };
 
-/** Records as the metadata log and the coordinators' topics hold them, with their frames. */
+/** Fuzzes framed records of the metadata log and the coordinator topics. */
 const recordFrames: FuzzTarget = {
   name: 'decode:record-frames',
   run: (random) => {
@@ -200,7 +204,7 @@ const recordFrames: FuzzTarget = {
   },
 };
 
-/** A stream of frames cut anywhere gives the same frames; a hostile length costs no memory. */
+/** Checks that any split of a stream yields the same frames, and that a bogus length causes no large allocation. */
 const framing: FuzzTarget = {
   name: 'decode:framing',
   run: (random) => {

@@ -1,5 +1,5 @@
-// Requests whose lists grow: a broker's work may grow with them, not faster. Each list of each request that clients may
-// send is filled and doubled until the broker works for a while on it; then twice the list must not cost four times as much.
+// Checks that a broker's work grows at most linearly with the size of a request. It fills one list in a client request
+// and doubles it until the CPU time is measurable. Each doubling must then cost clearly less than four times as much.
 
 import { apis, ApiKey, latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import { defaultsOf } from '../../main/wire/protocol/codec.ts';
@@ -17,13 +17,13 @@ const brokerId = 1;
 const clientNode = 60;
 const firstCount = 500;
 const countMax = 64_000;
-/** What takes less is measured too badly to be judged. */
+/** CPU times below this many milliseconds are too noisy to compare. */
 const telling = 150;
 const growthMax = 3.2;
 
 type List = { readonly api: Api; readonly path: readonly string[] };
 
-/** What they ask for is done and is no question of cost. */
+/** APIs that are excluded because their effect, not their cost, would interfere with the test. */
 const notAsked: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
@@ -48,7 +48,7 @@ const growingLists: readonly List[] = apis
   .filter(({ key, listeners }) => listeners.includes('broker') && !notAsked.has(key))
   .flatMap((api) => listsOf(api, api.request.fields));
 
-/** One element in each list on the way, `count` different ones in the last. */
+/** Builds a request with one element in each list along `path`, and `count` distinct elements in the last list. */
 function filled(fields: Fields, version: number, path: readonly string[], count: number): Record<string, unknown> {
   const values: Record<string, unknown> = { ...defaultsOf(fields) };
   for (const [name, field] of Object.entries(fields)) if (!isThere(field, version)) values[name] = field.default;
@@ -100,7 +100,7 @@ class LoneBroker {
     await this.#world.runFor(2000);
   }
 
-  /** What the answer cost. */
+  /** Sends the request and returns the CPU time until its response, in milliseconds. */
   async cost({ api, path }: List, count: number): Promise<number> {
     const version = latestStableVersion(api);
     const body = filled(api.request.fields, version, path, count);
@@ -124,7 +124,7 @@ class LoneBroker {
   }
 }
 
-/** Throws Finding where it grows faster than the list. Answers how many requests that took. */
+/** Throws Finding if the cost grows faster than the list. Returns the number of requests sent. */
 async function judge(broker: LoneBroker, list: List): Promise<number> {
   let asked = 0;
   let before = Infinity;
@@ -132,7 +132,7 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
     const tookMs = await broker.cost(list, count);
     asked++;
     if (tookMs > telling && before > telling / 4 && before < Infinity && tookMs > before * growthMax) {
-      // Once more, for a machine that was busy with something else.
+      // Measure again, in case the machine was busy.
       const [half, whole] = [await broker.cost(list, count / 2), await broker.cost(list, count)];
       asked += 2;
       if (whole > half * growthMax && whole > telling) {

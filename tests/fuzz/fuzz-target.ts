@@ -1,12 +1,12 @@
-// What a fuzz target is: one thing that must hold for whatever a seed makes of it. A target throws a Finding (or lets
-// through what the code under test threw and must not have).
+// A fuzz target checks one property on inputs generated from a seed. It fails by throwing a Finding, or by letting an
+// unexpected error from the code under test propagate.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 
 export type FuzzTarget = {
-  /** `family:thing`. */
+  /** A name of the form `family:subject`. */
   readonly name: string;
-  /** Cases that one execution counts for. */
+  /** Runs one seed and returns the number of cases tested. */
   run(random: Random): number | Promise<number>;
 };
 
@@ -14,7 +14,7 @@ export class Finding extends Error {
   override readonly name = 'Finding';
 }
 
-/** Errors that mean a bug wherever bytes from outside led to them. */
+/** Whether an error indicates a bug. Invalid external input must never cause these error types. */
 export function isBug(error: unknown): boolean {
   if (!(error instanceof Error)) return true;
   return (
@@ -32,7 +32,7 @@ export function oneOf<T>(random: Random, values: readonly T[]): T {
   return value;
 }
 
-/** What this process has used: bounds on it hold on a busy machine too. */
+/** The CPU time used by this process. Unlike wall time, it gives stable limits on a busy machine. */
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

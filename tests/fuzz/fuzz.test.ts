@@ -1,11 +1,11 @@
-// A slice of `npm run fuzz` that takes a few seconds. A finding names its target and seed, which repeat it:
-// `npm run fuzz -- --target NAME --seeds SEED`.
+// A short subset of `npm run fuzz`. To reproduce a finding, use its target and seed: `npm run fuzz -- --target NAME
+// --seeds SEED`.
 
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { targets } from './targets.ts';
 
-/** The more a seed of it costs, the fewer. */
+/** The number of seeds per target. Expensive targets get fewer. */
 const seedsOf: Readonly<Record<string, number>> = {
   'decode:messages': 3,
   'decode:every-version': 5,
@@ -20,11 +20,11 @@ const seedsOf: Readonly<Record<string, number>> = {
 };
 const seedsDefault = 4;
 
-describe('fuzzing', () => {
-  // Those that measure time say nothing on a machine that runs other tests meanwhile.
+describe('fuzz targets', () => {
+  // Skip the targets that compare timings, which are unreliable while other tests are running.
   for (const target of targets.filter(({ name }) => !name.startsWith('cost:'))) {
     const seeds = seedsOf[target.name] ?? seedsDefault;
-    test(`${target.name}: ${seeds} seeds`, async () => {
+    test(`${target.name} has no findings in ${seeds} seeds`, async () => {
       let cases = 0;
       for (let seed = 1; seed <= seeds; seed++) cases += await target.run(seededRandom(seed, target.name));
       expect(cases).toBeGreaterThanOrEqual(seeds);

@@ -1,5 +1,6 @@
-// Recovery of a log directory: files that a broker wrote are spoilt, then the directory is opened. It serves what was
-// written, or refuses and names the file; it never dies of it and never serves other bytes under a good checksum.
+// Fuzzes log directory recovery by corrupting a broker's files and reopening the directory. It must either serve what
+// was written or fail with an error that names the file. It must never crash, or serve different bytes with a valid
+// checksum.
 
 import { toLeaderEpoch, toOffset, toPartitionId, toTopicId } from '../../main/core/ids.ts';
 import { formatLogDirectory, LogDirectory } from '../../main/broker/log/log-directory.ts';
@@ -24,7 +25,7 @@ const topicIds: Readonly<Record<string, string>> = {
   compacted: 'GOTMrur6GjUcg58XWgCh-B',
   transactional: 'GOTMrur6GjUcg58XWgCh-C',
 };
-/** Attributes and all behind them: what a batch's checksum covers. */
+/** A batch's checksum covers everything from this position (the attributes) onward. */
 const protectedFrom = 21;
 
 const common = {
@@ -64,7 +65,7 @@ function row(random: Random, nowMs: number): NewRecord {
 
 type Producer = { sequence: number; isOpen: boolean };
 
-/** Fills a log as clients, an idempotent producer and a transactional one do. */
+/** Fills a log with batches from plain, idempotent and transactional producers. */
 function fill(log: PartitionLog, random: Random, nowMs: number, batches: number): void {
   let epoch = 0;
   const producer: Producer = { sequence: 0, isOpen: false };
@@ -90,7 +91,7 @@ function fill(log: PartitionLog, random: Random, nowMs: number, batches: number)
         partitionLeaderEpoch: 0,
         producerId: 8,
         producerEpoch: 0,
-        // Else two markers have the same bytes.
+        // Vary the timestamp, so that no two markers have identical bytes.
         timestampMs: nowMs + index,
         type: random.below(2) === 0 ? 'ABORT' : 'COMMIT',
         coordinatorEpoch: 1,
@@ -104,7 +105,7 @@ function fill(log: PartitionLog, random: Random, nowMs: number, batches: number)
 }
 
 type Written = {
-  /** By topic: each batch's protected bytes with its base offset. */
+  /** For each topic, maps the checksummed bytes of each batch to its base offset. */
   readonly bodies: ReadonlyMap<string, ReadonlyMap<string, number>>;
   readonly order: ReadonlyMap<string, readonly string[]>;
 };
@@ -113,7 +114,7 @@ function bodyOf(bytes: Buffer): string {
   return bytes.subarray(protectedFrom).toString('latin1');
 }
 
-/** Every batch from `from` on, in order, by reads of `maxBytes`. */
+/** Visits every batch from the log start offset in order, using reads of `maxBytes`. */
 function readAll(log: PartitionLog, maxBytes: number, visit: (bytes: Buffer, baseOffset: number) => void): void {
   let offset: number = log.logStartOffset;
   for (;;) {
@@ -157,7 +158,7 @@ export function replace(disk: Disk, path: string, bytes: Uint8Array): void {
 
 export type Damage = { readonly path: string; readonly how: string };
 
-/** One file spoilt, removed, or exchanged with another. */
+/** Corrupts or removes one file, or swaps it with another. */
 export function damage(disk: Disk, path: string, random: Random): Damage {
   const files = filesUnder(disk, path);
   const target = oneOf(random, files);
@@ -188,7 +189,7 @@ function isExpected(error: unknown): boolean {
   return error instanceof LogError || error instanceof RecordsError || error instanceof DiskError;
 }
 
-/** What the directory serves after it was opened on spoilt files. */
+/** Checks what a log serves after its directory was opened with corrupted files. */
 function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Random): void {
   if (log.logStartOffset > log.logEndOffset || log.highWatermark > log.logEndOffset) {
     throw new Finding(`${log.name}: ${log.logStartOffset} ≤ ${log.highWatermark} ≤ ${log.logEndOffset} does not hold`);
@@ -202,7 +203,7 @@ function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Ra
       if (batch === undefined || !batch.isValid) return;
       const body = bodyOf(bytes);
       const at = known?.get(body);
-      // Two logs that changed places hold good batches, each in the other's.
+      // After two segment files were swapped, each log holds valid batches that belong to the other.
       if (at === undefined && spoilt.how.startsWith('swapped')) return;
       if (at === undefined) throw new Finding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
       if (at !== baseOffset && !isLogDamage(spoilt)) {
@@ -223,7 +224,7 @@ function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Ra
   if (isWhole && lost.length > 0) throw new Finding(`${log.name}: ${lost.length} batches are not served any more`);
 }
 
-/** A broker goes on with it: looks up, cuts, appends. */
+/** Uses the recovered log as a broker would: lookups, a truncation and an append. */
 function use(log: PartitionLog, random: Random, nowMs: number): void {
   const guarded = (action: () => unknown): void => {
     try {
@@ -265,7 +266,7 @@ function refusal(error: unknown): void {
   throw error;
 }
 
-/** Makes a directory, spoils it and opens it, twice. */
+/** Creates a directory, corrupts one file, and then opens the directory twice. */
 function runOnce(random: Random): number {
   const world = new SimulatedWorld({ seed: random.below(1e9) });
   const runtime = world.runtimeFor(1);
@@ -317,7 +318,7 @@ function openAndExamine(
     return refusal(error);
   }
   const nowMs = runtime.clock.wallMs();
-  // The metadata names the topic's id, which a torn partition.metadata takes back.
+  // As in a broker, the metadata supplies each topic's id, which restores a corrupted partition.metadata.
   for (const topic of topics) directory.createLog(topic, toPartitionId(0), toTopicId(topicIds[topic] ?? ''));
   for (const log of directory.logs.values()) {
     if (log.topic in topicIds) examine(log, written, spoilt, random);
@@ -328,7 +329,7 @@ function openAndExamine(
   const again = open(runtime, segmentBytes);
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
-    // Bytes spoilt in the midst of a segment come to light when the index entry behind them is gone.
+    // Corruption in the middle of a segment may only be detected on reopening, once the index entry after it is gone.
     if (end !== log.logEndOffset && !isLogDamage(spoilt))
       throw new Finding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }

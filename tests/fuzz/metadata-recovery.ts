@@ -1,5 +1,6 @@
-// Recovery of a node's metadata: its log, its snapshots and its vote are spoilt, then the node starts again. What it hands
-// to its listeners is what was committed, from the beginning without a gap; or the node refuses and names the file.
+// Fuzzes metadata recovery by corrupting a node's log, snapshots or election state and restarting it. The node must
+// either deliver committed records to its listeners from the start and without gaps, or fail with an error that names
+// the file.
 
 import { LogDirectoryError, LogError } from '../../main/broker/log/log-error.ts';
 import { RaftGroup, type Member } from '../../main/broker/raft/raft-group.test-kit.ts';
@@ -12,7 +13,7 @@ const root = '/data';
 const nodeId = 1;
 const waitMs = 20_000;
 
-/** By offset: what was committed. */
+/** The committed records by offset. */
 type Committed = ReadonlyMap<number, string>;
 type Made = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
 
@@ -20,7 +21,10 @@ function snapshot({ node, witness }: Member): void {
   node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
 }
 
-/** A node that leads itself writes records, makes snapshots and restarts; its files in the end. */
+/**
+ * Runs a single-voter quorum through appends, snapshots and restarts, and returns its final files and committed
+ * records.
+ */
 async function make(random: Random, config: Readonly<Record<string, number>>): Promise<Made> {
   const group = new RaftGroup({ seed: random.below(1e9), voterCount: 1, config });
   group.startAll();
@@ -104,7 +108,7 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
     if (committed.get(offset) === record) continue;
     throw new Finding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
-  // The last offset is the leader-change record of this start.
+  // Exclude the last offset, which holds the leader-change record written by this start.
   for (const [offset, record] of committed) {
     if (offset < end - 1 && !witness.records.has(offset)) {
       throw new Finding(`${record} at offset ${offset} is missing below ${end}`);

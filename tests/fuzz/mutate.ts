@@ -1,4 +1,4 @@
-// Spoils bytes: flips, lengths at their extremes, cuts, repeats, splices and zeroed pages.
+// Corrupts bytes with bit flips, extreme lengths, truncation, repetition, splicing and zeroed pages.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 import { oneOf } from './fuzz-target.ts';
@@ -55,7 +55,7 @@ const mutations: Readonly<Record<string, Mutation>> = {
 
 const names = Object.keys(mutations);
 
-/** One to three changes; `donor` lends bytes for splices. */
+/** Applies one to three mutations. Splices take their bytes from `donor`. */
 export function mutate(bytes: Buffer, random: Random, donor: Buffer = bytes): Buffer {
   let result = bytes;
   for (let count = 1 + random.below(3); count > 0; count--) {
@@ -64,7 +64,7 @@ export function mutate(bytes: Buffer, random: Random, donor: Buffer = bytes): Bu
   return result;
 }
 
-/** One change, with its name for the report. */
+/** Applies one mutation and returns its name for the report. */
 export function mutateOnce(bytes: Buffer, random: Random): { readonly how: string; readonly bytes: Buffer } {
   const how = oneOf(random, names);
   return { how, bytes: mutations[how]?.(bytes, random, bytes) ?? bytes };

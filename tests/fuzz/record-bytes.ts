@@ -1,5 +1,5 @@
-// Record batches in all formats and codecs, and what stands in them: spoilt bytes are a RecordsError or records that
-// hold together, never another exception, and what decompresses without end stops at its bound.
+// Fuzzes record batches in all formats and codecs. Corrupted bytes must yield consistent records or a RecordsError,
+// never another exception. Decompression must stop at its output limit.
 
 import { prepareCompression, compress, decompress } from '../../main/wire/records/compression/compression.ts';
 import { buildBatch, type NewRecord } from '../../main/wire/records/batch-builder.ts';
@@ -51,7 +51,7 @@ function someRecords(random: Random): NewRecord[] {
   }));
 }
 
-/** Message formats 0 and 1, compressed or not. */
+/** Builds messages in format 0 or 1, optionally compressed. */
 function legacyMessages(random: Random, magic: number): Buffer {
   const one = (value: Buffer, attributes: number, offset: number): Buffer => {
     const header = magic === 0 ? 18 : 26;
@@ -90,7 +90,9 @@ function someBytes(random: Random): Buffer {
   return Buffer.from(buildBatch({ compression: oneOf(random, codecs) }, someRecords(random)));
 }
 
-/** Only a RecordsError (or ProtocolError in a control record's body) may come out, and soon. */
+/**
+ * Checks that `action` finishes in time and throws only RecordsError (or ProtocolError, from a control record's body).
+ */
 function holds(what: string, bytes: Buffer, action: () => void): void {
   const startMs = cpuMs();
   try {
@@ -104,7 +106,7 @@ function holds(what: string, bytes: Buffer, action: () => void): void {
   if (tookMs > takesMsMax) throw new Finding(`${what}: ${bytes.length} bytes took ${Math.round(tookMs)} ms`);
 }
 
-/** Gives changed bytes their checksum, so that what is behind it is reached. */
+/** Repairs the length, magic and checksum of a mutated batch, so that the code after those checks is exercised. */
 function withChecksum(bytes: Buffer): Buffer {
   if (bytes.length < 61) return bytes;
   const copy = Buffer.from(bytes);
@@ -131,7 +133,7 @@ function readEverything(bytes: Buffer): void {
   });
 }
 
-/** What a leader takes in, everybody can read back, at the offsets that it answered. */
+/** Checks that any batch a leader accepts can be read back with the offsets and record count that it reported. */
 function appendAsLeader(bytes: Buffer, random: Random): void {
   holds('leader', bytes, () => {
     const result = validateForLeader(Buffer.from(bytes), {
@@ -145,7 +147,7 @@ function appendAsLeader(bytes: Buffer, random: Random): void {
     let count = 0;
     for (const batch of batchesIn(result.records)) {
       batch.ensureValid();
-      // A client's odd offset deltas stay as they are, as in Kafka: the batch's own offsets count.
+      // Check only the base offset, because a client's irregular offset deltas are preserved, as in Kafka.
       if (batch.baseOffset !== settings.nextOffset) throw new Finding(`base offset ${batch.baseOffset}`);
       count += [...recordsOf(batch)].length;
     }
@@ -169,7 +171,7 @@ const batches: FuzzTarget = {
   },
 };
 
-/** Streams of every codec: whole ones come back, spoilt ones are refused or give something within the bound. */
+/** Checks that every codec round-trips, and that corrupted streams are rejected or stay within the output limit. */
 const compression: FuzzTarget = {
   name: 'records:compression',
   run: async (random) => {
@@ -198,7 +200,7 @@ const compression: FuzzTarget = {
   },
 };
 
-/** A megabyte that becomes a gigabyte, were it not stopped. */
+/** Checks that highly compressible input is rejected at the output limit, without allocating its full size. */
 const bombs: FuzzTarget = {
   name: 'records:bombs',
   run: async (random) => {

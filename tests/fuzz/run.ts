@@ -1,5 +1,5 @@
-// `npm run fuzz -- [--seeds A..B] [--target NAME] [--minutes N]`: every seed on every target (or those whose name
-// begins with NAME). A finding prints its target and seed, which repeat it; the exit code is 1 when there was one.
+// `npm run fuzz -- [--seeds A..B] [--target NAME] [--minutes N]` runs every seed on every target, or on those whose
+// name starts with NAME. Each finding is printed with the target and seed that reproduce it, and makes the exit code 1.
 
 import { parseArgs } from 'node:util';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
@@ -21,7 +21,7 @@ if (range === null || chosen.length === 0) {
 
 const first = Number(range[1]);
 const minutes = Number(values.minutes ?? 'Infinity');
-// Minutes without an end of the seeds: goes on until the time is over.
+// With --minutes but no --seeds, keep going until the time is up.
 const last = values.seeds === undefined && Number.isFinite(minutes) ? Infinity : Number(range[2] ?? range[1]);
 const startedMs = performance.now();
 const endsMs = startedMs + minutes * 60_000;
@@ -53,5 +53,5 @@ for (let seed = first; seed <= last && performance.now() < endsMs; seed++) {
 
 for (const [name, count] of counts) console.log(`${name}: ${count} cases`);
 console.log(`${total()} cases, ${findings.length} findings${findings.length > 0 ? `: ${findings.join(', ')}` : ''}`);
-// A kafkajs client that was left behind goes on asking a broker that is gone, and would keep the process alive.
+// Exit explicitly: a leftover kafkajs client would keep retrying and keep the process alive.
 process.exit(findings.length === 0 ? 0 : 1);

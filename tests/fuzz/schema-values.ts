@@ -1,4 +1,4 @@
-// Values of a message made from its schema: every field that a version has, each at its edges now and then.
+// Generates random values from a message's schema. It fills every field of the version, often with boundary values.
 
 import { defaultOf } from '../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../main/wire/protocol/fields.ts';
@@ -35,11 +35,11 @@ const primitives: Readonly<Record<string, (random: Random) => unknown>> = {
   records: (random) => Buffer.from(random.bytes(random.below(90))),
 };
 
-/** Words that lead a request past the first check: names that exist. */
+/** Names and ids that exist on the broker, so that a request gets past the first validation. */
 export type Vocabulary = {
   readonly texts: readonly string[];
   readonly uuids: readonly string[];
-  /** For fields of bytes and of records. */
+  /** Values for `bytes` and `records` fields. */
   readonly blobs: readonly Buffer[];
 };
 

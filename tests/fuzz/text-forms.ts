@@ -1,5 +1,5 @@
-// What people and programs write as text: drill files, config values, filters of messages, topics' regular
-// expressions, links, and the small text files of a directory. Each reader refuses in its own words, in bounded time.
+// Fuzzes the text parsers: drill files, config values, message filters, topic regular expressions, deep links and the
+// small files of a data directory. Each must reject bad input with its own error type, within a time limit.
 
 import { parseDeepLink } from '../../app/electron/deep-links.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
@@ -31,7 +31,7 @@ import { mutate } from './mutate.ts';
 const takesMsMax = 1000;
 const spoiltPerSeed = 40;
 
-/** Runs a reader: only errors that `isRefusal` knows may come out, and soon. */
+/** Checks that `read` finishes in time and throws only errors that `isRefusal` accepts. */
 function refuses(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
   const startMs = cpuMs();
   try {
@@ -46,7 +46,7 @@ function refuses(what: string, text: string, isRefusal: (error: unknown) => bool
     throw new Finding(`${what}: ${Math.round(tookMs)} ms for ${JSON.stringify(text.slice(0, 300))}`);
 }
 
-/** Words put together at random, some of them many times over, then spoilt now and then. */
+/** Joins random words, repeating some of them many times, and sometimes corrupts the result. */
 function sentence(random: Random, words: readonly string[], separator: string): string {
   const chosen = Array.from({ length: 1 + random.below(12) }, () => {
     const word = oneOf(random, words);
@@ -160,7 +160,7 @@ const filters: FuzzTarget = {
       const isRefusal = (error: unknown): boolean => error instanceof FilterError;
       refuses('filter', text, isRefusal, () => {
         const filter = compileFilter(text);
-        // A record that it can't be asked of may throw what it likes: it is counted as such.
+        // Evaluation may throw anything, because callers count such a record as one that could not be evaluated.
         try {
           filter(filterScope);
         } catch {
@@ -300,7 +300,7 @@ type SmallFile = {
   readonly isRefusal: (error: unknown) => boolean;
 };
 
-/** Says which file it is: what it takes to repair or remove it. */
+/** Accepts an error only if it names the file, which a user needs to know in order to repair or remove it. */
 const namesFile = (name: string) => (error: unknown) =>
   !isBug(error) && error instanceof Error && error.message.includes(name);
 
@@ -341,7 +341,7 @@ const smallFiles: readonly SmallFile[] = [
     }),
     read: (disk) => {
       const topology = new ClusterDirectory('/d', disk).readTopology();
-      // As `up` does with it.
+      // Use the result as `highwater up` does.
       return topology?.brokers.map(({ id, port }) => ({ id, port: port + 1 })).length;
     },
     isRefusal: (error) => error instanceof ClusterError && namesFile('cluster.json')(error),
@@ -377,7 +377,7 @@ const jsonWords = ['null', '{}', '[]', '"x"', '-1', '1e999', '{"__proto__":{"a":
 function spoiltText(text: string | Buffer, random: Random): Buffer {
   const isJson = typeof text === 'string' && text.startsWith('{');
   if (!isJson || random.below(2) === 0) return mutate(Buffer.from(text), random);
-  // A whole value exchanged for another kind: what bytes alone hardly make.
+  // Replace a whole JSON value with one of another type, which byte mutations rarely produce.
   const fields = [...text.matchAll(/:("[^"]*"|-?\d+|null|\[[^\]]*\]|\{\})/g)];
   const field = oneOf(random, fields);
   return Buffer.from(

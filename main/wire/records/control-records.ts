@@ -1,5 +1,5 @@
-// Control records: what stands in control batches (transaction markers, and what raft notes about itself). Bodies
-// are the protocol's messages; here is the key in front of them and the batch around them.
+// Reads and builds control batches, which hold transaction markers and raft's own records. The record values are
+// protocol messages. This module adds the key and the enclosing batch.
 
 import { present } from '../../core/assert.ts';
 import {
@@ -31,7 +31,7 @@ export type ControlRecord =
   | { readonly type: 'SNAPSHOT_FOOTER'; readonly body: SnapshotFooterRecord }
   | { readonly type: 'KRAFT_VERSION'; readonly body: KraftVersionRecord }
   | { readonly type: 'KRAFT_VOTERS'; readonly body: VotersRecord }
-  /** A type of a later Kafka: to be passed over. */
+  /** A type from a newer Kafka version, which readers should skip. */
   | { readonly type: 'UNKNOWN'; readonly id: number };
 
 export type WritableControlRecord = Exclude<ControlRecord, { type: 'UNKNOWN' }>;
@@ -54,7 +54,7 @@ const keyVersion = 0;
 const endMarkerVersion = 0;
 const bodyVersion = 0;
 
-/** Number in the key. Throws RecordsError INVALID_RECORD when the key cannot be one. */
+/** Returns the type number from a control record's key. Throws RecordsError INVALID_RECORD if the key is malformed. */
 export function controlRecordTypeOf(key: Buffer | null): number {
   const bytes = key?.length ?? 0;
   if (key === null || bytes < 4) {
@@ -68,7 +68,7 @@ export function controlRecordTypeOf(key: Buffer | null): number {
   return key.readInt16BE(2);
 }
 
-/** Throws RecordsError INVALID_RECORD when key or value don't hold together. */
+/** Throws RecordsError INVALID_RECORD if the key or the value is malformed. */
 export function readControlRecord(record: Pick<StoredRecord, 'key' | 'value'>): ControlRecord {
   const id = controlRecordTypeOf(record.key);
   const { value } = record;
@@ -92,8 +92,8 @@ export function readControlRecord(record: Pick<StoredRecord, 'key' | 'value'>): 
 }
 
 /**
- * The marker in a transactional control batch, which holds exactly one; null for any other batch, and for an empty one.
- * Throws RecordsError: nothing else may stand there, not even what a later Kafka may know.
+ * Returns the marker in a transactional control batch, or null for an empty batch or any other kind of batch. Throws
+ * RecordsError if the record is not COMMIT or ABORT, even if it is a type from a newer Kafka version.
  */
 export function readEndTransactionMarker(
   batch: RecordBatch,
@@ -104,13 +104,13 @@ export function readEndTransactionMarker(
     const type = markerTypes.find((each) => ControlRecordType[each] === id);
     if (type !== undefined) return { type, coordinatorEpoch: readEndMarker(record.value) };
     const [name = 'UNKNOWN'] = Object.entries(ControlRecordType).find(([, each]) => each === id) ?? [];
-    // Kafka's words, without a space.
+    // The missing space matches Kafka's message.
     throw invalidRecord(`Invalid control record type for end transaction marker${name}`);
   }
   return null;
 }
 
-/** The batch that ends a producer's transaction in one partition. */
+/** Builds the marker batch that ends a producer's transaction in one partition. */
 export function buildEndTransactionMarker(options: EndTransactionOptions): Buffer {
   const builder = new BatchBuilder({
     baseOffset: options.baseOffset,
@@ -125,7 +125,7 @@ export function buildEndTransactionMarker(options: EndTransactionOptions): Buffe
   return builder.build();
 }
 
-/** A control batch of the metadata log or of a snapshot. */
+/** Builds a control batch for the metadata log or a snapshot. */
 export function buildControlBatch(options: ControlBatchOptions, records: readonly WritableControlRecord[]): Buffer {
   const builder = new BatchBuilder({
     baseOffset: options.baseOffset,
@@ -174,7 +174,7 @@ function readEndMarker(value: Buffer | null): number {
   const version = value.readInt16BE(0);
   if (version < 0)
     throw invalidRecord(`Invalid version found for end transaction marker: ${version}. May indicate data corruption`);
-  // A later version may only add to the end.
+  // Newer versions can only append fields, so the coordinator epoch is always at this position.
   return value.readInt32BE(2);
 }
 

@@ -1,11 +1,13 @@
-// CRC-32C (Castagnoli), the checksum of record batches. The native call costs about 0.45 µs before its first
-// byte, so short ranges are done here, eight bytes at a step; from `nativeFromBytes` on the native code wins, once there
-// was enough to make it worth loading.
+// CRC-32C (Castagnoli), the checksum of record batches. A native call has about 0.45 µs of overhead, so short ranges
+// are computed in JavaScript, eight bytes at a time. Ranges of at least `nativeFromBytes` use native code, once enough
+// data has been processed to justify loading it.
 
 import { nativeLibrary } from './native-library.ts';
 
 const nativeFromBytes = 320;
-/** Less than this in all is done here: a millisecond or two, where loading takes ten. */
+/**
+ * Load the native library only after this many bytes. They take 1 to 2 ms in JavaScript, whereas loading takes 10 ms.
+ */
 const loadAfterBytes = 512 * 1024;
 
 const native = nativeLibrary<{ crc32c(bytes: Uint8Array, previous: number): number }>('@node-rs/crc32', () => ({
@@ -29,9 +31,7 @@ function createTables(): Int32Array {
   return table;
 }
 
-/**
- * The checksum of `bytes[start, end)`, unsigned. To go on over several ranges pass what the range before gave.
- */
+/** The unsigned checksum of `bytes[start, end)`. To continue across ranges, pass the previous result as `previous`. */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0): number {
   const length = end - start;
   if (length < nativeFromBytes) return crc32cPortable(bytes, start, end, previous);
@@ -42,12 +42,12 @@ export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previou
   return native().crc32c(bytes.subarray(start, end), previous);
 }
 
-/** The same in JavaScript alone. */
+/** The pure JavaScript implementation of `crc32c`. */
 export function crc32cPortable(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0): number {
   const table = tables;
   let crc = ~previous;
   let at = start;
-  // The `| 0` and `& 255` keep every index provably inside the table, which has all 8 × 256 entries.
+  // Each index is a byte plus a multiple of 256, so it always lies within the table's 8 × 256 entries.
   for (const last = end - 8; at <= last; at += 8) {
     crc ^=
       byteAt(bytes, at) | (byteAt(bytes, at + 1) << 8) | (byteAt(bytes, at + 2) << 16) | (byteAt(bytes, at + 3) << 24);

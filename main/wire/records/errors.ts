@@ -1,9 +1,9 @@
-// The one error type of this module: bytes that are not what they claim to be. It carries Kafka's error code,
-// so that a handler can answer with it as it is.
+// The error type for malformed or rejected records. It carries Kafka's error code, which a handler can return
+// unchanged.
 
 import { ErrorCode } from '../protocol/errors.ts';
 
-/** What is wrong with one record of a batch; the produce response carries these (KIP-467). */
+/** The error for one record of a batch, as returned in the Produce response (KIP-467). */
 export type RecordError = { readonly batchIndex: number; readonly message: string };
 
 export class RecordsError extends Error {

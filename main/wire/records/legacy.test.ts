@@ -3,7 +3,7 @@ import { RecordsError } from './errors.ts';
 import { RecordBatch } from './record-batch.ts';
 import { recordsOf } from './record.ts';
 
-/** Offset 7, size, checksum, format, attributes, and what stands behind them. */
+/** Builds a legacy message at offset 7 with a zero checksum. `rest` is the hex of everything after the attributes. */
 function message(magic: number, attributes: number, rest: string): RecordBatch {
   const body = Buffer.concat([Buffer.from([0, 0, 0, 0, magic, attributes]), Buffer.from(rest, 'hex')]);
   const head = Buffer.alloc(12);
@@ -16,7 +16,7 @@ test.each([
   ['0', '7fffffff', '00000000'],
   ['1', '00000000000000097fffffff', '00000000'],
 ])(
-  'a message of format %s with a broken key is passed over as in Kafka; only its reader fails',
+  'iterates over a format %s message with a corrupt key and throws only on access, as Kafka does',
   (magic, rest, more) => {
     const found = [...recordsOf(message(Number(magic), 0, rest + more))];
     expect(found).toHaveLength(1);
@@ -26,7 +26,7 @@ test.each([
   },
 );
 
-test('a whole message of format 0 tells its key and its value', () => {
+test('reads the key and value of a format 0 message', () => {
   const [record] = recordsOf(message(0, 0, '000000026162' + 'ffffffff'));
   expect([record?.key?.toString(), record?.value]).toEqual(['ab', null]);
 });

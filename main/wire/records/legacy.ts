@@ -1,5 +1,6 @@
-// Message formats 0 and 1, read-only: Kafka writes them no longer, old directories still hold them. A batch is
-// one message there; a compressed batch is a message whose value holds the compressed messages.
+// Read-only support for message formats 0 and 1. Kafka no longer writes them, but old log directories may contain them.
+// In these formats a batch is a single message, and a compressed batch is a wrapper message whose value holds the
+// compressed inner messages.
 
 import { int64At } from '../../core/big-endian.ts';
 import { crc32 } from 'node:zlib';
@@ -16,8 +17,8 @@ const timestampAt = 18;
 const leastMessageBytes = 14;
 
 /**
- * Where key and value lie is looked at when they are asked for, as in Kafka: a message that does not hold together can be
- * passed over, and only its reader fails. The getters throw RecordsError.
+ * The key and value are located lazily, as in Kafka, so iteration can skip a malformed message. Only the getters fail,
+ * with RecordsError.
  */
 export class LegacyMessage {
   readonly offset: number;
@@ -34,7 +35,7 @@ export class LegacyMessage {
     this.sizeInBytes = logOverheadBytes + buffer.readInt32BE(position + 8);
   }
 
-  /** `timestamp` with all its digits. */
+  /** The timestamp without rounding. */
   get exactTimestamp(): Timestamp {
     if (Number.isSafeInteger(this.timestamp)) return this.timestamp;
     return timestampOf(String(this.#buffer.readBigInt64BE(this.#position + timestampAt))) ?? this.timestamp;
@@ -49,7 +50,7 @@ export class LegacyMessage {
     return fieldAt(this.#buffer, valueAt, endOfField(this.#buffer, valueAt, this.#end));
   }
 
-  /** The same message under another offset, or with the time at which the log took it. */
+  /** Returns the same message with a different offset and timestamp, such as the log append time. */
   as(offset: number, timestamp: number): LegacyMessage {
     return new LegacyMessage(this.#buffer, this.#position, offset, timestamp);
   }
@@ -68,24 +69,24 @@ export class LegacyMessage {
   }
 }
 
-/** What a message of that format takes without key and value, after offset and size. */
+/** The size of a message in this format, excluding the offset, the size field and the key and value contents. */
 export function legacyOverhead(magic: number): number {
   return magic === 0 ? 14 : 22;
 }
 
-/** CRC-32 (not CRC-32C) over everything behind the checksum. */
+/** CRC-32 (not CRC-32C) of everything after the checksum field. */
 export function legacyChecksum(buffer: Buffer, position: number): number {
   const end = position + logOverheadBytes + buffer.readInt32BE(position + 8);
   return crc32(buffer.subarray(position + magicAt, end));
 }
 
-/** Offset of the first message: known without reading the value only when nothing is compressed. */
+/** Returns the offset of the first message. For a compressed batch this requires decompressing it. */
 export function legacyBaseOffset(buffer: Buffer, position: number): number {
   const first = readLegacyMessages(buffer, position)[0];
   return first === undefined ? int64At(buffer, position) : first.offset;
 }
 
-/** All messages of the batch at `position`. Throws RecordsError where the bytes do not hold together. */
+/** Returns all messages of the batch at `position`. Throws RecordsError if it is malformed. */
 export function readLegacyMessages(buffer: Buffer, position: number): LegacyMessage[] {
   const wrapper = readMessage(buffer, position);
   const attributes = buffer.readUInt8(position + attributesAt);
@@ -107,7 +108,7 @@ export function readLegacyMessages(buffer: Buffer, position: number): LegacyMess
 function readInnerMessages(inner: Buffer, wrapperMagic: number, logAppendTime: number | null): LegacyMessage[] {
   const messages: LegacyMessage[] = [];
   let position = 0;
-  // A cut message at the end is left out, as in Kafka.
+  // A truncated last message is ignored, as in Kafka.
   while (inner.length - position >= logOverheadBytes) {
     const size = inner.readInt32BE(position + 8);
     if (size < leastMessageBytes) {

@@ -1,6 +1,6 @@
-// Libraries with native code, loaded when they are first needed and not with the program: finding the binary for this
-// machine takes 20 ms of a start, and a cluster at rest needs none of them. Where there is none (another processor, an
-// antivirus program, an installation without optional packages) the same work is done without native code.
+// Loads native libraries on first use. Locating the platform's binary adds 20 ms to startup, and an idle cluster needs
+// none of them. If a binary cannot be loaded (an unsupported processor, antivirus software, or an installation without
+// optional packages), a portable implementation is used instead.
 
 import { createRequire } from 'node:module';
 
@@ -8,19 +8,19 @@ const load = createRequire(import.meta.url);
 
 export type MissingLibrary = { readonly library: string; readonly problem: string };
 
-/** Of this process: what could not be loaded, and who wants to know. */
+/** The libraries that this process failed to load, and the listener to notify. */
 const missing: { readonly known: MissingLibrary[]; tell: ((library: MissingLibrary) => void) | null } = {
   known: [],
   tell: null,
 };
 
-/** Told once of each library that could not be loaded, also of those before. */
+/** Sets a listener that is called once for each library that fails to load, including earlier failures. */
 export function onLibraryMissing(tell: (library: MissingLibrary) => void): void {
   missing.tell = tell;
   for (const each of missing.known) tell(each);
 }
 
-/** A function that gives the library, or what does the same more slowly. */
+/** Returns a lazy getter for the native library, which falls back to the slower `portable` implementation. */
 export function nativeLibrary<Library>(name: string, portable: () => Library): () => Library {
   let library: Library | null = null;
   return () => (library ??= loadOr(name, portable));

@@ -1,5 +1,5 @@
-// The leader's half of validation: checks each record and gives the batch its offsets, leader epoch and timestamps,
-// in place where the bytes allow it, else by building the batch anew (other compression, old format).
+// The leader's part of validation. It checks each record and sets the batch's offsets, leader epoch and timestamps. The
+// batch is patched in place if possible, and is rebuilt to change its compression or convert a legacy format.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import type { LeaderAppendSettings } from './append-settings.ts';
@@ -18,11 +18,11 @@ export type Assigned = {
   readonly isRebuilt: boolean;
 };
 
-/** Java's Long.MAX_VALUE as a number: how "no limit" arrives in message.timestamp.before.max.ms. */
+/** Java's Long.MAX_VALUE as a number, which means "no limit" in `message.timestamp.before.max.ms`. */
 const longMax = 2 ** 63;
 const recordErrorsShown = 3;
 
-/** `records` are whole batches with a right checksum. Throws RecordsError. */
+/** `records` must contain only complete batches with valid checksums. Throws RecordsError. */
 export function assignOffsets(records: Buffer, source: CompressionType, settings: LeaderAppendSettings): Assigned {
   const target = settings.compressionType === 'producer' ? source : settings.compressionType;
   const first = new RecordBatch(records);
@@ -32,8 +32,8 @@ export function assignOffsets(records: Buffer, source: CompressionType, settings
   checkClientBatch(first, settings);
   const cursor = new RecordCursor(first, limitsOf(settings));
   const walk = checkRecords(cursor, first, settings);
-  // Kafka writes control records uncompressed unless they came compressed. It also tolerates odd offset deltas
-  // in place when nothing is compressed, and rebuilds when something is.
+  // As in Kafka, control records are not compressed unless they arrived compressed. Irregular offset deltas are
+  // tolerated in an uncompressed batch, but cause a compressed batch to be rebuilt.
   const isInPlace =
     (source === 'none' && (target === 'none' || first.isControl)) || (source === target && walk.hasExactOffsetDeltas);
   return isInPlace ? patch(records, first, walk, settings) : rebuild(first, cursor.rewind(), target, walk, settings);
@@ -65,7 +65,7 @@ function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): v
       `Invalid sequence number ${batch.baseSequence} in record batch with producerId ${batch.producerId} ${where}`,
     );
   }
-  // No broker hands out such ids, and rounding would take two producers for one.
+  // No broker assigns such ids, and rounding them could merge two producers.
   if (!Number.isSafeInteger(batch.producerId)) {
     throw invalidRecord(`Producer id ${batch.producerId} in record batch is beyond 2^53 ${where}`);
   }

@@ -10,7 +10,7 @@ function threeBatches(): Buffer {
   return Buffer.concat([0, 1, 2].map((baseOffset) => buildBatch({ baseOffset }, [record])));
 }
 
-test('a cut last batch is left out and its start is where the walk ends', () => {
+test('forEachBatch skips a truncated last batch and returns its start position', () => {
   const buffer = threeBatches();
   const size = buffer.length / 3;
   for (let end = 2 * size; end < 3 * size; end++) {
@@ -21,12 +21,12 @@ test('a cut last batch is left out and its start is where the walk ends', () => 
   expect([...batchesIn(buffer)].map((batch) => batch.position)).toEqual([0, size, 2 * size]);
 });
 
-test('a visitor that returns false stops the walk behind its batch', () => {
+test('forEachBatch stops after the batch for which the visitor returns false', () => {
   const buffer = threeBatches();
   expect(forEachBatch(buffer, (batch) => batch.baseOffset < 1)).toBe((buffer.length / 3) * 2);
 });
 
-test('bytes that cannot be a batch are corrupt, not a cut tail', () => {
+test('wholeBatchSize reports an invalid magic or length as corruption, not truncation', () => {
   const buffer = threeBatches();
   buffer.writeInt8(3, 16);
   expect(() => wholeBatchSize(buffer, 0)).toThrow(RecordsError);
@@ -35,7 +35,7 @@ test('bytes that cannot be a batch are corrupt, not a cut tail', () => {
   expect(() => wholeBatchSize(buffer, 0)).toThrow('Record size -7 is less than the minimum record overhead (14)');
 });
 
-test('base offset and leader epoch are patched outside the checksum', () => {
+test('setting the offsets and the leader epoch keeps the checksum valid', () => {
   const batch = new RecordBatch(buildBatch({}, [record, record]));
   batch.setLastOffset(2 ** 40 + 1);
   batch.setPartitionLeaderEpoch(7);
@@ -43,14 +43,14 @@ test('base offset and leader epoch are patched outside the checksum', () => {
   batch.ensureValid();
 });
 
-test('log append time is patched in with a new checksum and shows on every record', () => {
+test('setting the log append time updates the checksum and applies to every record', () => {
   const batch = new RecordBatch(buildBatch({}, [record, { ...record, timestamp: 2000 }]));
   batch.setMaxTimestamp('LogAppendTime', 5000);
   batch.ensureValid();
   expect([...recordsOf(batch)].map((each) => each.timestamp)).toEqual([5000, 5000]);
 });
 
-test('setting the timestamp that already stands touches nothing', () => {
+test('setMaxTimestamp leaves the batch unchanged if the type and value already match', () => {
   const bytes = buildBatch({}, [record]);
   bytes.writeInt16BE(0x4000, 21);
   const batch = new RecordBatch(bytes);
@@ -60,7 +60,7 @@ test('setting the timestamp that already stands touches nothing', () => {
   expect(bytes.equals(before)).toBe(true);
 });
 
-test('sequences wrap to 0 behind 2^31 − 1', () => {
+test('sequences wrap to 0 after 2^31 − 1', () => {
   expect(incrementSequence(0x7fff_ffff, 1)).toBe(0);
   expect(incrementSequence(0x7fff_fffe, 1)).toBe(0x7fff_ffff);
   const batch = new RecordBatch(

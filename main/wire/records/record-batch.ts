@@ -1,5 +1,5 @@
-// A view of one record batch inside a buffer: reads header fields and patches them in place, without copies.
-// Format 2 throughout; of the old formats 0 and 1 the fields they have (what they lack reads as Kafka's "none").
+// A zero-copy view of one record batch in a buffer, for reading header fields and patching them in place. It fully
+// supports format 2. For formats 0 and 1, missing fields read as Kafka's "none" values, such as −1.
 
 import { int16At, int32At, int64At, int8At, putInt16, putInt32, putInt64, uint32At } from '../../core/big-endian.ts';
 import { compressionTypeOf, type CompressionType } from './compression-type.ts';
@@ -7,11 +7,11 @@ import { crc32c } from './crc32c.ts';
 import { corruptRecord } from './errors.ts';
 import { legacyBaseOffset, legacyChecksum, legacyOverhead } from './legacy.ts';
 
-/** Base offset and batch length: what stands before the bytes that batchLength counts. */
+/** The size of the base offset and length fields, which the batch length does not include. */
 export const logOverheadBytes = 12;
-/** Header of a format 2 batch: an empty batch is this long. */
+/** The header size of a format 2 batch, and therefore the size of an empty batch. */
 export const recordBatchOverheadBytes = 61;
-/** From here on a batch tells its size and its format. */
+/** The number of bytes needed to determine a batch's size and format. */
 export const headerUpToMagicBytes = 17;
 const leastRecordBytes = 14;
 
@@ -42,7 +42,7 @@ export const attributeBits = {
 
 export type TimestampType = 'CreateTime' | 'LogAppendTime' | 'NoTimestampType';
 
-/** The sequence `by` records after `sequence`; wraps from 2^31 − 1 to 0. */
+/** Advances a sequence number by `by` records, wrapping from 2^31 − 1 to 0. */
 export function incrementSequence(sequence: number, by: number): number {
   const sum = sequence + by;
   return sum > 0x7fff_ffff ? sum - 0x8000_0000 : sum;
@@ -57,7 +57,7 @@ export class RecordBatch {
     this.position = position;
   }
 
-  /** Points this same view elsewhere: for loops that must not allocate. */
+  /** Repositions this view, so that loops can reuse it without allocating. */
   moveTo(buffer: Buffer, position: number): this {
     this.buffer = buffer;
     this.position = position;
@@ -81,7 +81,7 @@ export class RecordBatch {
     return this.magic < 2;
   }
 
-  /** Offset of the first record. Of a compressed batch in an old format it takes decompressing to know. */
+  /** The offset of the first record. For a compressed legacy batch, this decompresses the batch. */
   get baseOffset(): number {
     if (this.isLegacy && this.compressionId !== 0) return legacyBaseOffset(this.buffer, this.position);
     return int64At(this.buffer, this.position);
@@ -92,7 +92,7 @@ export class RecordBatch {
   }
 
   get lastOffset(): number {
-    // Old formats store the last offset in the place of the first.
+    // Legacy formats store the last offset in the base offset field, and their delta is 0.
     return int64At(this.buffer, this.position) + this.lastOffsetDelta;
   }
 
@@ -100,7 +100,7 @@ export class RecordBatch {
     return this.lastOffset + 1;
   }
 
-  /** −1 when not set yet, and in old formats. */
+  /** −1 if not set yet, and in legacy formats. */
   get partitionLeaderEpoch(): number {
     return this.isLegacy ? -1 : int32At(this.buffer, this.position + leaderEpochAt);
   }
@@ -120,7 +120,7 @@ export class RecordBatch {
     return this.attributes & attributeBits.compression;
   }
 
-  /** Throws on the ids that mean nothing. */
+  /** Throws RecordsError for an undefined compression id. */
   get compression(): CompressionType {
     return compressionTypeOf(this.compressionId);
   }
@@ -155,12 +155,12 @@ export class RecordBatch {
     return this.hasDeleteHorizon ? this.baseTimestamp : null;
   }
 
-  /** What the records' timestamp deltas count from. */
+  /** The timestamp that the records' timestamp deltas are relative to. */
   get baseTimestamp(): number {
     return this.isLegacy ? this.maxTimestamp : int64At(this.buffer, this.position + baseTimestampAt);
   }
 
-  /** The same with all its digits, of format 2. */
+  /** The base timestamp without rounding. Format 2 only. */
   get exactBaseTimestamp(): bigint {
     return this.buffer.readBigInt64BE(this.position + baseTimestampAt);
   }
@@ -192,7 +192,7 @@ export class RecordBatch {
     return baseSequence === -1 ? -1 : incrementSequence(baseSequence, this.lastOffsetDelta);
   }
 
-  /** How many records the header declares; null in old formats, which don't say. */
+  /** The record count declared in the header, or null in legacy formats, which have none. */
   get recordCount(): number | null {
     return this.isLegacy ? null : int32At(this.buffer, this.position + recordCountAt);
   }
@@ -216,7 +216,7 @@ export class RecordBatch {
     return this.sizeInBytes >= least && this.computeChecksum() === this.crc;
   }
 
-  /** Throws RecordsError CORRUPT_MESSAGE unless the checksum holds. */
+  /** Throws RecordsError CORRUPT_MESSAGE if the batch is too small or its checksum does not match. */
   ensureValid(): void {
     const size = this.sizeInBytes;
     const least = this.isLegacy ? logOverheadBytes + legacyOverhead(this.magic) : recordBatchOverheadBytes;
@@ -233,28 +233,29 @@ export class RecordBatch {
     }
   }
 
-  /** In place; outside the checksum of format 2. */
+  /** Patches the base offset in place. The checksum does not cover it. */
   setBaseOffset(offset: number): void {
     putInt64(this.buffer, this.position, offset);
   }
 
-  /** In place: moves the whole batch so that its last record stands at `offset`. */
+  /** Patches the base offset in place so that the last record has `offset`. */
   setLastOffset(offset: number): void {
     putInt64(this.buffer, this.position, offset - this.lastOffsetDelta);
   }
 
-  /** In place; outside the checksum. */
+  /** Patches the leader epoch in place. The checksum does not cover it. */
   setPartitionLeaderEpoch(leaderEpoch: number): void {
     putInt32(this.buffer, this.position + leaderEpochAt, leaderEpoch);
   }
 
   /**
-   * In place, with a new checksum; nothing is touched when both already stand, nor a time that numbers round. Format 2 only.
+   * Patches the timestamp type and the max timestamp in place and updates the checksum. Format 2 only. If the type
+   * already matches, does nothing when the value is unchanged or is not a safe integer (and so may have been rounded).
    */
   setMaxTimestamp(type: 'CreateTime' | 'LogAppendTime', maxTimestamp: number): void {
     const isSame = this.maxTimestamp === maxTimestamp || !Number.isSafeInteger(maxTimestamp);
     if (this.timestampType === type && isSame) return;
-    // Kafka builds the attributes anew here: bits that no reader knows are dropped.
+    // Kafka rebuilds the attributes here, which drops any unknown bits.
     const kept = this.attributes & (attributeBits.compression | 0x70);
     putInt16(
       this.buffer,
@@ -265,7 +266,7 @@ export class RecordBatch {
     this.updateChecksum();
   }
 
-  /** In place, with a new checksum. */
+  /** Patches the producer fields in place and updates the checksum. */
   setProducerState(producerId: number, producerEpoch: number, baseSequence: number): void {
     putInt64(this.buffer, this.position + producerIdAt, producerId);
     putInt16(this.buffer, this.position + producerEpochAt, producerEpoch);
@@ -279,8 +280,8 @@ export class RecordBatch {
 }
 
 /**
- * Size of the batch at `position`, or 0 when `end` comes before the batch's own end: a cut tail, which is no
- * error. Throws RecordsError CORRUPT_MESSAGE when the bytes cannot be a batch at all.
+ * Returns the size of the batch at `position`, or 0 if it is truncated at `end`, which is not an error. Throws
+ * RecordsError CORRUPT_MESSAGE if its length or magic is invalid.
  */
 export function wholeBatchSize(buffer: Buffer, position: number, end = buffer.length): number {
   const remaining = end - position;
@@ -296,9 +297,9 @@ export function wholeBatchSize(buffer: Buffer, position: number, end = buffer.le
 }
 
 /**
- * Visits the whole batches of `buffer[start, end)` in order and returns where they end (a cut tail is left out).
- * The view is one and the same each time. `visit` may return false to stop after the batch it was shown.
- * Throws RecordsError where the bytes are no batch.
+ * Visits the complete batches of `buffer[start, end)` in order, ignoring a truncated tail, and returns the position
+ * after the last one visited. The same view object is reused for every call. `visit` can return false to stop. Throws
+ * RecordsError on an invalid batch length or magic.
  */
 export function forEachBatch(
   buffer: Buffer,
@@ -317,7 +318,7 @@ export function forEachBatch(
   }
 }
 
-/** The whole batches of `buffer[start, end)`, a view each. */
+/** Yields a separate view for each complete batch of `buffer[start, end)`. */
 export function* batchesIn(buffer: Buffer, start = 0, end = buffer.length): Generator<RecordBatch, void, undefined> {
   for (let position = start; ;) {
     const size = wholeBatchSize(buffer, position, end);

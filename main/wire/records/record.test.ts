@@ -20,7 +20,7 @@ function sample(compression: CompressionType): Buffer {
   return buildBatch({ compression }, records);
 }
 
-/** Reads all there is; anything but a RecordsError escapes. */
+/** Reads every record, ignoring RecordsError and rethrowing any other error. */
 function readAll(buffer: Buffer): void {
   try {
     forEachBatch(buffer, (batch) => {
@@ -31,7 +31,7 @@ function readAll(buffer: Buffer): void {
   }
 }
 
-/** Numbers from a seed: the same bytes in every run. */
+/** A seeded pseudo-random generator, so that every run uses the same bytes. */
 function* numbers(seed: number): Generator<number, never, undefined> {
   for (let state = seed; ;) {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -39,7 +39,7 @@ function* numbers(seed: number): Generator<number, never, undefined> {
   }
 }
 
-test.each(types)('changed bytes in a %s batch give records or a RecordsError, nothing else', (compression) => {
+test.each(types)('reading a corrupted %s batch throws nothing but RecordsError', (compression) => {
   const good = sample(compression);
   const random = numbers(7);
   for (let round = 0; round < 3000; round++) {
@@ -52,7 +52,7 @@ test.each(types)('changed bytes in a %s batch give records or a RecordsError, no
   }
 });
 
-test.each(types)('a %s batch whose length was cut gives a RecordsError', (compression) => {
+test.each(types)('reading a truncated %s batch throws RecordsError', (compression) => {
   const good = sample(compression);
   for (let size = 61; size < good.length; size++) {
     const bytes = Buffer.from(good.subarray(0, size));
@@ -61,7 +61,7 @@ test.each(types)('a %s batch whose length was cut gives a RecordsError', (compre
   }
 });
 
-test.each([0, 1])('changed bytes in message format %d give messages or a RecordsError', (magic) => {
+test.each([0, 1])('reading a corrupted format %d message throws nothing but RecordsError', (magic) => {
   const random = numbers(11);
   const message = Buffer.alloc(60);
   message.writeInt32BE(message.length - 12, 8);
@@ -74,7 +74,7 @@ test.each([0, 1])('changed bytes in message format %d give messages or a Records
   }
 });
 
-test('one cursor walks many batches', () => {
+test('a cursor can be reused for several batches', () => {
   const first = new RecordBatch(sample('none'));
   const second = new RecordBatch(sample('lz4'));
   const cursor = new RecordCursor(first);
@@ -96,7 +96,7 @@ test('reading the headers does not move the cursor', () => {
   expect(count).toBe(5);
 });
 
-test.each(types)('the end of a %s batch is read without what stands before it', (compression) => {
+test.each(types)('recordsOf skips the records before fromOffset in a %s batch', (compression) => {
   const records = [...recordsOf(new RecordBatch(sample(compression)), { fromOffset: 3 })];
   expect(records.map(({ offset, key }) => [offset, String(key)])).toEqual([
     [3, 'key-3'],

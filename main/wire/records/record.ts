@@ -1,4 +1,4 @@
-// The records inside a batch. RecordCursor walks without allocating anything per record; recordsOf gives objects.
+// Reads the records of a batch. RecordCursor iterates without per-record allocation, and recordsOf yields objects.
 
 import { nameOfBytes } from '../../core/header-name.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
@@ -8,17 +8,17 @@ import { bigVarlongAt } from './varints.ts';
 import { readLegacyMessages, type LegacyMessage } from './legacy.ts';
 import { incrementSequence, type RecordBatch, recordBatchOverheadBytes } from './record-batch.ts';
 
-/** `key` as main/core/header-name.ts has it: nearly always plain text. */
+/** `key` is encoded as described in main/core/header-name.ts. It is almost always plain text. */
 export type RecordHeader = { readonly key: string; readonly value: Buffer | null };
 
 export type StoredRecord = {
   readonly offset: number;
-  /** Rounded beyond 2^53: for comparing. */
+  /** Rounded beyond 2^53. Use it for comparisons, and `exactTimestamp` where every digit matters. */
   readonly timestamp: number;
   readonly exactTimestamp: Timestamp;
-  /** −1 without an idempotent producer. */
+  /** −1 if the producer is not idempotent. */
   readonly sequence: number;
-  /** Slices of the batch (or of its decompressed form). */
+  /** The key and value are views of the batch, or of its decompressed contents. */
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly RecordHeader[];
@@ -28,9 +28,9 @@ export type StoredRecord = {
 const noHeaders: readonly RecordHeader[] = [];
 
 /**
- * Walks the records of a format 2 batch. After `next()` returned true the fields describe that record and
- * `key()`, `value()`, `headers()` cut it out on demand. Throws RecordsError as soon as a record doesn't hold
- * together; every record is checked in full whether or not it is asked for.
+ * Iterates over the records of a format 2 batch. After `next()` returns true, the fields describe the current record,
+ * and `key()`, `value()` and `headers()` extract its contents on demand. `next()` validates each record in full and
+ * throws RecordsError at the first malformed one.
  */
 export class RecordCursor {
   private bytes: Buffer;
@@ -41,7 +41,7 @@ export class RecordCursor {
   private remaining = 0;
   private baseOffset = 0;
   private baseTimestamp = 0;
-  /** Null: `baseTimestamp` is exact. */
+  /** Null if `baseTimestamp` is already exact. */
   private exactBaseTimestamp: bigint | null = null;
   private baseSequence = -1;
   private logAppendTime: number | null = null;
@@ -51,9 +51,9 @@ export class RecordCursor {
   timestamp = 0;
   timestampDelta = 0;
   attributes = 0;
-  /** With its length prefix. */
+  /** The size of the record, including its length prefix. */
   sizeInBytes = 0;
-  /** −1 for null. */
+  /** A length of −1 means null. */
   keyLength = -1;
   valueLength = -1;
   headerCount = 0;
@@ -62,7 +62,9 @@ export class RecordCursor {
   private headersAt = 0;
   /** Position of the record's first byte (its length prefix) in `recordBytes`. */
   position = 0;
-  /** Where key, value and headers begin in `recordBytes`, length prefixes included; they run to `endPosition`. */
+  /**
+   * Start of the key, value and headers in `recordBytes`, including their length prefixes. They end at `endPosition`.
+   */
   payloadPosition = 0;
 
   constructor(batch: RecordBatch, options: DecompressOptions = {}) {
@@ -70,7 +72,7 @@ export class RecordCursor {
     this.open(batch, options);
   }
 
-  /** Starts over on another batch. */
+  /** Resets the cursor to the start of another batch. */
   open(batch: RecordBatch, options: DecompressOptions = {}): this {
     const size = batch.sizeInBytes;
     if (size < recordBatchOverheadBytes) {
@@ -82,7 +84,7 @@ export class RecordCursor {
     if (count < 0) throw invalidRecord(`Found invalid record count ${count} in magic v${batch.magic} batch`);
     if (batch.isCompressed) {
       const packed = batch.buffer.subarray(batch.recordsPosition, batch.endPosition);
-      // Nobody looks into an empty batch.
+      // A batch without records is never read, so skip decompressing it.
       this.bytes = count === 0 ? packed : decompress(batch.compression, packed, options);
       this.startAt = 0;
       this.end = this.bytes.length;
@@ -100,14 +102,14 @@ export class RecordCursor {
     return this.rewind();
   }
 
-  /** Back before the first record, without decompressing again. */
+  /** Moves back to before the first record, without decompressing again. */
   rewind(): this {
     this.at = this.startAt;
     this.remaining = this.count;
     return this;
   }
 
-  /** What the records were read from: the batch's own buffer, or what came out of decompressing it. */
+  /** The buffer that holds the records: the batch's own buffer, or its decompressed contents. */
   get recordBytes(): Buffer {
     return this.bytes;
   }
@@ -116,14 +118,14 @@ export class RecordCursor {
     return this.at;
   }
 
-  /** `timestamp` with all its digits. */
+  /** The timestamp without rounding. */
   get exactTimestamp(): Timestamp {
-    // A sum of rounded numbers may look exact.
+    // Check the operands too, because the sum of two rounded numbers can be a safe integer.
     const isRounded = this.exactBaseTimestamp !== null || !Number.isSafeInteger(this.timestampDelta);
     if (this.logAppendTime !== null || (!isRounded && Number.isSafeInteger(this.timestamp))) return this.timestamp;
     let at = this.position;
     while ((this.bytes[at] ?? 0) >= 0x80) at++;
-    // Behind the length and the attributes.
+    // The timestamp delta follows the length varint and the attributes byte.
     const delta = bigVarlongAt(this.bytes, at + 2);
     const sum = BigInt.asIntN(64, (this.exactBaseTimestamp ?? BigInt(this.baseTimestamp)) + delta);
     return timestampOf(String(sum)) ?? this.timestamp;
@@ -174,7 +176,7 @@ export class RecordCursor {
     for (let index = 0; index < this.headerCount; index++) {
       const keyLength = this.readVarint();
       const text = this.bytes.toString('utf8', this.at, this.at + keyLength);
-      // The sign for what is not UTF-8.
+      // The replacement character indicates that the key may not be valid UTF-8.
       const key = text.includes('\ufffd') ? nameOfBytes(this.bytes.subarray(this.at, this.at + keyLength)) : text;
       this.at += keyLength;
       const valueLength = this.readVarint();
@@ -186,7 +188,7 @@ export class RecordCursor {
     return headers;
   }
 
-  /** The record as an object of its own. */
+  /** Returns the current record as an object that stays valid after the cursor moves. */
   toRecord(): StoredRecord {
     return {
       offset: this.offset,
@@ -237,7 +239,7 @@ export class RecordCursor {
     }
   }
 
-  /** A length prefix that is followed by that many bytes; any negative one means null, as in Kafka. */
+  /** Reads a length prefix and checks that the bytes are available. Any negative length means null, as in Kafka. */
   private readLength(): number {
     const length = this.readVarint();
     if (length > this.end - this.at) throw brokenStructure();
@@ -265,7 +267,7 @@ export class RecordCursor {
     throw brokenStructure();
   }
 
-  /** The record's own length: here running out means that the batch promised more records than it holds. */
+  /** Reads the record's length. Running out of bytes here means that the batch declares more records than it holds. */
   private readSize(): number {
     let raw = 0;
     for (let shift = 0; shift < 35; shift += 7) {
@@ -286,7 +288,7 @@ export class RecordCursor {
       low |= (byte & 0x7f) << shift;
       if (byte < 0x80) return (low >>> 1) ^ -(low & 1);
     }
-    // Beyond 28 bits: keep the 64 bits as 28 low and 36 high ones.
+    // For values over 28 bits, split the 64 bits into 28 low and 36 high bits.
     let high = 0;
     let scale = 1;
     for (let index = 4; index < 10; index++) {
@@ -308,8 +310,8 @@ function brokenStructure(): RecordsError {
 }
 
 /**
- * The records of a batch of any format, one object each. Decompresses when needed; throws RecordsError. What stands before
- * `fromOffset` is walked over without an object.
+ * Yields the records of a batch of any format as objects, decompressing if necessary. Records before `fromOffset` are
+ * skipped without creating objects. Throws RecordsError.
  */
 export function* recordsOf(
   batch: RecordBatch,
@@ -326,7 +328,7 @@ export function* recordsOf(
   while (cursor.next()) if (cursor.offset >= fromOffset) yield cursor.toRecord();
 }
 
-/** Key and value stay unread until somebody asks: they may be broken. */
+/** The key and value are read lazily, because they may be malformed. */
 function legacyRecord(message: LegacyMessage): StoredRecord {
   return {
     offset: message.offset,

@@ -46,7 +46,7 @@ function refusal(result: AppendValidation): { errorCode: number; message: string
   return result.ok ? null : { errorCode: result.errorCode, message: result.message };
 }
 
-test('a good batch is patched in place: same buffer, offsets and epoch set', () => {
+test('patches the offsets and epoch of a valid batch in place', () => {
   const bytes = batchOf(3);
   const result = validateForLeader(bytes, settings);
   expect(result).toMatchObject({ ok: true, firstOffset: 100, lastOffset: 102, maxTimestamp: 999_002, recordCount: 3 });
@@ -58,7 +58,7 @@ test('a good batch is patched in place: same buffer, offsets and epoch set', () 
 });
 
 test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
-  'a %s batch stays as it is, only its header is patched',
+  'patches only the header of a %s batch and leaves its payload unchanged',
   (compression) => {
     const bytes = batchOf(3, { compression });
     const payload = Buffer.from(bytes.subarray(61));
@@ -68,7 +68,7 @@ test.each(['gzip', 'snappy', 'lz4', 'zstd'] as const)(
   },
 );
 
-test('compression.type rebuilds the batch, keeping records, producer and sequence', () => {
+test('recompresses for compression.type, keeping the records, producer and sequence', () => {
   const bytes = batchOf(5, {
     compression: 'gzip',
     producerId: 9,
@@ -91,13 +91,13 @@ test('compression.type rebuilds the batch, keeping records, producer and sequenc
   expect([...recordsOf(stored)].map((record) => record.key?.toString())).toEqual(['k0', 'k1', 'k2', 'k3', 'k4']);
 });
 
-test('a rebuilt batch that grew beyond max.message.bytes is refused', () => {
+test('rejects a batch that exceeds max.message.bytes after being rebuilt', () => {
   const bytes = batchOf(400, { compression: 'gzip' });
   const result = validateForLeader(bytes, { ...settings, compressionType: 'none', messageBytesMax: 5000 });
   expect(refusal(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
 });
 
-test('log append time stands in the header, in place', () => {
+test('reports the log append time as the max timestamp for a LogAppendTime topic', () => {
   const result = validateForLeader(batchOf(2), { ...settings, timestampType: 'LogAppendTime' });
   expect(result).toMatchObject({
     ok: true,
@@ -107,7 +107,7 @@ test('log append time stands in the header, in place', () => {
   });
 });
 
-test('every record without a key is reported for a compacted topic', () => {
+test('reports every record without a key for a compacted topic', () => {
   const result = validateForLeader(batchOf(5, {}, { key: null }), { ...settings, isCompacted: true });
   expect(result.ok ? [] : result.recordErrors.map((error) => error.batchIndex)).toEqual([0, 1, 2, 3, 4]);
 });
@@ -119,37 +119,37 @@ test('coordinators and the raft leader may write control records, clients may no
   expect(validateForLeader(batchOf(1, options), { ...settings, origin: 'raft' }).ok).toBe(true);
 });
 
-test('a raft leader must have stamped its own epoch', () => {
+test("rejects a raft batch that does not carry the leader's epoch", () => {
   const result = validateForLeader(batchOf(1, { partitionLeaderEpoch: 3 }), { ...settings, origin: 'raft' });
   expect(refusal(result)?.message).toBe('Append from Raft leader did not set the batch epoch correctly');
 });
 
-test('a raft leader’s batches are not held to max.message.bytes', () => {
+test('exempts raft batches from max.message.bytes', () => {
   const bytes = batchOf(100, { partitionLeaderEpoch: 4 });
   expect(validateForLeader(bytes, { ...settings, origin: 'raft', messageBytesMax: 100 }).ok).toBe(true);
 });
 
-test('a producer id that a number cannot hold is refused, not rounded', () => {
+test('rejects a producer id beyond 2^53 instead of rounding it', () => {
   const bytes = batchOf(1, { producerId: 5, producerEpoch: 0, baseSequence: 0 });
   bytes.writeBigInt64BE(2n ** 60n, 43);
   new RecordBatch(bytes).updateChecksum();
   expect(refusal(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.INVALID_RECORD);
 });
 
-test('a bomb is refused within the bound', () => {
+test('rejects a batch that decompresses to more than the limit', () => {
   const bytes = batchOf(1, { compression: 'gzip' }, { value: Buffer.alloc(1 << 20) });
   const result = validateForLeader(bytes, { ...settings, decompressedBytesMax: 100_000 });
   expect(refusal(result)?.errorCode).toBe(ErrorCode.MESSAGE_TOO_LARGE);
 });
 
-test('a compression id that means nothing is UNSUPPORTED_COMPRESSION_TYPE', () => {
+test('rejects an undefined compression id with UNSUPPORTED_COMPRESSION_TYPE', () => {
   const bytes = batchOf(1);
   bytes.writeInt16BE(6, 21);
   new RecordBatch(bytes).updateChecksum();
   expect(refusal(validateForLeader(bytes, settings))?.errorCode).toBe(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
 });
 
-test('a follower takes several batches as they are and leaves out the cut one', () => {
+test('validateForFollower accepts several batches unchanged and drops a truncated one', () => {
   const batches = [0, 2, 4].map((baseOffset) => batchOf(2, { baseOffset, partitionLeaderEpoch: 1 + baseOffset }));
   const bytes = Buffer.concat(batches).subarray(0, -1);
   const before = Buffer.from(bytes);
@@ -165,12 +165,12 @@ test('a follower takes several batches as they are and leaves out the cut one', 
   expect(bytes.equals(before)).toBe(true);
 });
 
-test('a follower refuses offsets that fall', () => {
+test('validateForFollower rejects decreasing offsets', () => {
   const bytes = Buffer.concat([batchOf(2, { baseOffset: 5 }), batchOf(2, { baseOffset: 4 })]);
   expect(refusal(validateForFollower(bytes, settings))?.message).toContain('Out of order offsets');
 });
 
-test('a produce request without records is refused with Kafka’s words', () => {
+test('rejects a Produce request without a complete batch with Kafka’s error message', () => {
   for (const records of [null, Buffer.alloc(0), batchOf(1).subarray(0, 40)]) {
     expect(checkProduceRecords(records, 9)).toMatchObject({
       errorCode: ErrorCode.INVALID_RECORD,
@@ -179,13 +179,13 @@ test('a produce request without records is refused with Kafka’s words', () => 
   }
 });
 
-test('zstd needs Produce 7', () => {
+test('rejects zstd before Produce version 7', () => {
   const bytes = batchOf(1, { compression: 'zstd' });
   expect(checkProduceRecords(bytes, 6)?.errorCode).toBe(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
   expect(checkProduceRecords(bytes, 7)).toBeNull();
 });
 
-test('only zstd has to be prepared, for what comes in and for what is stored', () => {
+test('compressionNeededBy returns zstd only if the batch or the topic uses it', () => {
   expect(compressionNeededBy(batchOf(1))).toBeNull();
   expect(compressionNeededBy(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
   expect(compressionNeededBy(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');

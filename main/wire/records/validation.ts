@@ -1,5 +1,5 @@
-// What a leader and a follower check before bytes enter a log, and what a leader stamps in: Kafka's produce-request
-// checks, its log analysis and its LogValidator. Pure: bytes and settings in, bytes and facts out.
+// Validates batches before a leader or follower appends them, and assigns offsets on the leader. It combines Kafka's
+// Produce request checks, log analysis and LogValidator. It performs no I/O.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import { unreachable } from '../../core/assert.ts';
@@ -26,20 +26,20 @@ export type AppendFailure = {
 
 export type ValidatedAppend = {
   readonly ok: true;
-  /** What to write: the input patched in place where possible, else rebuilt. Empty when nothing was whole. */
+  /** The bytes to append: the input patched in place, or a rebuilt batch. Empty if the input had no complete batch. */
   readonly records: Buffer;
-  /** −1 when a follower gets an old format, which does not tell without decompressing. */
+  /** −1 when a follower receives a legacy format, whose first offset may only be known after decompression. */
   readonly firstOffset: number;
   /** −1 when there is nothing to append. */
   readonly lastOffset: number;
-  /** Last offset of the first batch: orders old formats too. */
+  /** The last offset of the first batch. Unlike `firstOffset`, it is also known for legacy formats. */
   readonly lastOffsetOfFirstBatch: number;
   readonly maxTimestamp: number;
-  /** Last offset of the batch with the greatest timestamp: what the time index stores. */
+  /** The last offset of the batch with the greatest timestamp, as stored in the time index. */
   readonly offsetOfMaxTimestamp: number;
   /** −1 unless the topic uses LogAppendTime. */
   readonly logAppendTimeMs: number;
-  /** Epoch in the last batch; −1 when unknown. */
+  /** The leader epoch of the last batch, or −1 if unknown. */
   readonly lastLeaderEpoch: number;
   readonly batchCount: number;
   readonly recordCount: number;
@@ -62,8 +62,8 @@ const nothingToAppend: ValidatedAppend = {
 };
 
 /**
- * The checks that come with the Produce request itself, before any log is asked: exactly one batch, format 2.
- * Null when they pass. Throws nothing.
+ * The request-level checks of Produce, made before any log is accessed: exactly one batch, in format 2. Returns the
+ * failure instead of throwing, or null if the checks pass.
  */
 export function checkProduceRecords(records: Buffer | null, apiVersion: number): AppendFailure | null {
   return asFailure(() => {
@@ -88,7 +88,9 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
   });
 }
 
-/** The codec that `validateForLeader` will need, so that its user can prepare it first; null when none. */
+/**
+ * Returns the codec that the caller must load with `prepareCompression` before `validateForLeader`, or null if none.
+ */
 export function compressionNeededBy(
   records: Buffer,
   compressionType: CompressionType | 'producer' = 'producer',
@@ -100,8 +102,9 @@ export function compressionNeededBy(
 }
 
 /**
- * Checks a client's (or coordinator's, or raft leader's) batches, gives them offsets, leader epoch and timestamps.
- * Patches `records` in place when it can: the caller must own them. zstd must have been prepared.
+ * Validates batches from a client, coordinator or raft leader, and assigns their offsets, leader epoch and timestamps.
+ * It modifies `records` in place when possible, so the caller must own the buffer. zstd must already be loaded if
+ * needed.
  */
 export function validateForLeader(records: Buffer, settings: LeaderAppendSettings): AppendValidation {
   return catching(() => {
@@ -126,7 +129,10 @@ export function validateForLeader(records: Buffer, settings: LeaderAppendSetting
   });
 }
 
-/** Checks batches that a leader has already given offsets to. Nothing is changed; a cut tail is left out. */
+/**
+ * Validates batches whose offsets the leader has already assigned. They are not modified, and a truncated tail is
+ * dropped.
+ */
 export function validateForFollower(records: Buffer, settings: FollowerAppendSettings): AppendValidation {
   return catching(() => {
     const { topicPartition, segmentBytesMax } = settings;
@@ -223,7 +229,7 @@ function checkBatch(batch: RecordBatch, settings: AnalysisSettings, isFollower: 
         unreachable(settings.origin);
     }
   }
-  // A raft leader made its batches itself and bounds them itself.
+  // The raft leader builds its own batches and enforces its own size limit.
   if (settings.messageBytesMax !== undefined && settings.origin !== 'raft' && size > settings.messageBytesMax) {
     throw new RecordsError(
       ErrorCode.MESSAGE_TOO_LARGE,

@@ -1,8 +1,7 @@
-// Signed varints and varlongs, as records have them: their sizes, and how they are written.
+// Sizes and encodes the signed (zigzag) varints and varlongs used in records.
 
 import { base128, readBase128 } from '../../core/base-128.ts';
 
-/** How many bytes a signed varint takes. */
 export function sizeOfVarint(value: number): number {
   return sizeOfUnsignedVarint(((value << 1) ^ (value >> 31)) >>> 0);
 }
@@ -14,17 +13,16 @@ function sizeOfUnsignedVarint(value: number): number {
   return value < 0x1000_0000 ? 4 : 5;
 }
 
-/** How many bytes a signed varlong takes. */
 export function sizeOfVarlong(value: number | bigint): number {
   if (typeof value === 'bigint') return varlongOf(value).length;
-  // Zigzag doubles the magnitude; the halves are kept apart because 64 bits do not fit.
+  // Work with half of the zigzag value, because the full value may exceed the safe integer range.
   const half = value < 0 ? -value - 1 : value;
   let size = 1;
   for (let limit = 64; half >= limit && size < 10; limit *= 128) size++;
   return size;
 }
 
-/** A signed varlong that was read before, with all its 64 bits. */
+/** Reads a signed varlong with all 64 bits. The bytes must already have been validated. */
 export function bigVarlongAt(bytes: Uint8Array, position: number): bigint {
   let at = position;
   const zigzag = readBase128(() => bytes[at++] ?? 0) ?? 0n;
@@ -65,7 +63,7 @@ export function writeVarlong(buffer: Uint8Array, position: number, value: number
   return at;
 }
 
-/** Of what is beyond numbers, which is rare. */
+/** Encodes a bigint. This slow path is only needed for values beyond the safe integers. */
 function varlongOf(value: bigint): readonly number[] {
   return base128((value << 1n) ^ (value >> 63n));
 }

@@ -1,6 +1,6 @@
-// A cluster that answers wrongly, and the client side of everything that Highwater shows of clusters elsewhere: right
-// answers to begin with, then ones that fit the schema and say nonsense, spoilt ones and rubbish. A question may fail; no
-// node ends, nothing holds the loop, and no error says that we have a bug.
+// Fuzzes the app's client for external clusters. A fake cluster first responds correctly, and then with schema-valid
+// nonsense, corrupted responses and random bytes. Calls may fail, but no node may crash, the event loop may not stall,
+// and no error may indicate a bug.
 
 import type { ClusterEndpoint, InputOf } from '../../../main/contract/contract.ts';
 import { base64Of } from '../../../main/core/bytes.ts';
@@ -26,7 +26,7 @@ const clientNode = 1;
 const serverNode = 2;
 const port = 9092;
 const questions = 60;
-/** Nothing may hold the app for longer. */
+/** The longest CPU time that a single event may take. */
 const standstillMsMax = 1000;
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 
@@ -57,7 +57,7 @@ const read = {
 
 type Question = { readonly [Name in ClusterEndpoint]: readonly [Name, InputOf<Name>] }[ClusterEndpoint];
 
-/** What a person asks for by looking around, and by changing something. */
+/** The engine calls that a user triggers by browsing a cluster and making changes. */
 const asked: readonly Question[] = [
   ['cluster.snapshot', {}],
   ['topic.configs', { topic: 'orders' }],
@@ -82,7 +82,7 @@ const asked: readonly Question[] = [
   ],
   ['messages.read', read as never],
   ['messages.one', { topic: 'orders', partition: 0, offset: 0 }],
-  // Changes, whose answers are read, too.
+  // Changes are included because their responses are parsed too.
   ['topic.create', { topic: 'new', partitions: 2, replicationFactor: 1, configs: {} }],
   ['topic.alterConfigs', { topic: 'orders', set: { 'retention.ms': '1' }, unset: [], validateOnly: false }],
   ['topic.addPartitions', { topic: 'orders', count: 3, validateOnly: false }],
@@ -133,7 +133,7 @@ const words: Vocabulary = {
 
 class SpoiltCluster {
   readonly #random: Random;
-  /** One in so many answers is as it should be; all of them at first, so that a client gets anywhere. */
+  /** While true, no response is corrupted, so that the client can connect. */
   isKind = true;
   answers = 0;
   lastAnswers: string[] = [];
@@ -151,7 +151,10 @@ class SpoiltCluster {
     });
   }
 
-  /** Fits the schema. Most of it says that all went well, so that the rest is read. */
+  /**
+   * Builds a random schema-valid response. Most error codes are zero, so that the client goes on to read the other
+   * fields.
+   */
   #nonsense(api: Api, version: number): object {
     const calm = (value: unknown): unknown => {
       if (Array.isArray(value)) return value.map(calm);
@@ -170,7 +173,7 @@ class SpoiltCluster {
     const reader = new WireReader(frame);
     const header = readRequestHeader(reader);
     const { api } = header;
-    // Without versions, brokers and coordinators no client asks any further.
+    // Discovery responses are usually left intact, because the client sends nothing else without them.
     const isWay = ways.has(api.key) && random.below(40) > 0;
     const isRight = this.isKind || isWay || random.below(4) === 0;
     const version = header.apiVersion;
@@ -179,7 +182,7 @@ class SpoiltCluster {
     begin.writeInt32BE(header.correlationId);
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
     const kind = isRight ? 9 : random.below(10);
-    // The id mostly stays: without it nothing of the answer is read.
+    // Usually keep the correlation id, because the client rejects a mismatched response without decoding it.
     const answer =
       kind > 5
         ? right
@@ -197,7 +200,7 @@ class SpoiltCluster {
   }
 }
 
-/** From then on FindCoordinator answers for several at once. */
+/** The first version of FindCoordinator that returns several coordinators at once. */
 const batchedFrom = 4;
 const ways: ReadonlySet<number> = new Set([apiVersionsApi.key, metadataApi.key, findCoordinatorApi.key]);
 
@@ -236,7 +239,7 @@ function rightAnswer(api: Api, version: number): object | null {
 }
 
 async function run(random: Random): Promise<number> {
-  // Loading it takes real time, and virtual time does not wait.
+  // Load zstd first: loading takes real time, which the virtual clock would not wait for.
   await prepareCompression();
   const cluster = new SpoiltCluster(random);
   const troubles: string[] = [];
@@ -280,7 +283,7 @@ async function run(random: Random): Promise<number> {
     readOnly: false,
   } as const;
   const secrets = { password: null, privateKey: null };
-  // The first look needs a cluster; what it is told beyond that may be wrong from the start.
+  // Opening needs correct discovery responses. All other responses are random from the start.
   const made = await ask('the first look', () => ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }));
   if (!(made instanceof ExternalCluster)) return cluster.answers;
   cluster.isKind = false;
@@ -290,7 +293,7 @@ async function run(random: Random): Promise<number> {
     const [endpoint, input] = oneOf(random, asked);
     const handler = handlers[endpoint] as (given: unknown) => unknown;
     await ask(endpoint, async () => handler(input));
-    // Longer than the client waits after a connection that broke.
+    // Wait longer than the client's reconnect backoff.
     await world.runFor(1500);
   }
   await made.stop();

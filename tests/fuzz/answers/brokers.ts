@@ -1,6 +1,5 @@
-// Three brokers whose answers to each other arrive damaged: to followers, to those who ask the controller, among the
-// quorum and between coordinators and leaders. No broker ends or is held up, and once answers are right again the cluster
-// serves.
+// Runs three brokers and corrupts the responses between them: replica fetches, controller requests, quorum traffic and
+// transaction markers. No broker may crash or stall, and the cluster must work again once the corruption stops.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
@@ -19,8 +18,9 @@ const quietMs = 8000;
 const topicCount = 3;
 
 /**
- * A high watermark of the metadata log that is too high and within the log looks right, and Kafka's protocol has no
- * checksum there: who believes it would end itself rather than give back what it takes for committed.
+ * Excludes corruptions that raise the high watermark in a Fetch response. In the metadata log such a value can look
+ * valid, and Kafka's protocol has no checksum for it. A node that believed it would later exit rather than truncate
+ * records that it considers committed.
  */
 function isFair({ api, version }: Asked, right: Buffer, spoilt: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;
@@ -55,7 +55,7 @@ async function run(random: Random): Promise<number> {
       await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
       const writer = cluster.writer('topic-0', 3);
       writer.start();
-      // Until the end: transactions are between coordinators and leaders.
+      // Run a transactional copier throughout, to generate traffic between coordinators and leaders.
       const copies = { input: 'topic-0', inputCount: Infinity, output: 'topic-1', outputPartitions: 3 };
       void cluster.copier({ transactionalId: 'ledger', version: 2, ...copies }).run();
       for (let round = 0; round < rounds; round++) {

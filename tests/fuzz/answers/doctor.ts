@@ -1,5 +1,6 @@
-// `highwater doctor` and the app's test of a connection, beside a broker that wants a login and whose answers arrive
-// damaged. Every test ends with a report. Names and connections lead nowhere but into the simulated world.
+// Fuzzes the connection test used by `highwater doctor` and the app against a broker whose responses are corrupted,
+// with and without SASL. Every test must produce a report. All name lookups and connections stay inside the simulated
+// world.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { testConnection } from '../../../main/cluster/external/connection-test.ts';

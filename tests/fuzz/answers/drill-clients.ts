@@ -1,5 +1,5 @@
-// The clients of drills beside a broker whose answers arrive damaged: producers, groups of both protocols, transactional
-// copiers, and the reading at the end. Whatever they make of it, their process lives and is never held up.
+// Fuzzes the drill clients against a broker whose responses are corrupted: producers, groups of both protocols,
+// transactional copiers and the final read-back. Their process must never crash or stall.
 
 import { SimulatedCluster } from '../../../main/broker/simulated/simulated-cluster.test-kit.ts';
 import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
@@ -26,7 +26,7 @@ const readMs = 10_000;
 const presets: readonly PresetName[] = ['durable', 'kafka-defaults', 'fire-and-forget', 'no-retries'];
 
 async function run(random: Random): Promise<number> {
-  // Loading it takes real time, and virtual time does not wait.
+  // Load zstd first: loading takes real time, which the virtual clock would not wait for.
   await prepareCompression();
   const watch = new Watch();
   const spoiler = new Spoiler(random);
@@ -77,7 +77,10 @@ async function run(random: Random): Promise<number> {
     mode: 'exactly-once',
   };
 
-  /** In an event of the clients' node, so that what is thrown there ends it. A refusal in a client's own words is fine. */
+  /**
+   * Runs `work` in an event of the client node, so that an uncaught error crashes that node. Ordinary client errors are
+   * accepted.
+   */
   const ask = async (what: string, work: () => Promise<unknown>, timeoutMs = 60_000): Promise<void> => {
     let isOver = false;
     own.clock.soon(() => {
@@ -112,7 +115,7 @@ async function run(random: Random): Promise<number> {
       const deadlineMs = own.clock.monotonicMs() + readMs;
       await ask('reading back', () => readBack(client, own.clock, ['orders'], deadlineMs));
       await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
-      // A member that was told nonsense may have given up; its place is taken.
+      // A member may have stopped after a corrupted response, so add another.
       own.clock.soon(() => void oneOf(random, groups).addMember());
       spoiler.oneIn = Infinity;
       await world.runFor(500);

@@ -1,5 +1,5 @@
-// kafkajs as the demo workload uses it, in real time and over a socket of our own, beside a simulated broker whose answers
-// arrive damaged. Wherever its metadata sends it, it gets that socket.
+// Fuzzes kafkajs, as the demo workload uses it, against a simulated broker whose responses are corrupted. It runs in
+// real time over a private socket. Every connection goes to that socket, whatever address the metadata contains.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -22,10 +22,10 @@ const runMs = 3000;
 const turnMs = 5;
 const restartMs = 20;
 
-/** kafkajs writes the time of this machine, and the simulated broker has its own. */
+/** kafkajs uses real timestamps, which the simulated broker's clock would reject as too far in the future. */
 const anyTime = { 'log.message.timestamp.after.max.ms': String(2 ** 50) };
 
-/** Carries bytes between a real socket and the simulated broker. */
+/** Relays bytes between a real socket and the simulated broker. */
 async function relay(socket: Socket, cluster: SimulatedCluster, spoiler: Spoiler): Promise<void> {
   const way = new AnswersOnTheirWay(spoiler);
   const { clock, network } = cluster.world.runtimeFor(relayNode);
@@ -58,7 +58,7 @@ async function run(random: Random): Promise<number> {
   const watch = new Watch();
   const spoiler = new Spoiler(random);
   const cluster = new SimulatedCluster(random.below(1e9), 1, { ...loneBroker, ...anyTime });
-  // A client that once got wrong versions asks for nothing more.
+  // Rarely corrupt ApiVersions, because a client with wrong versions sends no further requests.
   spoiler.isFair = ({ api }) => api.key !== ApiKey.ApiVersions || random.below(20) === 0;
   await cluster.startAll();
   const directory = mkdtempSync(join(tmpdir(), 'highwater-fuzz-'));
@@ -84,7 +84,7 @@ async function run(random: Random): Promise<number> {
   );
   const escaped = (error: unknown): void => watch.trouble('an error that nobody caught', error);
   process.on('uncaughtException', escaped);
-  /** The simulated broker lives in the time of the real client. */
+  /** Advances the simulated broker in step with real time. */
   const live = async (forMs: number): Promise<void> => {
     const untilMs = clock.monotonicMs() + forMs;
     for (let lastMs = clock.monotonicMs(); lastMs < untilMs;) {
@@ -99,7 +99,7 @@ async function run(random: Random): Promise<number> {
   try {
     await watch.over(async () => {
       let isOver = false;
-      /** A start that fails says so, and is tried again. */
+      /** Retries the workload's start whenever it fails. */
       const keepStarted = async (program: DemoWorkload): Promise<void> => {
         while (!isOver) {
           await program.start(1000).catch(() => undefined);

@@ -1,4 +1,4 @@
-// Settings of a broker that is alone: every copy is the only one.
+// Settings for a single-broker cluster, in which every replication factor is 1.
 
 export const loneBroker = {
   'default.replication.factor': '1',

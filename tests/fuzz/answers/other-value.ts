@@ -1,4 +1,4 @@
-// One value of a decoded message exchanged for another of its kind: what a checksum would not show.
+// Replaces one value in a decoded message with another of the same type, so that the message is still well-formed.
 
 import type { Random } from '../../../main/runtime/runtime.ts';
 import { oneOf } from '../fuzz-target.ts';
@@ -9,7 +9,7 @@ type Place = { readonly holder: Record<string, unknown>; readonly name: string }
 const telling = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.MAX_SAFE_INTEGER];
 const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', '../..'];
 
-/** Changes `message` in place; what can't be written afterwards throws there. */
+/** Modifies `message` in place. The new value may be out of range, in which case encoding it throws. */
 export function otherValue(message: unknown, random: Random): unknown {
   const places: Place[] = [];
   collect(message, places);

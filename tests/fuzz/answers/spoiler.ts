@@ -1,5 +1,5 @@
-// Damages answers on their way to a client: other bytes, other lengths, or one value exchanged for another one that the
-// schema allows. Requests go out as they are.
+// Corrupts responses in transit by changing bytes, changing the frame length, or replacing one value with another that
+// the schema allows. Requests are not modified.
 
 import type { Connection, Network, Random } from '../../../main/runtime/runtime.ts';
 import { FrameSplitter } from '../../../main/wire/protocol/framing.ts';
@@ -17,12 +17,12 @@ const correlationIdBytes = 4;
 const lastCount = 6;
 
 export class Spoiler {
-  /** One in so many answers is damaged; Infinity: none. */
+  /** Corrupts one in this many responses. Infinity disables corruption. */
   oneIn = Infinity;
   count = 0;
-  /** False: nobody could tell this damaged answer from a right one, and it would do lasting harm. */
+  /** Returns false to skip a corruption, for example one that is undetectable and would do lasting harm. */
   isFair: (asked: Asked, right: Buffer, spoilt: Buffer) => boolean = () => true;
-  /** The last damaged answers, for a finding. */
+  /** The most recent corrupted responses, for the failure report. */
   readonly last: string[] = [];
   readonly #random: Random;
 
@@ -30,7 +30,7 @@ export class Spoiler {
     this.#random = random;
   }
 
-  /** What arrives in place of an answer, its length first. */
+  /** Returns the frame to deliver for a response, possibly corrupted, including its length prefix. */
   arrives(asked: Asked, answer: Buffer): Buffer {
     const random = this.#random;
     if (this.oneIn === Infinity || random.below(this.oneIn) > 0) return framed(answer, answer.length);
@@ -46,7 +46,7 @@ export class Spoiler {
   #spoilt(asked: Asked, answer: Buffer): Buffer {
     const random = this.#random;
     const kind = random.below(20);
-    // Without its id nothing of an answer is read.
+    // Rarely touch the correlation id, because the client rejects a mismatched response without decoding it.
     if (kind === 0) return mutate(answer, random);
     if (kind < 12) {
       const other = withOtherValue(asked, answer, random);
@@ -62,7 +62,7 @@ function framed(answer: Buffer, length: number): Buffer {
   return Buffer.concat([prefix, answer]);
 }
 
-/** Null: this answer has no other value that can be written. */
+/** Returns null if the response cannot be decoded, modified and encoded again. */
 function withOtherValue({ api, version }: Asked, answer: Buffer, random: Random): Buffer | null {
   const headerBytes = responseHeaderVersion(api, version) === 0 ? correlationIdBytes : correlationIdBytes + 1;
   try {
@@ -74,7 +74,9 @@ function withOtherValue({ api, version }: Asked, answer: Buffer, random: Random)
   }
 }
 
-/** Pairs the answers of one connection with what was asked. */
+/**
+ * Matches the responses on one connection to their requests, so that they can be corrupted according to their schema.
+ */
 export class AnswersOnTheirWay {
   readonly #asked = new Map<number, Asked>();
   readonly #requests = new FrameSplitter({ frameBytesMax });
@@ -92,7 +94,7 @@ export class AnswersOnTheirWay {
     });
   }
 
-  /** Hands on what arrives of it. */
+  /** Forwards each complete response in the chunk, possibly corrupted. */
   came(chunk: Buffer, handOn: (chunk: Buffer) => void): void {
     this.#answers.push(chunk, (frame) => {
       const id = frame.readInt32BE(0);
@@ -103,7 +105,7 @@ export class AnswersOnTheirWay {
   }
 }
 
-/** A network whose answers arrive damaged. */
+/** Wraps a network so that responses on its outgoing connections are corrupted. */
 export function spoiltNetwork(network: Network, spoiler: Spoiler): Network {
   return {
     ...network,

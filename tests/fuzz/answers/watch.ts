@@ -1,10 +1,10 @@
-// What must hold of every process that reads damaged answers: it does not end, and nothing holds it for a second.
+// Checks that a process reading corrupted responses neither crashes nor blocks its event loop for more than a second.
 
 import { cpuMs, Finding } from '../fuzz-target.ts';
 import type { Spoiler } from './spoiler.ts';
 
 const standstillMsMax = 1000;
-/** Events in a second of virtual time: more mean that something tries again and again without a pause. */
+/** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
 
 export function textOf(error: unknown): string {
@@ -21,7 +21,7 @@ export class Watch {
     this.#troubles.push(`${what}: ${textOf(error)}`);
   }
 
-  /** To be called after each event of a simulated world, with its time. */
+  /** Call this after each event of a simulated world, with the world's current time. */
   turn(worldMs: number): void {
     this.#events++;
     if (worldMs - this.#secondFromMs >= 1000) [this.#secondFromMs, this.#events] = [worldMs, 0];
@@ -32,19 +32,19 @@ export class Watch {
     if (tookMs > standstillMsMax) this.#troubles.push(`a standstill of ${Math.round(tookMs)} ms`);
   }
 
-  /** Between two pieces of work of the test's own. */
+  /** Restarts the CPU timer, so that the test's own work does not count as a stall. */
   begin(): void {
     this.#busyFromMs = cpuMs();
   }
 
-  /** A rejection that nobody handles ends a process of Node.js, too. */
+  /** Runs `work` and records unhandled rejections, which would crash a Node.js process. */
   async over<T>(work: () => Promise<T>): Promise<T> {
     const note = (error: unknown): void => this.trouble('an unhandled rejection', error);
     process.on('unhandledRejection', note);
     try {
       return await work();
     } finally {
-      // Those of the last turn are told in the next one.
+      // Node reports unhandled rejections in the following event-loop iteration.
       await new Promise((resolve) => setImmediate(resolve));
       process.off('unhandledRejection', note);
     }

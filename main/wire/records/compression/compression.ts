@@ -1,5 +1,5 @@
-// The door of this folder: whole buffers in, whole buffers out, synchronous, with a bound on what comes out.
-// Only zstd on Node before 22.15 has to be loaded first: await prepareCompression('zstd') at the edge.
+// The entry point for compression: synchronous, whole-buffer functions with a limit on the decompressed size. On Node
+// before 22.15, zstd must be loaded first by awaiting `prepareCompression('zstd')`.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import { ErrorCode } from '../../protocol/errors.ts';
@@ -12,28 +12,28 @@ import { OutputTooLarge } from './output-too-large.ts';
 import { snappyCompress, snappyDecompress } from './snappy.ts';
 import { isZstdReady, prepareZstd, zstdCompress, zstdDecompress } from './zstd.ts';
 
-/** What one batch may grow to when it is decompressed, unless the caller says otherwise. */
+/** The default limit on the decompressed size of one batch. */
 export const decompressedBytesMax = 128 * 1024 * 1024;
 
 export type DecompressOptions = {
   readonly outputBytesMax?: number;
-  /** Format 0 wrote LZ4 frames with a wrong header checksum: don't look at it. */
+  /** Skips the LZ4 header checksum, which message format 0 computed incorrectly. */
   readonly legacyLz4?: boolean;
 };
 
-/** False while a codec must still be loaded with prepareCompression. */
+/** False until a codec that needs it has been loaded with `prepareCompression`. */
 export function isCompressionReady(type: CompressionType): boolean {
   return type !== 'zstd' || isZstdReady();
 }
 
-/** Loads what a codec needs; cheap to call again. */
+/** Loads a codec if necessary. Repeated calls are cheap. */
 export async function prepareCompression(type: CompressionType = 'zstd'): Promise<void> {
   if (!isCompressionReady(type)) await prepareZstd();
 }
 
 /**
- * Throws RecordsError: INVALID_RECORD for a broken stream, MESSAGE_TOO_LARGE beyond the bound. (Kafka answers
- * UNKNOWN_SERVER_ERROR to the first and has no second.)
+ * Throws RecordsError with INVALID_RECORD for a corrupt stream, or MESSAGE_TOO_LARGE if the output exceeds the limit.
+ * Kafka differs: it returns UNKNOWN_SERVER_ERROR for a corrupt stream and has no output limit.
  */
 export function decompress(type: CompressionType, source: Buffer, options: DecompressOptions = {}): Buffer {
   const outputBytesMax = options.outputBytesMax ?? decompressedBytesMax;
@@ -65,7 +65,7 @@ export function decompress(type: CompressionType, source: Buffer, options: Decom
   }
 }
 
-/** `level` as in Kafka's compression.<type>.level; gzip and zstd have levels here, the others ignore it. */
+/** `level` corresponds to Kafka's `compression.<type>.level`. Only gzip and zstd use it here. */
 export function compress(type: CompressionType, source: Buffer, level?: number): Buffer {
   switch (type) {
     case 'none':
@@ -84,6 +84,6 @@ export function compress(type: CompressionType, source: Buffer, level?: number):
 
 function isTooLarge(error: unknown): boolean {
   if (error instanceof OutputTooLarge) return true;
-  // node:zlib's own word for maxOutputLength.
+  // The error code that node:zlib uses when maxOutputLength is exceeded.
   return error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE';
 }

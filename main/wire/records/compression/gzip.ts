@@ -1,4 +1,4 @@
-// gzip by node:zlib. Levels as Kafka's compression.gzip.level: −1 (zlib's default) or 1 to 9.
+// gzip using node:zlib. Levels match Kafka's `compression.gzip.level`: −1 (zlib's default) or 1 to 9.
 
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 

@@ -1,4 +1,5 @@
-// LZ4 blocks behind their plain length in four bytes: native code, or the same encoder as WebAssembly, which loads at once.
+// The LZ4 block codec. Each block is prefixed with its uncompressed length in four bytes. It uses native code if
+// available, and otherwise the same encoder compiled to WebAssembly, which loads synchronously.
 
 import { createRequire } from 'node:module';
 import type * as Wasm from 'lz4-wasm-nodejs';
@@ -6,7 +7,7 @@ import { nativeLibrary } from '../native-library.ts';
 
 type Lz4Blocks = {
   compressSync(plain: Buffer): Buffer;
-  /** The length in front is an upper bound. */
+  /** Treats the length prefix as an upper bound. */
   uncompressSync(packed: Buffer): Buffer;
 };
 
@@ -24,14 +25,17 @@ export function portableLz4Blocks(): Lz4Blocks {
       try {
         return toBuffer(wasm.decompress(sized));
       } catch (error) {
-        // It throws bare texts.
+        // The WebAssembly module throws plain strings.
         throw error instanceof Error ? error : new Error(String(error), { cause: error });
       }
     },
   };
 }
 
-/** It wants the exact length, which the block's sequences tell: literals and copies, one after another. */
+/**
+ * Computes the exact uncompressed length, which the WebAssembly decoder requires, by summing the block's literals and
+ * matches.
+ */
 function plainLength(packed: Buffer): number {
   const lengthMax = packed.readUInt32LE(0);
   let total = 0;
@@ -46,7 +50,7 @@ function plainLength(packed: Buffer): number {
     const literals = rest(token >>> 4);
     at += literals;
     total += literals;
-    // The last sequence has no copy behind its literals.
+    // The last sequence has only literals and no match.
     if (at >= packed.length) break;
     at += 2;
     total += rest(token & 15) + 4;

@@ -1,5 +1,5 @@
-// LZ4 frames. The frame is read here and only blocks go to the native code: so the output stays bounded, the
-// wrong header checksum of message format 0 can be passed over, and blocks are twice as fast as its own frames.
+// The LZ4 frame format. Frames are parsed here and only blocks go to the library. This bounds the output, allows
+// skipping the incorrect header checksum of message format 0, and is twice as fast as the library's frame API.
 
 import { lz4Blocks } from './lz4-blocks.ts';
 import { OutputTooLarge } from './output-too-large.ts';
@@ -7,7 +7,7 @@ import { xxhash32 } from './xxhash32.ts';
 
 const frameMagic = 0x184d2204;
 const uncompressedBlockBit = 0x8000_0000;
-/** Block size 64 KB, independent blocks, no checksums: what Kafka's own producer writes. */
+/** The frame settings of Kafka's producer: 64 KB independent blocks without checksums. */
 const writtenFlags = 0x60;
 const writtenBlockSize = 0x40;
 const writtenBlockBytes = 64 * 1024;
@@ -70,9 +70,9 @@ function readHeader(source: Buffer, ignoreChecksum: boolean): FrameHeader {
   };
 }
 
-/** The native call wants the size in front and takes it as an upper bound. */
+/** The library expects a size prefix and treats it as an upper bound. */
 function decompressBlock(block: Buffer, blockBytesMax: number): Buffer {
-  // LZ4 makes at most 255 bytes of one: a tighter bound than the frame's spares small blocks a big allocation.
+  // LZ4 expands at most 255-fold. This bound avoids a large allocation for a small block.
   const bound = Math.min(blockBytesMax, block.length * 255);
   const sized = Buffer.allocUnsafe(block.length + 4);
   sized.writeUInt32LE(bound, 0);

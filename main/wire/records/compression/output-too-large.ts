@@ -1,4 +1,4 @@
-// What a codec throws when its output would pass the caller's bound; the door turns it into a RecordsError.
+// Thrown by a codec when its output would exceed the caller's limit. `decompress` converts it to a RecordsError.
 
 export class OutputTooLarge extends Error {
   override readonly name = 'OutputTooLarge';

@@ -1,7 +1,10 @@
-// Decoder of one bare Snappy block. Ours because the input is hostile: snappyjs checks neither that the output is
-// filled nor that a length is sane (a literal of −2^31 bytes sends it round for minutes).
+// Decodes a raw Snappy block. snappyjs is not safe for untrusted input: it checks neither that the output is filled nor
+// that lengths are valid, and a literal length of −2^31 makes it loop for minutes.
 
-/** `declared` is the block's own first word, already bounded by the caller. */
+/**
+ * `declared` is the uncompressed length from the block's header, which the caller has already checked against the
+ * limit.
+ */
 export function decodeSnappyBlock(block: Buffer, start: number, declared: number): Buffer {
   const output = Buffer.allocUnsafe(declared);
   const end = block.length;
@@ -31,7 +34,7 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
       length = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
       if (offset === 0 || offset > filled) throw new Error('FAILED_TO_UNCOMPRESS: copy from before the start');
       if (filled + length > declared) throw new Error('FAILED_TO_UNCOMPRESS: more than declared');
-      // Source and target may overlap: that is how a run is written. At most 64 bytes, so byte by byte.
+      // Copy byte by byte (at most 64), because source and target overlap when the copy encodes a run.
       for (let from = filled - offset, to = filled, last = filled + length; to < last;) {
         output[to++] = byteAt(output, from++);
       }

@@ -1,5 +1,5 @@
-// Snappy in the framing of xerial's Java library, which is what Kafka means by "snappy": a 16-byte header, then
-// blocks of at most 32 KB, each behind its compressed length. Input without that header is one bare block.
+// Snappy in the framing of xerial's Java library, as Kafka uses it: a 16-byte header followed by blocks of up to 32 KB,
+// each prefixed with its compressed length. Input without that header is a single raw block.
 
 import snappy from 'snappyjs';
 import { OutputTooLarge } from './output-too-large.ts';
@@ -44,7 +44,7 @@ function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
     if (byte < 0x80) break;
   }
   if (declared > outputBytesMax) throw new OutputTooLarge(outputBytesMax);
-  // Three bytes make 64 at most: a block that declares far more can only be a lie, and would cost memory.
+  // Three input bytes expand to at most 64, so a much larger declared size is invalid. Reject it before allocating.
   if (declared > block.length * 64) throw new Error('FAILED_TO_UNCOMPRESS: declares more than it can hold');
   return decodeSnappyBlock(block, at, declared);
 }

@@ -1,4 +1,4 @@
-// xxHash, 32 bits, seed 0: the checksum inside LZ4 frames.
+// 32-bit xxHash with seed 0, the checksum used in LZ4 frames.
 
 const prime1 = 0x9e3779b1;
 const prime2 = 0x85ebca77;

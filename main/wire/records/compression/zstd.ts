@@ -1,5 +1,5 @@
-// zstd: node:zlib has it from Node 22.15 on; before that WebAssembly, which loads asynchronously and only when
-// somebody asks. Frames are walked here first: how much they can become is known before memory is taken.
+// zstd uses node:zlib on Node 22.15 and later. Older versions use WebAssembly, which is loaded asynchronously on
+// demand. Frame headers are parsed here first, so that the maximum output size is known before allocating.
 
 import * as zlib from 'node:zlib';
 import { OutputTooLarge } from './output-too-large.ts';
@@ -16,14 +16,14 @@ const defaultLevel = 3;
 
 type Loading = { codec: ZstdCodec | null; promise: Promise<void> | null };
 
-/** Memo of the loaded library: written once, the same for everybody. Not state in any other sense. */
+/** A process-wide cache of the loaded library. The codec is set only once. */
 const loaded: Loading = { codec: nativeCodec(), promise: null };
 
 export function isZstdReady(): boolean {
   return loaded.codec !== null;
 }
 
-/** Everybody waits for one and the same load: a second would swap the memory under the first one's calls. */
+/** Concurrent callers share one load. A second load would replace the WebAssembly memory that the first is using. */
 export async function prepareZstd(): Promise<void> {
   if (loaded.codec !== null) return;
   loaded.promise ??= loadWasm();
@@ -72,7 +72,8 @@ function decompressFrame(frame: Buffer, outputBytesMax: number, isTight: boolean
   try {
     return codec().decompress(frame, outputBytesMax);
   } catch (error) {
-    // With all the room that the frame could need it is broken; with less it may just be too large.
+    // If the buffer was smaller than the frame's maximum size, assume that the output did not fit. Otherwise the frame
+    // is corrupt.
     if (isTight) throw new OutputTooLarge(outputBytesMax);
     throw error;
   }
@@ -88,7 +89,7 @@ type FrameMeasure = {
   readonly declaredBytes: number | null;
 };
 
-/** Where the frame at `start` ends and how much it can become at most, from its block headers alone. */
+/** Finds the end and the maximum output size of the frame at `start`, using only its headers. */
 function measureFrame(source: Buffer, start: number): FrameMeasure {
   const magic = readLittleEndian(source, start, 4);
   if (magic >= 0x184d2a50 && magic <= 0x184d2a5f) {
@@ -118,7 +119,7 @@ function measureFrame(source: Buffer, start: number): FrameMeasure {
   if ((descriptor & 0x04) !== 0) at += 4;
   if (at > source.length) throw new Error('cut inside a checksum');
   if (declared !== null && declared > bound) throw new Error('declares more than its blocks can hold');
-  // Empty frames exist: one byte of room keeps "nothing to decompress" apart from a skippable frame.
+  // Report at least one byte, to distinguish an empty frame from a skippable one.
   return { endPosition: at, outputBytesMax: Math.max(1, declared ?? bound), declaredBytes: declared };
 }
 
@@ -134,7 +135,7 @@ function toBuffer(bytes: Uint8Array): Buffer {
 }
 
 function nativeCodec(): ZstdCodec | null {
-  // Typed for Node 20, where these are absent.
+  // The Node 20 type definitions do not include these functions.
   const { zstdDecompressSync, zstdCompressSync, constants } = zlib as unknown as {
     zstdDecompressSync?: (source: Buffer, options: { maxOutputLength: number }) => Buffer;
     zstdCompressSync?: (source: Buffer, options: { params: Record<number, number> }) => Buffer;
