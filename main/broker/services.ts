@@ -1,5 +1,5 @@
-// What this node serves to clients and other brokers once it has read the metadata: replicas, groups and the request
-// handlers. Connects each part to what it needs from the others.
+// The services that a node offers to clients and other brokers once it has read the metadata: replicas, coordinators
+// and request handlers. This file wires them together.
 
 import type { Access } from './access/access.ts';
 import { guardedRoutes } from './access/guarded-routes.ts';
@@ -70,9 +70,9 @@ export type ServicesOptions = {
   readonly raft: RaftNode<MetadataRecord>;
   readonly controllerChannel: ControllerChannel;
   readonly journal: Journal;
-  /** −1 before the first registration. */
+  /** Returns -1 before the first registration. */
   readonly brokerEpoch: () => number;
-  /** False when another broker may have been elected without this one knowing. */
+  /** Returns false when another broker may have been elected leader without this one knowing. */
   readonly isLeadershipCertain: () => boolean;
   readonly onDirectoryFailed: (directory: LogDirectory, error: DiskError) => void;
   readonly onCordonedChanged: () => void;
@@ -245,23 +245,26 @@ export class Services {
     return loggedRoutes(throttled, loggers.of('requests'), runtime.clock);
   }
 
-  /** Until when a throttled client's connection is left unread; 0: it is not. */
+  /** Returns the monotonic time until which a throttled connection is not read, or 0 if it is not muted. */
   mutedUntilMs(connectionId: string): number {
     return this.#quotas.mutedUntilMs(connectionId);
   }
 
-  /** What ApiVersions says: the telemetry APIs only where there is a receiver, as in Kafka. */
+  /**
+   * Filters the APIs listed in ApiVersions. As in Kafka, the telemetry APIs are listed only if a receiver is
+   * configured.
+   */
   advertised(served: readonly AdvertisedVersions[]): readonly AdvertisedVersions[] {
     return this.#clientMetrics.isAdvertised ? served : served.filter(({ apiKey }) => !telemetryKeys.has(apiKey));
   }
 
-  /** The session of a share group's member ends with its connection. */
+  /** Ends the share sessions and client telemetry instances that belong to a closed connection. */
   connectionClosed(connectionId: string): void {
     this.#shares.leader.connectionClosed(connectionId);
     this.#clientMetrics.connectionClosed(connectionId);
   }
 
-  /** Of the controller, with what this node decides by itself. */
+  /** Wraps the controller's routes so that logger level changes are applied on this node. */
   withLoggerLevels(routes: readonly Route[]): Route[] {
     return routes.map((each) => withLoggerLevels(each, this.#handlers));
   }
@@ -270,7 +273,7 @@ export class Services {
     return guardedRoutes(controllerListenerRoutes(this.#handlers), this.#options.access, 'controller');
   }
 
-  /** From now on replicas and groups follow the metadata, beginning with what it says now. */
+  /** Starts applying metadata to the replicas and coordinators, beginning with the current image. */
   startPublishing(): void {
     const { loader, logs, nodeId, loggers, settings } = this.#options;
     const { image } = loader;
@@ -285,13 +288,13 @@ export class Services {
     loader.install({ name: 'replicas', onUpdate: (delta, latest) => this.#onUpdate(delta, latest) });
   }
 
-  /** The last metadata offset that all replicas here have followed. */
+  /** The last metadata offset that has been applied to all local replicas. */
   appliedMetadataOffset(): number {
     if (this.#assignmentTurns.isDone) this.#appliedMetadataOffset = this.#options.loader.lastOffset;
     return this.#appliedMetadataOffset;
   }
 
-  /** Resolves once the replicas are what the metadata says now. */
+  /** Resolves once the local replicas match the current metadata. */
   replicasApplied(): Promise<void> {
     return this.#assignmentTurns.done();
   }
@@ -308,7 +311,7 @@ export class Services {
     return { ...this.#replicas.counters, ...this.#counters };
   }
 
-  /** For `/metrics`, in steps. */
+  /** Reads the metrics for `/metrics`, yielding between steps. */
   *readMetrics(readings: MBeanReadings): Generator<void> {
     yield* readReplicas(readings, this.#replicas, this.#options.loader.image);
     readGroups(readings, this.#groups.counts());
@@ -348,13 +351,13 @@ export class Services {
     }
   }
 
-  /** A log directory failed in the background. */
+  /** Handles a log directory failure that background work has detected. */
   directoryFailed(error: DiskError): void {
     this.#replicas.directoryFailed(error);
   }
 }
 
-/** Topics whose settings a delta changed; all known ones when a broker default changed. */
+/** Returns the topics whose configs a delta changed, or all topics if a broker config changed. */
 function changedTopicConfigs(delta: MetadataDelta, image: MetadataImage): Iterable<string> {
   const changes = [...delta.changedConfigs.values()];
   if (changes.some((each) => each.type === ConfigResourceType.BROKER)) return image.topics.byName.keys();

@@ -1,5 +1,5 @@
-// The parts of a broker that serve share groups (KIP-932): the share coordinator, the connections to other
-// coordinators, and the delivery of records from partitions that this broker leads. Connects them to the metadata.
+// The broker's share group services (KIP-932): the share coordinator, the client for other share coordinators, and
+// record delivery from the partitions that this broker leads. This file connects them to the metadata.
 
 import { toOffset, toPartitionId, type TopicId } from '../core/ids.ts';
 import type { Journal } from '../core/journal.ts';
@@ -25,13 +25,13 @@ export type ShareServicesOptions = {
   readonly image: () => MetadataImage;
   readonly connections: NodeConnections;
   readonly ensureInternalTopic: (name: string) => void;
-  /** How much records of one answer may hold now. */
+  /** The current limit on record bytes in one response. */
   readonly answerBytesMax: () => number;
   readonly isLeadershipCertain: () => boolean;
   readonly onLoadFailed: (partition: number, error: unknown) => void;
 };
 
-/** Replicas that are away hold up the trimming of the state topic for no longer. */
+/** How long a deletion from the share state topic waits for unavailable replicas. */
 const deleteTimeoutMs = 30_000;
 
 export class ShareServices {
@@ -52,7 +52,7 @@ export class ShareServices {
       host: replicas,
       deleteRecords: (topic, partition, beforeOffset) => {
         const hosted = replicas.findByName(topic, toPartitionId(partition));
-        // Should it not come through, the next round does it.
+        // Failures are ignored, because the next round deletes these records too.
         if (typeof hosted !== 'number')
           replicas.deleteRecords(hosted, toOffset(beforeOffset), deleteTimeoutMs, () => {});
       },
@@ -75,7 +75,7 @@ export class ShareServices {
     });
   }
 
-  /** Call after replicas have taken over what the delta gives them. */
+  /** Call after the replica manager has applied the delta. */
   onMetadataUpdate(delta: MetadataDelta, image: MetadataImage): void {
     if (delta.changedConfigs.size > 0) this.#config = shareGroupConfig(this.#settings, image);
     this.coordinator.onMetadataUpdate(delta);

@@ -1,5 +1,6 @@
-// Reads and writes the state of share partitions at their share coordinators (KIP-932, Kafka's DefaultStatePersister).
-// Finds the coordinator, which can be this broker, and retries while coordinators move. Never rejects.
+// Reads and writes share partition state on the share coordinators (KIP-932), like Kafka's DefaultStatePersister. It
+// finds each coordinator, which may be this broker, and retries while coordinators move. Failures are returned as error
+// codes.
 
 import type { ShareCoordinator } from './coordinators/share/share-coordinator.ts';
 import { shareStateTopic } from './coordinators/share/share-coordinator.ts';
@@ -56,7 +57,7 @@ type Row = { readonly partition: number; readonly errorCode: number; readonly er
 
 const retryBackoffMs = 50;
 const retryBackoffMsMax = 1000;
-/** Longer than a coordinator takes to move with Kafka's own timeouts. */
+/** Longer than a coordinator failover takes with Kafka's default timeouts. */
 const retryForMs = 15_000;
 
 export class ShareStateClient implements ShareStateStore {
@@ -105,7 +106,10 @@ export class ShareStateClient implements ShareStateStore {
     });
   }
 
-  /** One request a partition: each may have another coordinator. `absent`: what stands in a row beside an error. */
+  /**
+   * Sends one request per partition, because each may have a different coordinator. `absent` supplies the other fields
+   * of a failed result.
+   */
   async #ask<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     { groupId, topics }: RequestShape<Partition>,
@@ -127,7 +131,7 @@ export class ShareStateClient implements ShareStateStore {
     return { results: await Promise.all(results) } as ResponseShape<R>;
   }
 
-  /** While a coordinator is being elected or loads; what it decides is final. */
+  /** Retries while the coordinator is being elected or is loading. Any other result is final. */
   async #retry<R extends Row>(attempt: () => Promise<R | number>): Promise<R | number> {
     const { clock } = this.#options;
     const deadlineMs = clock.monotonicMs() + retryForMs;

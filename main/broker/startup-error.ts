@@ -1,4 +1,4 @@
-// Why a broker can't start, and what a person can do about it.
+// The reason why a broker cannot start, with advice on how to fix it.
 
 export class StartupError extends Error {
   override readonly name = 'StartupError';

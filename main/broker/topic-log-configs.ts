@@ -1,5 +1,5 @@
-// Settings of the topics' logs. Resolving them walks every layer, and a start asks for each partition: they are kept for as long
-// as no setting changes.
+// Caches each topic's log config until any config changes. Resolving a config walks every layer, and startup needs one
+// for every partition.
 
 import type { LogConfig } from './log/log-config.ts';
 import { topicLogConfig, type BrokerSettings } from './metadata/configs/broker-settings.ts';

@@ -1,5 +1,5 @@
-// The parts of a broker that serve transactions: the coordinator, and the requests that carry its markers and
-// verifications to other brokers. Connects them to the metadata.
+// The broker's transaction services: the coordinator, and the connections that carry markers and verifications to other
+// brokers. This file connects them to the metadata.
 
 import type { BrokerId } from '../core/ids.ts';
 import { transactionCoordinatorConfig } from './coordinators/transaction/transaction-config.ts';
@@ -20,7 +20,10 @@ import { TransactionVerification } from './transaction-verification.ts';
 export type TransactionServicesOptions = Omit<TransactionCoordinatorOptions, 'config' | 'leaderOf' | 'send'> & {
   readonly settings: BrokerSettings;
   readonly metadata: Pick<ClusterMetadata, 'endpoint'>;
-  /** A marker waits for its commit, and must not hold up a verification: each has connections of its own. */
+  /**
+   * Markers and verifications use separate connections, because a marker request waits for replication and must not
+   * block a verification.
+   */
   readonly markerConnections: NodeConnections;
   readonly verificationConnections: NodeConnections;
 };
@@ -29,7 +32,7 @@ export class TransactionServices {
   readonly coordinator: TransactionCoordinator;
   readonly verification: TransactionVerification;
   readonly #options: TransactionServicesOptions;
-  /** Brokers that were there when last looked. */
+  /** The brokers that were live at the last metadata update. */
   #reachable: ReadonlySet<number> = new Set();
 
   constructor(options: TransactionServicesOptions) {
@@ -53,7 +56,7 @@ export class TransactionServices {
     });
   }
 
-  /** What a broker that is gone was asked is not waited for any longer. */
+  /** Closes the connections to brokers that are no longer live, so that their pending requests fail immediately. */
   brokersChanged(image: MetadataImage): void {
     const { markerConnections, verificationConnections } = this.#options;
     const reachable = new Set<number>();

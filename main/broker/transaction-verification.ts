@@ -1,6 +1,6 @@
-// Asks the transaction coordinator before a transactional append whether the transaction is open and includes the
-// partition (KIP-890). For clients that leave adding partitions to the broker, it adds the partition. Pending questions
-// to a coordinator share one request.
+// Before a transactional append, verifies with the transaction coordinator that the transaction is open and includes
+// the partition (KIP-890). For clients that use transaction version 2, it adds the partition instead. Pending
+// verifications for the same coordinator are batched into one request.
 
 import { partitionName } from '../core/ids.ts';
 import type { TransactionPartitions } from './coordinators/transaction/transaction-metadata.ts';
@@ -17,8 +17,10 @@ import { pause } from '../runtime/pause.ts';
 import { NetworkError, type Clock } from '../runtime/runtime.ts';
 
 /**
- * What the client understands: `verify` nothing new, `verify-abortable` TRANSACTION_ABORTABLE; `add`: its partitions
- * are added for it (transaction version 2).
+ * How to verify, depending on the client's version:
+ * - `verify`: verify only. The client does not understand TRANSACTION_ABORTABLE.
+ * - `verify-abortable`: verify only. The client understands TRANSACTION_ABORTABLE.
+ * - `add`: add the partitions on the client's behalf (transaction version 2).
  */
 export type TransactionOperation = 'verify' | 'verify-abortable' | 'add';
 
@@ -28,7 +30,7 @@ export type TransactionalProducer = {
   readonly producerEpoch: number;
 };
 
-/** A partition that a transactional batch is meant for. */
+/** A partition that a transactional batch is to be appended to. */
 export type TransactionalTarget = { readonly partition: Partition; readonly baseSequence: number };
 
 export type Verification =
@@ -37,9 +39,12 @@ export type Verification =
 
 export type TransactionVerificationOptions = {
   readonly clock: Clock;
-  /** Broker that coordinates the transactional id; null: nobody does now. */
+  /** Returns the broker that coordinates the transactional id, or null if none does at the moment. */
   readonly coordinatorOf: (transactionalId: string) => number | null;
-  /** While the producer's last transaction is still being completed: mostly for a few milliseconds more. */
+  /**
+   * The retry backoff and time limit while the producer's previous transaction is still completing, which usually takes
+   * a few milliseconds.
+   */
   readonly retryBackoffMs: number;
   readonly retryMsMax: number;
   readonly send: (
@@ -55,11 +60,11 @@ type Question = {
   readonly answer: (codes: Codes) => void;
 };
 
-/** Error code by partition name, or one for all. */
+/** Error codes by partition name, or a single code for all partitions. */
 type Codes = ReadonlyMap<string, number> | number;
 type Coordinator = { questions: Question[]; isBusy: boolean };
 
-/** Unanswered questions to one coordinator; one more is refused with a retriable error. */
+/** The limit on queued verifications per coordinator. Further ones fail with a retriable error. */
 const questionsMax = 10_000;
 
 export class TransactionVerification {
@@ -71,8 +76,9 @@ export class TransactionVerification {
   }
 
   /**
-   * In the order of the targets. Without a promise when the log knows the transaction in all of them already.
-   * `waits`: a transaction that is still being completed is waited for a moment.
+   * Returns one result per target, in order. The result is synchronous if no target needs the coordinator, typically
+   * because the transaction is already open in every log. With `waits`, it retries briefly while the previous
+   * transaction is completing.
    */
   verify(
     producer: TransactionalProducer,
@@ -103,7 +109,7 @@ export class TransactionVerification {
       }
       const before = found;
       found = targets.map((target) => start(producer, operation, target));
-      // The last transaction's marker may have come in between: it has used up the guards that were there.
+      // The previous transaction's marker may have been appended in the meantime, which invalidates the earlier guards.
       const isFresh = ({ guard }: Verification, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);
@@ -174,7 +180,7 @@ export class TransactionVerification {
   }
 }
 
-/** The errors of a verification as a Produce answer says them, with Kafka's words. */
+/** Translates a verification error into the code and message that Kafka returns in a Produce response. */
 export function produceErrorOf(
   errorCode: number,
   operation: TransactionOperation,
@@ -183,7 +189,7 @@ export function produceErrorOf(
     case ErrorCode.INVALID_TXN_STATE:
       return { errorCode, errorMessage: 'Partition was not added to the transaction' };
     case ErrorCode.CONCURRENT_TRANSACTIONS:
-      // Clients of version 2 know it from the end of a transaction.
+      // Clients that use transaction version 2 handle this error, which follows the end of a transaction.
       if (operation === 'add') return { errorCode, errorMessage: null };
       break;
     case ErrorCode.NETWORK_EXCEPTION:
@@ -194,7 +200,7 @@ export function produceErrorOf(
     default:
       return { errorCode, errorMessage: null };
   }
-  // One that makes every client send the batch again, without asking for metadata first.
+  // NOT_ENOUGH_REPLICAS makes every client retry the batch without refreshing its metadata first.
   return {
     errorCode: ErrorCode.NOT_ENOUGH_REPLICAS,
     errorMessage:
@@ -233,7 +239,10 @@ function start(
   }
 }
 
-/** A request may name a transactional id once; what else is asked about it waits for the next one. */
+/**
+ * A request may contain each transactional id only once, so further verifications for the same id wait for the next
+ * request.
+ */
 function firstOfEachId(questions: readonly Question[]): { readonly now: Question[]; readonly later: Question[] } {
   const ids = new Set<string>();
   const now: Question[] = [];
@@ -259,7 +268,7 @@ function codesOf(topics: TopicResults, operation: TransactionOperation): Readonl
 }
 
 function knownCode(code: number, operation: TransactionOperation): number {
-  // Producers expect this one of a Produce.
+  // Producers expect INVALID_PRODUCER_EPOCH in a Produce response.
   if (code === ErrorCode.PRODUCER_FENCED) return ErrorCode.INVALID_PRODUCER_EPOCH;
   if (code === ErrorCode.TRANSACTION_ABORTABLE && operation === 'verify') return ErrorCode.INVALID_TXN_STATE;
   return code;

@@ -1,5 +1,5 @@
-// What administrators are told when their requests go through other brokers and the controller's answers are late, lost or
-// doubled: the truth, or that nobody knows.
+// Tests forwarded admin requests when the controller's responses are delayed, lost or duplicated. Each client must get
+// either the true outcome or a timeout.
 
 import { describe, expect, test } from 'vitest';
 import { Administrator, type AskInTurn } from './administrator.test-kit.ts';
@@ -35,14 +35,14 @@ async function administer(seed: number, trouble: AnswerTrouble) {
   };
 }
 
-describe('administrators whose requests go through other brokers', () => {
-  test('are never told a second answer when the first is late', async () => {
+describe('forwarded admin requests', () => {
+  test('return the true outcome, never that of a retry, when responses are delayed', async () => {
     const result = await administer(1, { late: 0.1, lost: 0, doubled: 0, lateMsMax: 2000 });
     expect(result).toMatchObject({ wrong: [], misreported: [], unknown: 0, requests: 850 });
     expect(result.counts.late).toBeGreaterThan(50);
   });
 
-  test('are told the truth or that nobody knows when answers are late, lost and doubled', async () => {
+  test('return the true outcome or a timeout when responses are delayed, lost or duplicated', async () => {
     const result = await administer(2, { late: 0.05, lost: 0.03, doubled: 0.03, lateMsMax: 3000 });
     expect(result).toMatchObject({ wrong: [], misreported: [] });
     expect(result.unknown).toBeGreaterThan(0);

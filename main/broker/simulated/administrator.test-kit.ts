@@ -1,5 +1,5 @@
-// An administrator who makes topics, adds partitions and deletes, through one broker after another, and notes what is
-// wrong about the answers. Works on any cluster. For tests.
+// A test admin client that creates topics, adds partitions and deletes topics through each broker in turn, and records
+// incorrect responses. It works against any cluster.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createPartitionsApi } from '../../wire/protocol/messages/create-partitions.ts';
@@ -9,7 +9,7 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 
 const timeoutMs = 5000;
 
-/** Sends a request to the broker whose turn it is. */
+/** Sends a request to the broker that `turn` selects, round-robin. */
 export type AskInTurn = <Q, P>(turn: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
 
 export type Expected = { readonly exists: boolean; readonly partitions: number } | 'unknown';
@@ -27,7 +27,10 @@ export class Administrator {
     this.#name = name;
   }
 
-  /** Makes a topic, adds a partition to it and deletes every other one: all of it valid, so that each refusal is wrong. */
+  /**
+   * Creates topics, adds a partition to each and deletes every second one. All requests are valid, so any error other
+   * than a timeout is incorrect.
+   */
   async work(topicCount: number): Promise<void> {
     for (let index = 0; index < topicCount; index++) {
       const name = `${this.#name}-${index}`;
@@ -38,7 +41,7 @@ export class Administrator {
     }
   }
 
-  /** False: nobody knows, so that nothing more can be said of this topic. */
+  /** Runs one operation. Returns false if it failed or timed out, which leaves the topic's state unknown. */
   async #did(name: string, after: Expected, ask: () => Promise<number | undefined>): Promise<boolean> {
     this.requestCount++;
     const code = await ask();

@@ -1,4 +1,4 @@
-// Whole nodes in a simulated world: leaders and controllers that die, freeze, stop in order and come back.
+// Simulates complete nodes whose leaders and controllers crash, freeze, shut down cleanly and restart.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -18,15 +18,15 @@ async function clusterWithTopic(
   const created = await cluster.send(1, createTopicsApi, { topics, timeoutMs: 5000 });
   expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   for (const id of cluster.ids) await cluster.until(id, 'orders', (partitions) => partitions.length === 6);
-  // Long enough for every journal to be reported.
+  // Wait until every broker has reported its journal events.
   await cluster.world.runFor(500);
   return cluster;
 }
 
 const others = (cluster: SimulatedCluster, id: number): number[] => cluster.ids.filter((each) => each !== id);
 
-describe.each([1, 2, 3])('seed %i', (seed) => {
-  it('a dead broker’s leaders move when its session ends, and it is in every ISR again after its return', async () => {
+describe.each([1, 2, 3])('failover (seed %i)', (seed) => {
+  it('moves leadership when a dead broker’s session expires, and restores the ISRs after it restarts', async () => {
     const cluster = await clusterWithTopic(seed);
     const [victim = 1] = others(cluster, cluster.controllerId);
     const [witness = 1] = others(cluster, victim);
@@ -42,7 +42,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(back.tookMs).toBeLessThan(5000);
   });
 
-  it('a dead controller is replaced, and then its leaders are', async () => {
+  it('elects a new controller, then new leaders for the dead controller’s partitions', async () => {
     const cluster = await clusterWithTopic(seed);
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);
@@ -50,7 +50,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     const moved = await cluster.until(witness, 'orders', (partitions) =>
       partitions.every((each) => each.leaderId !== victim && each.leaderId >= 0),
     );
-    // An election, then a whole session: the new controller has not heard of the dead broker either.
+    // This takes an election plus a full session timeout, because the new controller restarts every session.
     expect(moved.tookMs).toBeLessThan(4000);
     expect(cluster.controllerId).not.toBe(victim);
     const topics = [{ name: 'after', numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
@@ -58,7 +58,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(created.topics[0]?.errorCode).toBe(ErrorCode.NONE);
   });
 
-  it('a frozen controller is replaced, and finds itself in its place when it wakes', async () => {
+  it('replaces a frozen controller, which rejoins the ISRs when it resumes', async () => {
     const cluster = await clusterWithTopic(seed);
     const victim = cluster.controllerId;
     const [witness = 1] = others(cluster, victim);
@@ -73,7 +73,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     );
   });
 
-  it('a stop in order leaves no partition without a leader, and a restart is quick', async () => {
+  it('a controlled shutdown leaves no partition leaderless, and the restart is fast', async () => {
     const cluster = await clusterWithTopic(seed);
     const [stopped = 1] = others(cluster, cluster.controllerId);
     const [witness = 1] = others(cluster, stopped);
@@ -85,7 +85,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(1000);
   });
 
-  it('whoever stops without controlled.shutdown.enable is missed only when its session ends', async () => {
+  it('without controlled.shutdown.enable, a stopped broker stays in the ISRs until its session expires', async () => {
     const cluster = await clusterWithTopic(seed, { 'controlled.shutdown.enable': 'false' });
     const [stopped = 1] = others(cluster, cluster.controllerId);
     const [witness = 1] = others(cluster, stopped);
@@ -97,7 +97,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(await isInSync()).toBe(false);
   });
 
-  it('without a majority nothing is decided, a partition whose leader lives goes on, and all comes back', async () => {
+  it('without a quorum, metadata changes fail but live leaders keep serving, and the cluster recovers', async () => {
     const cluster = await clusterWithTopic(seed);
     const [survivor = 1] = others(cluster, cluster.controllerId);
     const alone = { name: 'alone', numPartitions: -1, replicationFactor: -1, configs: [] };
@@ -107,7 +107,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     await cluster.until(survivor, 'alone', (partitions) => partitions.length === 1);
     const gone = others(cluster, survivor);
     for (const id of gone) cluster.world.kill(id);
-    // Longer than any session and any election.
+    // Wait longer than any session or election timeout.
     await cluster.world.runFor(4000);
 
     const { topicId } = await cluster.metadata(survivor, 'alone');
@@ -128,7 +128,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     await cluster.until(survivor, 'orders', (partitions) => partitions.every((each) => each.isrNodes.length === 3));
   });
 
-  it('producer ids from different brokers never meet', async () => {
+  it('producer ids from different brokers never collide', async () => {
     const cluster = await clusterWithTopic(seed);
     const ids = new Set<number>();
     for (let count = 0; count < 10; count++) {

@@ -1,5 +1,5 @@
-// Brokers with two log directories each, in a simulated world: where replicas go, how they move, what a directory that
-// fails takes with it.
+// Simulates brokers with two log directories each, to test replica placement, moves between directories and directory
+// failures.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -45,7 +45,7 @@ async function create(cluster: SimulatedCluster, name: string, numPartitions: nu
 
 type Place = { readonly partition: number; readonly isFuture: boolean; readonly lag: number };
 
-/** What each directory of a broker holds of the topic; null: offline. */
+/** Returns the topic's replicas in each of a broker's directories, or null for an offline directory. */
 async function placesOn(cluster: SimulatedCluster, id: number): Promise<Record<string, readonly Place[] | null>> {
   const { results } = await cluster.ask(id, describeLogDirsApi, { topics: null });
   return Object.fromEntries(
@@ -74,7 +74,7 @@ async function alter(cluster: SimulatedCluster, id: number, path: string, partit
   return results.flatMap((each) => each.partitions.map(({ errorCode }) => errorCode));
 }
 
-/** Until no replica of the broker is on its way. */
+/** Waits until the broker has no future replicas left. */
 async function untilMoved(cluster: SimulatedCluster, id: number): Promise<Record<string, readonly Place[] | null>> {
   for (let tries = 0; tries < 200; tries++) {
     const places = await placesOn(cluster, id);
@@ -93,13 +93,13 @@ async function readAll(cluster: SimulatedCluster, writer: ReturnType<SimulatedCl
 }
 
 describe('new replicas', () => {
-  it('go to the directory that holds the fewest', async () => {
+  it('are placed in the directory with the fewest replicas', async () => {
     const cluster = await start(1, 3, 6, 3);
     for (const id of cluster.ids) {
       const places = await placesOn(cluster, id);
       expect([places[first]?.length, places[second]?.length]).toEqual([3, 3]);
     }
-    // Nothing has to be moved or made anew after a restart.
+    // After a restart, no replica has to be moved or recreated.
     await cluster.stop(2);
     await cluster.start(2);
     const places = await placesOn(cluster, 2);
@@ -107,7 +107,7 @@ describe('new replicas', () => {
     await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
   });
 
-  it('go where AlterReplicaLogDirs has said before they came', async () => {
+  it('are placed in the directory that an earlier AlterReplicaLogDirs requested', async () => {
     const cluster = await start(2, 1, 1, 1);
     expect(await alter(cluster, 1, second, [0, 1, 2], 'later')).toEqual([
       ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
@@ -122,8 +122,8 @@ describe('new replicas', () => {
   });
 });
 
-describe('a replica that moves between directories', () => {
-  it.each([1, 2, 3])('seed %i: is written to and followed all the while, and nothing is lost', async (seed) => {
+describe('moving a replica between log directories', () => {
+  it.each([1, 2, 3])('loses no records while producers and followers stay active (seed %i)', async (seed) => {
     const cluster = await start(seed, 3, 4, 3);
     const writer = cluster.writer(topic, 4);
     writer.start();
@@ -142,7 +142,7 @@ describe('a replica that moves between directories', () => {
     for (const [partition, values] of writer.acknowledged.entries()) {
       expect(read[partition]).toEqual(expect.arrayContaining(values));
     }
-    // The old files are on their way out, and a restart finds the replicas in their new place.
+    // The old logs are scheduled for deletion, and after a restart the replicas are in the new directory.
     for (const id of cluster.ids) {
       await cluster.stop(id);
       await cluster.start(id);
@@ -153,10 +153,10 @@ describe('a replica that moves between directories', () => {
   });
 
   it.each(Array.from({ length: 15 }, (_, index) => index + 1))(
-    'seed %i: goes on after its broker died at any moment, without losing what the only replica held',
+    'survives a crash at any point without losing records of the only replica (seed %i)',
     async (seed) => {
       const losesPower = seed % 3 === 0;
-      // A replica that is alone keeps over a power loss what was synced: here all.
+      // A single replica keeps only synced data across a power loss, so sync after every record.
       const cluster = await start(seed, 1, 2, 1, losesPower ? { 'log.flush.interval.messages': '1' } : {});
       const writer = cluster.writer(topic, 2);
       writer.start();
@@ -177,7 +177,7 @@ describe('a replica that moves between directories', () => {
     },
   );
 
-  it('takes its followers back, though nothing was ever written', async () => {
+  it('lets a former leader rejoin the ISR even though the log is empty', async () => {
     const cluster = await start(4, 3, 1, 3);
     const { partitions } = await cluster.until(1, topic, (each) => each.length === 1);
     const former = partitions[0]?.leaderId ?? 0;
@@ -189,11 +189,11 @@ describe('a replica that moves between directories', () => {
     await alter(cluster, leader, places[first]?.length === 1 ? second : first, [0]);
     await untilMoved(cluster, leader);
     cluster.world.healAll();
-    // It remembers the epoch in which it led, and asks by it.
+    // The former leader fetches with the epoch in which it led.
     await cluster.until(leader, topic, ([each]) => each?.isrNodes.length === 3);
   });
 
-  it('may be sent elsewhere, or back, on the way', async () => {
+  it('can be redirected or reversed while in progress', async () => {
     const cluster = await start(4, 1, 1, 1);
     const [home = first, away = second] =
       (await placesOn(cluster, 1))[first]?.length === 1 ? [first, second] : [second, first];
@@ -203,7 +203,7 @@ describe('a replica that moves between directories', () => {
     expect(indexesIn(places[home]).length + indexesIn(places[away]).length).toBe(1);
   });
 
-  it('still knows a repeated batch when it has moved, not only the last one', async () => {
+  it('preserves duplicate detection for earlier batches, not only the last one', async () => {
     const cluster = await start(8, 1, 1, 1);
     const { topicId } = await cluster.metadata(1, topic);
     const produce = async (baseSequence: number) => {
@@ -223,13 +223,13 @@ describe('a replica that moves between directories', () => {
     expect(await produce(1)).toEqual({ errorCode: ErrorCode.NONE, baseOffset: 1 });
   });
 
-  it('is refused for a path that is no log directory', async () => {
+  it('is rejected for a path that is not a log directory', async () => {
     const cluster = await start(5, 1, 1, 1);
     expect(await alter(cluster, 1, '/elsewhere', [0])).toEqual([ErrorCode.LOG_DIR_NOT_FOUND]);
   });
 });
 
-describe('moves and cordons that are asked for at run time', () => {
+describe('dynamic log directory configs', () => {
   async function set(cluster: SimulatedCluster, name: string, value: string): Promise<void> {
     const configs = [{ name, configOperation: 0, value }];
     const resources = [{ resourceType: 4, resourceName: '1', configs }];
@@ -238,7 +238,7 @@ describe('moves and cordons that are asked for at run time', () => {
     await cluster.world.runFor(200);
   }
 
-  it('a move takes as long as replica.alter.log.dirs.io.max.bytes.per.second makes it', async () => {
+  it('replica.alter.log.dirs.io.max.bytes.per.second throttles a move', async () => {
     const cluster = await start(8, 1, 2, 1);
     const writer = cluster.writer(topic, 2);
     writer.start();
@@ -253,7 +253,7 @@ describe('moves and cordons that are asked for at run time', () => {
     expect(indexesIn((await untilMoved(cluster, 1))[second])).toEqual([0, 1]);
   });
 
-  it('a cordoned directory gets no new replicas, and keeps those that it has', async () => {
+  it('a cordoned directory receives no new replicas and keeps its existing ones', async () => {
     const cluster = await start(9, 1, 4, 1);
     await set(cluster, 'cordoned.log.dirs', first);
     await create(cluster, 'later', 4, 1);
@@ -270,7 +270,7 @@ describe('moves and cordons that are asked for at run time', () => {
     expect(await alter(cluster, 1, first, [0, 1, 2, 3])).toEqual(
       Array.from({ length: 4 }, () => ErrorCode.INVALID_REPLICA_ASSIGNMENT),
     );
-    // With all of them cordoned the controller has no place for a topic.
+    // With every directory cordoned, the controller cannot place a new topic.
     await set(cluster, 'cordoned.log.dirs', '*');
     await cluster.world.runFor(1000);
     const topics = [{ name: 'none', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
@@ -283,9 +283,9 @@ describe('moves and cordons that are asked for at run time', () => {
   });
 });
 
-describe('a directory that fails', () => {
+describe('a log directory failure', () => {
   it.each([1, 2, 3])(
-    'seed %i: takes its replicas offline and no others, and comes back with the next start',
+    'takes only that directory’s replicas offline, until the broker restarts (seed %i)',
     async (seed) => {
       const cluster = await start(seed, 3, 6, 3);
       const [victim = 1] = cluster.ids.filter((id) => id !== cluster.controllerId);
@@ -317,7 +317,7 @@ describe('a directory that fails', () => {
       expect(await alter(cluster, victim, first, [lost[0] ?? 0])).toEqual([ErrorCode.KAFKA_STORAGE_ERROR]);
       expect(await alter(cluster, victim, first, [readable])).toEqual([ErrorCode.NONE]);
       await cluster.world.runFor(1000);
-      // The disk is mended, the broker starts anew.
+      // Repair the disk and restart the broker.
       disk.fault = null;
       cluster.world.kill(victim);
       await cluster.start(victim);
@@ -332,14 +332,14 @@ describe('a directory that fails', () => {
     },
   );
 
-  it('as a replica arrives there takes that one along, and leaves the broker alive', async () => {
+  it('at the end of a move takes the moved replica offline and leaves the broker running', async () => {
     const cluster = new SimulatedCluster(9, 1, { 'log.dirs': `${first},${second}` });
     const simulated = cluster.world.disk(1);
     cluster.spoil = (runtime) => {
       const { disk } = runtime;
       const rename = disk.rename.bind(disk);
       disk.rename = (from, to) => {
-        // The copy is whole and becomes the log.
+        // Fail at the moment when the finished copy replaces the current log.
         if (from.startsWith(second) && from.endsWith('-future'))
           Object.assign(simulated, { faultUnder: second, fault: 'io' });
         rename(from, to);
@@ -360,13 +360,13 @@ describe('a directory that fails', () => {
     expect(read.responses[0]?.partitions[0]?.errorCode).toBe(ErrorCode.KAFKA_STORAGE_ERROR);
   });
 
-  it('when a record is read is offline as well', async () => {
+  it('during a read takes the directory offline', async () => {
     const cluster = await start(8, 1, 4, 1, { 'replica.high.watermark.checkpoint.interval.ms': '600000' });
     const writer = cluster.writer(topic, 4);
     writer.start();
     await cluster.world.runFor(500);
     await cluster.world.settle(writer.stop(), 30_000);
-    // What was written lately would be answered from memory.
+    // Restart first, or recent records would be served from memory.
     await cluster.stop(1);
     await cluster.start(1);
     const broken = indexesIn((await placesOn(cluster, 1))[second]);
@@ -384,7 +384,7 @@ describe('a directory that fails', () => {
     await cluster.until(1, topic, (each) => each.every((one) => isLed(one) !== broken.includes(one.partitionIndex)));
   });
 
-  it('at the start is left out, and nothing is made anew in its place', async () => {
+  it('at startup skips the directory without recreating its replicas elsewhere', async () => {
     const cluster = await start(6, 3, 6, 3);
     const victim = 3;
     const before = await placesOn(cluster, victim);
@@ -405,7 +405,7 @@ describe('a directory that fails', () => {
     for (const { partitionIndex, isrNodes } of partitions) {
       if (indexesIn(before[second]).includes(partitionIndex)) expect(isrNodes).not.toContain(victim);
     }
-    // What is new goes to the directory that is left.
+    // New replicas are placed in the remaining directory.
     await create(cluster, 'later', 3, 3);
     disk.fault = null;
     cluster.world.kill(victim);
@@ -416,47 +416,50 @@ describe('a directory that fails', () => {
   it.each([
     { when: 'had failed before the topic was deleted', failsBefore: true },
     { when: 'fails as the topic is deleted', failsBefore: false },
-  ])('that $when keeps what is left of it as a stray: the broker goes on, and starts', async ({ failsBefore }) => {
-    const cluster = await start(7, 3, 4, 3);
-    const victim = 3;
-    const disk = cluster.world.disk(victim);
-    disk.faultUnder = second;
-    disk.fault = 'io';
-    // A written record meets the fault.
-    const writer = cluster.writer(topic, 4);
-    if (failsBefore) {
-      writer.start();
-      await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
-      await cluster.world.settle(writer.stop(), 30_000);
-    }
-    const deleted = await cluster.ask(1, deleteTopicsApi, {
-      topics: [{ name: topic }],
-      topicNames: [],
-      timeoutMs: 5000,
-    });
-    expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
-    await cluster.world.runFor(1000);
-    expect(cluster.world.failures).toEqual([]);
-    expect((await placesOn(cluster, victim))[second]).toBeNull();
-    // The same name again: on the victim all of it goes to the directory that is left.
-    await create(cluster, topic, 4, 3);
-    disk.fault = null;
-    disk.faultUnder = null;
-    await cluster.stop(victim);
-    await cluster.start(victim);
-    await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
-    const places = await placesOn(cluster, victim);
-    expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
-  });
+  ])(
+    'in a directory that $when leaves strays that do not affect the broker or its restart',
+    async ({ failsBefore }) => {
+      const cluster = await start(7, 3, 4, 3);
+      const victim = 3;
+      const disk = cluster.world.disk(victim);
+      disk.faultUnder = second;
+      disk.fault = 'io';
+      // The broker detects the fault when it writes a record.
+      const writer = cluster.writer(topic, 4);
+      if (failsBefore) {
+        writer.start();
+        await cluster.until(1, topic, (each) => each.some(({ offlineReplicas }) => offlineReplicas.includes(victim)));
+        await cluster.world.settle(writer.stop(), 30_000);
+      }
+      const deleted = await cluster.ask(1, deleteTopicsApi, {
+        topics: [{ name: topic }],
+        topicNames: [],
+        timeoutMs: 5000,
+      });
+      expect(deleted.responses[0]?.errorCode).toBe(ErrorCode.NONE);
+      await cluster.world.runFor(1000);
+      expect(cluster.world.failures).toEqual([]);
+      expect((await placesOn(cluster, victim))[second]).toBeNull();
+      // Recreate the topic. On the victim, all of its replicas are placed in the remaining directory.
+      await create(cluster, topic, 4, 3);
+      disk.fault = null;
+      disk.faultUnder = null;
+      await cluster.stop(victim);
+      await cluster.start(victim);
+      await cluster.until(1, topic, (each) => each.every(({ isrNodes }) => isrNodes.length === 3));
+      const places = await placesOn(cluster, victim);
+      expect([indexesIn(places[first]), indexesIn(places[second])]).toEqual([[0, 1, 2, 3], []]);
+    },
+  );
 
-  it('as a starting broker removes what was deleted meanwhile leaves the broker alive', async () => {
+  it('while a starting broker deletes stray logs leaves the broker running', async () => {
     const cluster = await start(10, 3, 4, 3);
     const victim = 3;
     await cluster.stop(victim);
     const deletion = { topics: [{ name: topic }], topicNames: [], timeoutMs: 5000 };
     expect((await cluster.ask(1, deleteTopicsApi, deletion)).responses[0]?.errorCode).toBe(ErrorCode.NONE);
     const started = cluster.launch(victim);
-    // Its logs are open, and it has not heard yet which of them are nobody's any more.
+    // The broker has opened its logs, but has not yet learned which of them were deleted.
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
@@ -467,13 +470,13 @@ describe('a directory that fails', () => {
     expect([places[first], places[second]]).toEqual([[], null]);
   });
 
-  it('as its replicas become leaders takes those offline and leaves the broker alive', async () => {
+  it('during a leader election takes the directory offline and leaves the broker running', async () => {
     const cluster = await start(9, 3, 12, 3);
     const victim = 3;
     const disk = cluster.world.disk(victim);
     disk.faultUnder = second;
     disk.fault = 'io';
-    // Nothing is written, so that the new leader epochs are the first to meet the fault.
+    // No records are produced, so writing the new leader epochs is the first operation to hit the fault.
     cluster.world.kill(1);
     await cluster.until(victim, topic, (each) => each.every(({ leaderId }) => leaderId === 2 || leaderId === victim));
     await cluster.world.runFor(10_000);

@@ -1,5 +1,5 @@
-// Share groups (KIP-932) on whole nodes in a simulated world, whoever dies meanwhile: every record is handled, and none
-// that a member was told is accepted is ever given out again.
+// Simulates share groups (KIP-932) on complete nodes while brokers crash. Every record must be processed, and no record
+// may be redelivered after its acceptance was confirmed.
 
 import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -63,7 +63,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
   await cluster.world.settle(writer.stop(), 30_000);
   const written = writer.acknowledged.flatMap((values, partition) => values.map((value) => `${partition}:${value}`));
   const missing = (): string[] => written.filter((id) => !ledger.accepted.has(id) && !ledger.unknown.has(id));
-  // A hold lasts 30 s: what a member that lost its session had is free by then.
+  // An acquisition lock lasts 30 s, after which the records of a member that lost its session are available again.
   await until(
     cluster,
     () => missing().length === 0,
@@ -75,7 +75,7 @@ async function work(cluster: SimulatedCluster, trouble: (() => Promise<void>) | 
   return { ledger, written };
 }
 
-it('members divide the records of a partition between them, and each is handled once', async () => {
+it('members share the records of a partition, and each record is accepted once', async () => {
   const cluster = await clusterWithJobs(1);
   const { ledger, written } = await work(cluster, null);
   expect(ledger.givenAgain).toEqual([]);
@@ -83,8 +83,8 @@ it('members divide the records of a partition between them, and each is handled 
   expect(ledger.deliveries).toBeGreaterThan(written.length);
 });
 
-describe('while brokers die', () => {
-  it.each([11, 12, 13, 14])('nothing is lost, nothing accepted is given again (seed %i)', async (seed) => {
+describe('share groups during broker crashes', () => {
+  it.each([11, 12, 13, 14])('lose no records and never redeliver an accepted one (seed %i)', async (seed) => {
     const cluster = await clusterWithJobs(seed);
     const { world } = cluster;
     const { ledger } = await work(cluster, async () => {
@@ -99,7 +99,7 @@ describe('while brokers die', () => {
   });
 });
 
-it('a group that is deleted leaves nothing behind, and begins anew', async () => {
+it('deleting a share group removes its offsets', async () => {
   const cluster = await clusterWithJobs(2);
   await work(cluster, null);
   const describeOffsets = async () => {
@@ -114,7 +114,7 @@ it('a group that is deleted leaves nothing behind, and begins anew', async () =>
   expect(described?.topicName).toBe(topic);
   expect(described?.partitions.map(({ lag }) => lag)).toEqual([0, 0]);
   const coordinator = await coordinatorOf(cluster);
-  // The members' connections to the group are silent: their sessions end.
+  // The members have stopped sending heartbeats, so wait for their sessions to expire.
   await cluster.world.runFor(60_000);
   const deleted = await cluster.ask(coordinator, deleteGroupsApi, { groupsNames: [group] });
   expect(deleted.results[0]?.errorCode).toBe(ErrorCode.NONE);

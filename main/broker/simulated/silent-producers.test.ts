@@ -1,4 +1,4 @@
-// Producers that are silent for `producer.id.expiration.ms` are forgotten by the next check, not some time after it.
+// Tests that a producer idle for `producer.id.expiration.ms` is removed by the very next expiration check.
 
 import { expect, it } from 'vitest';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -7,7 +7,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
 
-it('a silent producer is forgotten when its time is over', async () => {
+it('an idle producer’s state expires after producer.id.expiration.ms', async () => {
   const cluster = new SimulatedCluster(1, 1, {
     'producer.id.expiration.ms': '1000',
     'producer.id.expiration.check.interval.ms': '500',

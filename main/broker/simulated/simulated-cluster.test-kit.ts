@@ -1,5 +1,5 @@
-// A whole cluster in one process: the same startBroker as in a real one, on a simulated network, disk and clock. The
-// client is a node of its own that speaks the wire. For tests.
+// A complete test cluster in one process. It runs the real `startBroker` on a simulated network, disk and clock. The
+// client is a separate simulated node that uses the wire protocol.
 
 import type { JournalEvent } from '../../core/journal.ts';
 import { NodeConnections } from '../../wire/net/node-connections.ts';
@@ -34,21 +34,21 @@ const timeouts = {
 export class SimulatedCluster {
   readonly world: SimulatedWorld;
   readonly events: JournalEvent[] = [];
-  /** Lines of all brokers. */
+  /** The log lines of all brokers. */
   readonly logs: string[] = [];
   readonly #ids: readonly number[];
-  /** Of every broker, besides the usual ones. */
+  /** Extra properties for every broker. */
   readonly #properties: Readonly<Record<string, string>>;
   readonly #brokers = new Map<number, RunningBroker>();
   readonly #client: NodeConnections;
-  /** Of brokers that start from now on; with another one they need another `log.dirs`. */
+  /** The cluster id for brokers started from now on. Changing it also requires different `log.dirs`. */
   clusterId = 'simulated-cluster-id-1';
-  /** What a broker runs on, for tests that spoil it. */
+  /** Lets a test wrap each broker's runtime, for example to inject faults. */
   spoil: (runtime: Runtime) => Runtime = (runtime) => runtime;
-  /** Called after each event of the world: the place to check what must always hold. */
+  /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
 
-  /** `credentials`: of the client, where it has to log in. */
+  /** Pass `credentials` if the client must authenticate with SASL. */
   constructor(
     seed: number,
     brokerCount = 3,
@@ -81,12 +81,15 @@ export class SimulatedCluster {
     return this.start(...this.#ids);
   }
 
-  /** Together: a quorum may need several. */
+  /** Starts the brokers concurrently, because a quorum may need several of them. */
   async start(...ids: readonly number[]): Promise<void> {
     await this.world.settle(Promise.all(ids.map((id) => this.#start(id))), 30_000);
   }
 
-  /** From within the running world: does not make it run. `properties`: of this broker alone. */
+  /**
+   * Starts a broker without advancing the simulation, so it can be called while the simulation runs. `properties` apply
+   * to this broker only.
+   */
   launch(id: number, properties: Readonly<Record<string, string>> = {}): Promise<void> {
     return this.#start(id, properties);
   }
@@ -126,7 +129,7 @@ export class SimulatedCluster {
     this.#brokers.set(id, await startBroker(config, runtime, channel, (text) => this.logs.push(text)));
   }
 
-  /** Controlled shutdown. */
+  /** Stops a broker with a controlled shutdown. */
   async stop(id: number): Promise<void> {
     const broker = this.#brokers.get(id);
     if (broker === undefined) throw new Error(`broker ${id} is not running`);
@@ -151,12 +154,12 @@ export class SimulatedCluster {
     return this.world.settle(this.#client.send(id, api, request, { timeoutMs }), timeoutMs + 1000);
   }
 
-  /** From within the running world, as `launch`: several clients at a time. */
+  /** Sends a request without advancing the simulation, so that several clients can run concurrently. */
   request<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 60_000): Promise<P> {
     return this.#client.send(id, api, request, { timeoutMs });
   }
 
-  /** `/metrics` of a broker, as Prometheus asks for it: the whole answer. */
+  /** Scrapes a broker's `/metrics` and returns the raw HTTP response. */
   scrape(id: number): Promise<string> {
     return this.world.settle(this.#scrape(id), 5000);
   }
@@ -174,7 +177,7 @@ export class SimulatedCluster {
     return Buffer.concat(chunks).toString();
   }
 
-  /** As a client does: tries again while the connection breaks. */
+  /** Sends a request and, like a real client, retries after network errors. */
   async ask<Q, P>(id: number, api: Api<Q, P>, request: Writable<Q>, timeoutMs = 10_000): Promise<P> {
     const deadlineMs = this.world.nowMs + timeoutMs;
     for (;;) {
@@ -194,7 +197,10 @@ export class SimulatedCluster {
     return found;
   }
 
-  /** Asks a broker for its view of the topic until it is as wanted; returns how long that took. */
+  /**
+   * Polls a broker's metadata until the topic's partitions satisfy `isRight`. Returns the partitions and the elapsed
+   * time.
+   */
   async until(
     id: number,
     topic: string,

@@ -1,6 +1,6 @@
-// A read-process-write program in the simulated world: copies numbers from one topic to all partitions of another,
-// each batch with its offsets in a transaction of either version, and starts over from the committed offset whenever
-// something is refused. For tests.
+// A simulated read-process-write application for tests. It copies numbers from one topic to every partition of another,
+// committing each batch together with its offsets in a transaction. After a fatal error, it restarts from the committed
+// offset.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -23,7 +23,10 @@ import { NetworkError, type Clock, type Random } from '../../runtime/runtime.ts'
 
 export type CopierOptions = {
   readonly transactionalId: string;
-  /** 1: adds partitions itself; 2: leaves that to the brokers, epochs rise with every end (KIP-890). */
+  /**
+   * The transaction version. With 1, the client adds partitions itself. With 2, the brokers add them and every
+   * transaction bumps the epoch (KIP-890).
+   */
   readonly version: 1 | 2;
   readonly input: string;
   readonly inputCount: number;
@@ -50,11 +53,11 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NETWORK_EXCEPTION,
 ]);
 
-/** The step can't be done any more: the program starts over. */
+/** A step has failed permanently, so the application restarts. */
 class Refused extends Error {}
 
 export class SimulatedCopier {
-  /** Called as a request leaves for a broker; what it does to the broker is the test's business. */
+  /** Called just before each request is sent, so that a test can inject a fault into the broker. */
   onRequest: (brokerId: number, api: string) => void = () => {};
   commits = 0;
   aborts = 0;
@@ -76,7 +79,7 @@ export class SimulatedCopier {
     this.#options = options;
   }
 
-  /** Until all of the input is copied. */
+  /** Runs until all input has been copied. */
   async run(): Promise<void> {
     for (let isDone = false; !isDone;) {
       try {
@@ -90,7 +93,7 @@ export class SimulatedCopier {
     }
   }
 
-  /** What a consumer that reads committed records finds. */
+  /** Returns the values that a read_committed consumer would see. */
   async readCommitted(partition: number): Promise<number[]> {
     const values: number[] = [];
     const aborting = new Set<number>();
@@ -122,8 +125,6 @@ export class SimulatedCopier {
       await this.#pause();
     }
   }
-
-  // ── the program ──
 
   async #begin(): Promise<void> {
     const { transactionalId } = this.#options;
@@ -209,7 +210,7 @@ export class SimulatedCopier {
   readonly #sequences = new Map<number, number>();
   #sequencesOf = '';
 
-  /** Begins anew with every epoch. */
+  /** Returns the next sequence number, which restarts at 0 in every producer epoch. */
   #sequence(partition: number): number {
     const producer = `${this.#producerId}/${this.#producerEpoch}`;
     if (this.#sequencesOf !== producer) this.#sequences.clear();
@@ -257,9 +258,7 @@ export class SimulatedCopier {
     return { transactionalId, producerId: this.#producerId, producerEpoch: this.#producerEpoch };
   }
 
-  // ── asking ──
-
-  /** Null of an attempt: no answer came. */
+  /** Retries until the attempt succeeds. An attempt returns an error code, or null if there was no response. */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();

@@ -1,5 +1,5 @@
-// A member of a share group in the simulated world: heartbeats, fetches from the leaders of what it is given, accepts
-// each record, now and then releases one first, and remembers what it was told. For tests.
+// A simulated share group member for tests. It sends heartbeats, fetches from the leaders of its assigned partitions,
+// and accepts every record, occasionally after releasing it once. It records the outcomes in a ledger.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -18,20 +18,22 @@ const pauseMs = 30;
 const maxWaitMs = 200;
 const acceptType = 1;
 const releaseType = 2;
-/** One record in so many is released the first time this member sees it. */
+/** On average, one in this many records is released instead of accepted. A member releases each record at most once. */
 const releaseOneIn = 8;
 
 type Held = { readonly key: string; readonly offset: number; readonly value: string; readonly isAccepted: boolean };
 
-/** What all members of a group have seen and been told. */
+/** The deliveries and acknowledgement outcomes of all members of a group. */
 export class ShareLedger {
   /** Values whose acceptance was confirmed. */
   readonly accepted = new Set<string>();
-  /** Where they stood, as partition:offset: a writer that tries again may write a value twice. */
+  /**
+   * The accepted records as `partition:offset`. Values are not unique, because a producer retry may write one twice.
+   */
   readonly acceptedPlaces = new Set<string>();
-  /** A member accepted them and was never told what became of that: its broker died. */
+  /** Values that a member accepted without ever getting a response, because the broker died. */
   readonly unknown = new Set<string>();
-  /** Given out although their acceptance had been confirmed. */
+  /** Records that were redelivered after their acceptance had been confirmed. */
   readonly givenAgain: string[] = [];
   deliveries = 0;
 }

@@ -1,5 +1,5 @@
-// A producer with acks=all in the simulated world: writes numbers to every partition, one after another, again and
-// again until each is acknowledged, and remembers those. For tests.
+// A simulated acks=all producer for tests. It writes consecutive numbers to every partition, retries each until it is
+// acknowledged, and records the acknowledged values.
 
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -24,7 +24,7 @@ export class SimulatedWriter {
   readonly #brokerIds: readonly number[];
   #isStopped = false;
   #loops: Promise<void>[] = [];
-  /** Rotates through the brokers, so that a dead one is not asked for ever. */
+  /** Rotates metadata requests through the brokers, so that a dead one is not queried forever. */
   #asked = 0;
 
   constructor(client: NodeConnections, clock: Clock, brokerIds: readonly number[], topic: string, partitions: number) {
@@ -48,7 +48,7 @@ export class SimulatedWriter {
     await Promise.all(this.#loops);
   }
 
-  /** Every value that the partition's leader hands out, in order. */
+  /** Fetches all of the partition's values from its leader, in order. */
   async readAll(partition: number): Promise<number[]> {
     const values: number[] = [];
     for (let fetchOffset = 0; ;) {
@@ -78,7 +78,7 @@ export class SimulatedWriter {
     const records = buildBatch({}, [{ key: null, value: Buffer.from(String(value)), timestamp }]);
     const topicData = [{ name: this.#topic, partitionData: [{ index, records }] }];
     const request = { acks: -1, timeoutMs: attemptTimeoutMs, topicData };
-    // The last version that names topics: no id to keep.
+    // Version 12 is the last to identify topics by name, so no topic id is needed.
     const options = { timeoutMs: attemptTimeoutMs, version: 12 };
     const answer = await this.#client.send(leader, produceApi, request, options).catch(unlessReachable);
     return answer?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE;

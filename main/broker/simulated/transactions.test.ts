@@ -1,5 +1,5 @@
-// Transactions on whole nodes in a simulated world, under trouble from a seed: what a consumer of committed records
-// finds is exact and whole, whoever dies in the middle.
+// Simulates transactions on complete nodes under seeded random faults. A read_committed consumer must see every record
+// exactly once, regardless of which broker fails when.
 
 import { describe, expect, it } from 'vitest';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
@@ -29,7 +29,7 @@ function copier(cluster: SimulatedCluster, version: 1 | 2) {
 
 const steps = ['InitProducerId', 'AddPartitionsToTxn', 'Produce', 'AddOffsetsToTxn', 'TxnOffsetCommit', 'EndTxn'];
 
-/** While a broker is asked to take a step it dies, now and then, and comes back later. */
+/** Randomly kills the broker that receives a transaction request, and restarts it later. */
 function killWhoIsAsked(
   cluster: SimulatedCluster,
   program: ReturnType<typeof copier>,
@@ -46,7 +46,7 @@ function killWhoIsAsked(
     const inMs = (delayMs: number, action: () => void): void => {
       clock.at(clock.monotonicMs() + delayMs, action);
     };
-    // Before, during and after what the request sets off.
+    // The random delay makes the kill land before, during or after the request's processing.
     inMs(world.random.below(12), () => world.kill(id));
     inMs(100 + world.random.below(1500), () => {
       void cluster.launch(id).then(() => (isSomeoneDead = false));
@@ -62,7 +62,7 @@ async function expectExactCopies(cluster: SimulatedCluster, program: ReturnType<
   }
 }
 
-/** One thing goes wrong for a while and is mended. */
+/** Injects one random fault, waits, and repairs it. */
 async function trouble(cluster: SimulatedCluster): Promise<void> {
   const { world } = cluster;
   const id = 1 + world.random.below(3);
@@ -88,7 +88,7 @@ async function trouble(cluster: SimulatedCluster): Promise<void> {
 }
 
 describe.each([1, 2] as const)('transaction version %i', (version) => {
-  it('in peace nothing is refused, and aborted copies are not seen', async () => {
+  it('without faults, no request fails and aborted records are invisible', async () => {
     const cluster = await clusterWithTopics(1);
     const program = copier(cluster, version);
     await cluster.world.settle(program.run(), 120_000);
@@ -97,18 +97,21 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
     await expectExactCopies(cluster, program);
   });
 
-  it.each([1, 2, 3])('seed %i: whoever is asked to take a step dies over it, and every copy is exact', async (seed) => {
-    const cluster = await clusterWithTopics(seed);
-    const program = copier(cluster, version);
-    const killed = killWhoIsAsked(cluster, program, 12);
-    await cluster.world.settle(program.run(), 300_000);
-    expect(killed().length).toBeGreaterThan(3);
-    expect(program.restarts, 'refusals that no retry helps against').toEqual([]);
-    await cluster.world.runFor(5000);
-    await expectExactCopies(cluster, program);
-  });
+  it.each([1, 2, 3])(
+    'copies exactly once when brokers die while handling transaction requests (seed %i)',
+    async (seed) => {
+      const cluster = await clusterWithTopics(seed);
+      const program = copier(cluster, version);
+      const killed = killWhoIsAsked(cluster, program, 12);
+      await cluster.world.settle(program.run(), 300_000);
+      expect(killed().length).toBeGreaterThan(3);
+      expect(program.restarts, 'refusals that no retry helps against').toEqual([]);
+      await cluster.world.runFor(5000);
+      await expectExactCopies(cluster, program);
+    },
+  );
 
-  it.each([1, 2])('seed %i: nodes die, freeze and lose one another, and every copy is exact', async (seed) => {
+  it.each([1, 2])('copies exactly once when nodes die, freeze and are partitioned (seed %i)', async (seed) => {
     const cluster = await clusterWithTopics(seed);
     const { world } = cluster;
     const program = copier(cluster, version);

@@ -1,18 +1,18 @@
-// Answers of the active controller to what brokers pass on, late, lost or doubled: a network whose listeners do that. TCP
-// doubles nothing; a program between the two might. For tests.
+// A network wrapper for tests that delays, drops or duplicates the controller's responses to forwarded requests. TCP
+// never duplicates data, but a proxy might.
 
 import type { Connection, Network, Runtime, Timer } from '../../runtime/runtime.ts';
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 
 export type AnswerTrouble = {
-  /** Shares of all answers. */
+  /** `late`, `lost` and `doubled` are fractions of all responses. */
   readonly late: number;
   readonly lost: number;
   readonly doubled: number;
   readonly lateMsMax: number;
 };
 
-/** What was done to answers so far. */
+/** How many responses each fault has affected so far. */
 export type TroubleCounts = { late: number; lost: number; doubled: number };
 
 const apiKeyOffset = 4;

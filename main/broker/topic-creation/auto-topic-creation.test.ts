@@ -8,7 +8,7 @@ import { AutoTopicCreation } from './auto-topic-creation.ts';
 const invalid = { errorCode: ErrorCode.INVALID_REPLICATION_FACTOR, errorMessage: 'only 1 broker(s) are registered' };
 const fine = { errorCode: ErrorCode.NONE, errorMessage: null };
 
-test('the log tells why a topic can not be made, once for each reason', async () => {
+test('logs a failed topic creation once per distinct reason', async () => {
   const told: string[] = [];
   let outcome: typeof invalid | typeof fine = invalid;
   const send: ControllerChannel['send'] = (api) => {

@@ -1,5 +1,5 @@
-// Makes topics that somebody asked for and nobody made: what clients name in Metadata, and the brokers' own topics
-// with their own settings. Asks the controller once per topic at a time; the asker tries again later.
+// Creates missing topics on demand: those that clients name in Metadata requests, and the internal topics with their
+// special configs. At most one request per topic is in flight, and the caller is expected to retry later.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -10,9 +10,9 @@ import type { ControllerChannel } from '../registration/controller-channel.ts';
 
 type CreatableTopic = CreateTopicsRequest['topics'][number];
 
-/** Topics asked for and not yet made; further ones are refused. */
+/** The limit on topics being created at once. Further topics are skipped until there is room. */
 const inFlightMax = 1000;
-/** So many failures are kept in mind; one more and all are told anew. */
+/** The number of failures to remember. When it is exceeded, all are forgotten and may be logged again. */
 const failuresMax = 1000;
 const timeoutMs = 30_000;
 
@@ -21,17 +21,20 @@ export class AutoTopicCreation {
   readonly #settings: BrokerSettings;
   readonly #warn: (text: string) => void;
   readonly #inFlight = new Set<string>();
-  /** What was last told of a topic that could not be made: clients ask again every moment. */
+  /** The last logged failure of each topic. Clients retry constantly, so repeats are not logged. */
   readonly #failures = new Map<string, string>();
 
-  /** `warn`: into the broker's log. Clients only hear that a topic, or the coordinator that needs it, is not there. */
+  /**
+   * `warn` writes to the broker's log. That is the only place where the cause appears, because clients only see an
+   * unknown topic or an unavailable coordinator.
+   */
   constructor(channel: Pick<ControllerChannel, 'send'>, settings: BrokerSettings, warn: (text: string) => void) {
     this.#channel = channel;
     this.#settings = settings;
     this.#warn = warn;
   }
 
-  /** Starts making the topics and says at once, topic by topic, what a client is told meanwhile. */
+  /** Starts creating the topics, and immediately returns the error code to send to the client for each one. */
   request(names: readonly string[]): ReadonlyMap<string, number> {
     const errors = new Map<string, number>();
     const wanted: string[] = [];

@@ -1,5 +1,5 @@
-// Makes the internal topics that streams applications miss (KIP-1071): repartition topics and changelogs. One request
-// per topic at a time; what failed is remembered for a while, so that members are told why they still wait.
+// Creates the missing repartition and changelog topics of streams applications (KIP-1071). At most one request per
+// topic is in flight. Failures are cached for a while, so that members can be told why they are still waiting.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { InternalTopic } from '../coordinators/group/streams/topology.ts';
@@ -9,7 +9,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
 
 const requestTimeoutMs = 30_000;
-/** Failures remembered; the oldest make room. */
+/** The number of cached failures. The oldest is evicted first. */
 const failuresMax = 1000;
 
 type Failure = { readonly message: string; readonly untilMs: number };
@@ -25,7 +25,10 @@ export class StreamsTopicCreation {
     this.#clock = clock;
   }
 
-  /** Starts making them, unless that is under way or has failed within `retryAfterMs`. Returns known failures by name. */
+  /**
+   * Starts creating the topics, except those already in progress or that failed within `retryAfterMs`. Returns the
+   * cached failures by topic name.
+   */
   request(topics: readonly InternalTopic[], retryAfterMs: number): ReadonlyMap<string, string> {
     const nowMs = this.#clock.monotonicMs();
     const failed = new Map<string, string>();
