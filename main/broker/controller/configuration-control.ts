@@ -23,7 +23,7 @@ import {
 } from '../metadata/configs/config-schema.ts';
 import { listenerSettingNamed, storeSettings } from '../metadata/configs/listener-settings.ts';
 import { configKey, ConfigResourceType, configValues, type ConfigResource } from '../metadata/settings-image.ts';
-import { isElrEnabled } from './cluster-facts.ts';
+import { isElrEnabled } from './metadata-queries.ts';
 import {
   ApiError,
   attempt,

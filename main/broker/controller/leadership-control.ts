@@ -12,7 +12,7 @@ import {
   isElrEnabled,
   isUncleanElectionEnabled,
   leaderAcceptor,
-} from './cluster-facts.ts';
+} from './metadata-queries.ts';
 import { ApiError, noError, recordsPerRunMax, type ControllerView, type Decision, type PartError } from './decision.ts';
 import { partitionChange, type Election, type PartitionChangeOptions } from './partition-change.ts';
 

@@ -34,7 +34,7 @@ import { DepartingBrokers } from './departing-brokers.ts';
 import { removeExpiredTokens } from './delegation-token-control.ts';
 import { balanceLeaders, electUncleanLeaders } from './leadership-control.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
-import { PendingAnswers } from './pending-answers.ts';
+import { PendingAnswers } from './pending-responses.ts';
 import { PeriodicTasks } from './periodic-tasks.ts';
 
 /** The maximum number of requests that may wait for a commit. Further requests are rejected. */

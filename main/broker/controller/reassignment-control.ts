@@ -12,7 +12,7 @@ import type {
 } from '../../wire/protocol/messages/list-partition-reassignments.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { isReassigning, type PartitionRegistration, type TopicImage } from '../metadata/topics-image.ts';
-import { isUncleanElectionEnabled } from './cluster-facts.ts';
+import { isUncleanElectionEnabled } from './metadata-queries.ts';
 import { ApiError, attempt, refuseTooManyRecords, type ControllerView, type Decision } from './decision.ts';
 import { changeBasis } from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';

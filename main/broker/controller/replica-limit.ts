@@ -3,7 +3,7 @@
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { isActiveBroker } from './cluster-facts.ts';
+import { isActiveBroker } from './metadata-queries.ts';
 import { ApiError, type ControllerView } from './decision.ts';
 
 /**

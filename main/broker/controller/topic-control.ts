@@ -14,7 +14,7 @@ import { metadataTopicName, toLeaderEpoch, toTopicId } from '../../core/ids.ts';
 import { ConfigResourceType } from '../metadata/settings-image.ts';
 import { describeTopicConfigs } from '../metadata/configs/described-configs.ts';
 import { partitionToRecord, type PartitionRegistration } from '../metadata/topics-image.ts';
-import { defaultDirectory, isActiveBroker } from './cluster-facts.ts';
+import { defaultDirectory, isActiveBroker } from './metadata-queries.ts';
 import { newResourceConfigs } from './configuration-control.ts';
 import {
   ApiError,

@@ -15,7 +15,7 @@ import { type JoinReply, keepProtocols, type MemberProtocol } from './classic-gr
 import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeat } from './consumer-heartbeat.ts';
-import type { Progress } from './consumer-progress.ts';
+import type { Progress } from './consumer-member-update.ts';
 import { type ConsumerMembership, knownStatic, refuseFencedInstance } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import { type GroupMigration, readSubscription, versionOf } from './group-migration.ts';

@@ -31,7 +31,7 @@ import {
   subscriptionMetadataTombstone,
 } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
-import type { Progress } from './consumer-progress.ts';
+import type { Progress } from './consumer-member-update.ts';
 import { consumerGroupSettings } from './group-config.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';

@@ -13,7 +13,7 @@ import type { Writable } from '../../../../wire/protocol/schema.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { assignSimple } from '../assignors/simple.ts';
 import { sameNames, sameTarget, sortedNames, type TopicPartitions } from '../consumer-group-member.ts';
-import { isBlank } from '../heartbeat-refusal.ts';
+import { isBlank } from '../heartbeat-validation.ts';
 import type { ClientIdentity, GroupContext } from '../group-context.ts';
 import { type GroupDecision, groupTombstone } from '../group-records.ts';
 import { ClassicGroup } from '../classic-group.ts';

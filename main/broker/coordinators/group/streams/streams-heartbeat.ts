@@ -23,7 +23,7 @@ import {
 } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMembership } from './streams-membership.ts';
-import type { StreamsProgress } from './streams-progress.ts';
+import type { StreamsProgress } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
 import { type StreamsTarget, StreamsTargets } from './streams-targets.ts';
 import { type HeldTasks, isWithin, sameHeldTasks, storedTasks, taskSet, type Tasks } from './tasks.ts';

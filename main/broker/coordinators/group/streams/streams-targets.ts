@@ -9,7 +9,7 @@ import { streamsGroupSettings, type StreamsGroupSettings } from './streams-group
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsTargetEpochRecord, streamsTargetRecord } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
-import type { StreamsProgress } from './streams-progress.ts';
+import type { StreamsProgress } from './streams-member-update.ts';
 import { noTasks, sameTasks, type Tasks } from './tasks.ts';
 import { type ConfiguredTopology, type Status, StreamsStatus } from './topology.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { notControllerError, type ApiError } from './decision.ts';
-import { PendingAnswers } from './pending-answers.ts';
+import { PendingAnswers } from './pending-responses.ts';
 
 const notController = (): ApiError => notControllerError(2);
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Settle } from './coordinator-partition.ts';
-import { answered, replied } from './answers.ts';
+import { answered, replied } from './responses.ts';
 
 test('returns a plain value when settled synchronously, and a promise otherwise', async () => {
   const failed = (errorCode: number) => `error ${errorCode}`;
