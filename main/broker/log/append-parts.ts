@@ -1,10 +1,13 @@
-// Splits an append into parts of whole batches. A leader can send more than fits into one segment of the follower, and
-// one append writes to one segment only.
+// Splits a follower append at batch boundaries. A fetch response can exceed the follower's segment size, and one append
+// writes to a single segment.
 
 import { wholeBatchSize } from '../../wire/records/record-batch.ts';
 import type { AppendResult } from './log-types.ts';
 
-/** Appends parts that hold at most `bytesMax` each, unless one batch is larger, until one is not taken. */
+/**
+ * Appends the records in parts of at most `bytesMax` each, or of one batch if that is larger. Stops at the first part
+ * for which `append` returns null.
+ */
 export function appendInParts(
   records: Buffer,
   bytesMax: number,
@@ -22,7 +25,10 @@ export function appendInParts(
   return whole;
 }
 
-/** Throws RecordsError where the bytes are no batch. A cut tail belongs to the last part: validation judges it. */
+/**
+ * Returns the end of the part that begins at `start`. A trailing partial batch stays in the last part, for validation
+ * to handle. Throws RecordsError on malformed bytes.
+ */
 function endOfPart(records: Buffer, start: number, bytesMax: number): number {
   let end = start;
   for (;;) {

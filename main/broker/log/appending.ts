@@ -1,5 +1,5 @@
-// The steps around an append: validating and stamping batches (main/wire/records), and the result for the caller. Knows
-// no files.
+// Validates the batches of an append with the log's settings (see main/wire/records) and builds the append result. No
+// I/O.
 
 import { toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
@@ -21,7 +21,9 @@ export type AppendFacts = {
   readonly nowMs: number;
 };
 
-/** Assigns offsets, epoch and timestamps in place where it can. Throws LogError. */
+/**
+ * Validates the batches and assigns offsets, the leader epoch and timestamps, in place if possible. Throws LogError.
+ */
 export function validateAsLeader(records: Buffer, options: AppendAsLeaderOptions, facts: AppendFacts): ValidatedAppend {
   const { config } = facts;
   return accepted(
@@ -43,7 +45,7 @@ export function validateAsLeader(records: Buffer, options: AppendAsLeaderOptions
   );
 }
 
-/** Takes batches as they are, up to the first of an epoch that the follower has not heard of. */
+/** Validates fetched batches without changing them. Stops before the first batch whose epoch is above `leaderEpoch`. */
 export function validateAsFollower(
   records: Buffer,
   leaderEpoch: LeaderEpoch | null,
@@ -69,7 +71,7 @@ export function resultOf(validated: ValidatedAppend, logStartOffset: Offset): Ap
   };
 }
 
-/** What the repeated batch was answered with the first time. */
+/** The result for a duplicate batch, with the offsets and timestamp of the original append. */
 export function duplicateResult(
   known: BatchMetadata,
   validated: ValidatedAppend,
@@ -84,7 +86,7 @@ export function duplicateResult(
   };
 }
 
-/** There was no whole batch. */
+/** The result of an append that contained no complete batch. */
 export function emptyResult(logEndOffset: Offset, logStartOffset: Offset): AppendResult {
   return {
     firstOffset: logEndOffset,

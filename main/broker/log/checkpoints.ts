@@ -1,5 +1,6 @@
-// Kafka's small text files: offset checkpoints, the epoch checkpoint and partition.metadata. Reading is strict: a
-// damaged checkpoint is told apart from a missing one, and the caller decides what to do without it.
+// Reads and formats Kafka's small text files: the offset checkpoints, the leader epoch checkpoint and
+// partition.metadata. Parsing is strict. A missing file returns null and a damaged one throws DamagedCheckpoint, so the
+// caller can handle the two differently.
 
 import { toLeaderEpoch, toOffset, toTopicId, type TopicId } from '../../core/ids.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
@@ -11,7 +12,9 @@ export class DamagedCheckpoint extends Error {
   override readonly name = 'DamagedCheckpoint';
 }
 
-/** Lines `topic partition offset` by `topic-partition`; null when the file is missing. */
+/**
+ * Parses the `topic partition offset` lines into a map keyed by `topic-partition`. Returns null if the file is missing.
+ */
 export function readOffsetCheckpoint(disk: Disk, path: string): Map<string, number> | null {
   const lines = readLines(disk, path);
   if (lines === null) return null;
@@ -31,7 +34,7 @@ export function offsetCheckpointText(lines: readonly OffsetCheckpointLine[]): st
   return `${version}\n${lines.length}\n${rows.join('')}`;
 }
 
-/** Null when the file is missing; Kafka makes it empty before there is an epoch. */
+/** Returns null if the file is missing. An empty file is valid: Kafka creates it before the first epoch. */
 export function readEpochCheckpoint(disk: Disk, path: string): EpochEntry[] | null {
   const lines = readLines(disk, path);
   if (lines === null) return null;
@@ -50,7 +53,10 @@ export function epochCheckpointText(entries: readonly EpochEntry[]): string {
   return `${version}\n${entries.length}\n${rows.join('')}`;
 }
 
-/** Null when missing; also when it means nothing, if it may be torn. */
+/**
+ * Returns the topic id, or null if the file is missing. A malformed file throws, unless `mayBeTorn` is set, in which
+ * case it counts as missing.
+ */
 export function readPartitionMetadata(
   disk: Disk,
   path: string,
@@ -71,8 +77,8 @@ export function partitionMetadataText(topicId: TopicId): string {
 }
 
 /**
- * Replaces a small file without waiting for the device: a reader sees the old or the new. For files whose loss
- * recovery makes good; the others go through writeFileAtomic.
+ * Replaces a small file by rename, without a sync. Readers see the old or the new contents, but a power loss may tear
+ * the file. Use it only for files that recovery can rebuild, and `writeFileAtomic` for the rest.
  */
 export function replaceFile(disk: Disk, path: string, text: string): void {
   const temporary = `${path}.tmp`;
@@ -86,7 +92,7 @@ export function replaceFile(disk: Disk, path: string, text: string): void {
   disk.rename(temporary, path);
 }
 
-/** The same for a file that does not exist yet. */
+/** Writes a new or empty file in place, without a sync. */
 export function writeNewFile(disk: Disk, path: string, text: string): void {
   const file = disk.open(path, 'create');
   try {
@@ -96,7 +102,10 @@ export function writeNewFile(disk: Disk, path: string, text: string): void {
   }
 }
 
-/** Null when missing. Nearly all are there: to ask first would cost a call for each of thousands. */
+/**
+ * Returns null if the file is missing. Catching the error saves an existence check for each of thousands of files that
+ * nearly always exist.
+ */
 function readText(disk: Disk, path: string): string | null {
   try {
     return Buffer.from(disk.readFile(path)).toString('utf8');
@@ -110,7 +119,7 @@ function readLines(disk: Disk, path: string): string[] | null {
   const text = readText(disk, path);
   if (text === null) return null;
   if (text.length === 0) return [];
-  // Without its last newline the file is cut, and the last number may be: "73" reads as "7".
+  // A missing final newline means that the file is truncated, possibly inside a number: "73" would read as "7".
   if (!text.endsWith('\n')) throw new DamagedCheckpoint(`${path} ends inside a line`);
   const [first, count, ...lines] = text.slice(0, -1).split('\n');
   if (first !== version) throw new DamagedCheckpoint(`${path} has version ${first ?? ''}, not ${version}`);

@@ -1,5 +1,6 @@
-// Follows the transactions through a log while it is cleaned: which batches were aborted, and when the marker of a
-// transaction has nothing left to mark. Pure.
+// Tracks transactions during compaction, to decide which batches belong to aborted transactions and which markers have
+// no data left. Batches must be passed in offset order. A marker must outlive its transaction's data: without it,
+// consumers could not tell whether the data was committed. No I/O.
 
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -8,13 +9,16 @@ import type { AbortedTransaction } from './log-types.ts';
 type Aborted = { readonly transaction: AbortedTransaction; hasBatches: boolean };
 
 export class CleanedTransactions {
-  /** Not begun yet, by first offset. */
+  /** Aborted transactions that the scan has not reached yet, sorted by first offset. */
   #upcoming: AbortedTransaction[] = [];
   readonly #aborted = new Map<number, Aborted>();
   readonly #committed = new Set<number>();
   readonly #onKeptMarker: (transaction: AbortedTransaction) => void;
 
-  /** `onKeptMarker`: of an aborted transaction that still has batches; its index entry must be kept. */
+  /**
+   * `onKeptMarker` is called when an abort marker is kept because its transaction still had batches. The caller must
+   * then keep the transaction index entry too.
+   */
   constructor(onKeptMarker: (transaction: AbortedTransaction) => void = () => undefined) {
     this.#onKeptMarker = onKeptMarker;
   }
@@ -23,7 +27,10 @@ export class CleanedTransactions {
     this.#upcoming = [...this.#upcoming, ...transactions].sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
-  /** Whether the batch's records may go: aborted data, or a marker of a transaction that has no data left. */
+  /**
+   * Whether the batch's records may be discarded: they are aborted data, or the marker of a transaction with no data
+   * left.
+   */
   canDiscard(batch: RecordBatch): boolean {
     this.#beginUpTo(batch.lastOffset);
     if (batch.isControl) return this.#canDiscardMarker(batch);

@@ -1,4 +1,5 @@
-// Which part of a compacted log may be cleaned now, and whether it is worth it. Pure but for timestamps of segments.
+// Computes the range of a compacted log that may be cleaned now, and its dirty ratio. The only I/O is reading segment
+// timestamps.
 
 import { maxOffset, minOffset, toOffset, type Offset } from '../../core/ids.ts';
 import type { LogConfig } from './log-config.ts';
@@ -7,12 +8,12 @@ import type { Segment } from './segment.ts';
 export type CleaningRange = {
   /** Where the last cleaning ended. */
   readonly firstDirtyOffset: Offset;
-  /** Base of the first segment that may not be cleaned. */
+  /** Base offset of the first segment that may not be cleaned. */
   readonly firstUncleanableOffset: Offset;
   readonly cleanableBytes: number;
-  /** Of all that is clean or may be cleaned, the part that is dirty. */
+  /** Cleanable bytes divided by the sum of clean and cleanable bytes. */
   readonly dirtyRatio: number;
-  /** `max.compaction.lag.ms` is over: to be cleaned whatever the ratio. */
+  /** True if `max.compaction.lag.ms` has passed, so the log must be cleaned regardless of its dirty ratio. */
   readonly isOverdue: boolean;
 };
 
@@ -23,7 +24,10 @@ export type CleaningRangeOptions = {
   readonly lastStableOffset: Offset;
 };
 
-/** Null when there is nothing to clean. Never the active segment, nothing above the last stable offset, nothing too young. */
+/**
+ * Returns null if nothing can be cleaned. The range excludes the active segment, offsets at or above the last stable
+ * offset, and segments newer than `min.compaction.lag.ms`.
+ */
 export function cleaningRange(
   segments: readonly Segment[],
   cleanedTo: number | null,
@@ -44,7 +48,7 @@ export function cleaningRange(
     minOffset(options.lastStableOffset, active.baseOffset),
     young?.baseOffset ?? active.baseOffset,
   );
-  // Segments are cleaned whole: the one that holds the limit stays out.
+  // Segments are cleaned whole, so the one that contains the limit is excluded.
   const firstUncleanable = segments[floorIndex(segments, maxOffset(firstDirtyOffset, limit))] ?? active;
   const firstUncleanableOffset = firstUncleanable.baseOffset;
   const cleanableBytes = bytesOf(dirty.filter((segment) => segment.baseOffset < firstUncleanableOffset));

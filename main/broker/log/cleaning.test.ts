@@ -1,4 +1,4 @@
-// Facts about compaction of a whole log, on a simulated disk.
+// Compaction of a whole log on a simulated disk.
 
 import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -30,7 +30,7 @@ function open(disk: Disk, clock: MovableClock = movableClock(), tailCacheBytesMa
   return openKitLog({ disk, clock, settings, tailCacheBytesMax });
 }
 
-/** All data records, through the door, without those of aborted transactions. */
+/** Reads all data records as a read_committed consumer would. */
 function values(log: PartitionLog): Value[] {
   const found: Value[] = [];
   for (let offset: number = log.logStartOffset; ;) {
@@ -105,7 +105,7 @@ function cleanAll(log: PartitionLog, nowMs: number, cleanedTo: number | null = n
 }
 
 describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) => {
-  test('the last value of each key stays at its offset, aborted and outdated records go, the log shrinks', () => {
+  test('keeps the latest value of each key at its offset and removes aborted and superseded records', () => {
     const disk = newDisk();
     const log = open(disk);
     fill(log, 80, seed);
@@ -122,7 +122,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) =
     expect(values(again)).toEqual(after);
   });
 
-  test('what is still in memory is read as it was cleaned: nothing outdated, nothing aborted', () => {
+  test('does not serve superseded or aborted records from the tail cache after compaction', () => {
     const log = open(newDisk(), movableClock(), 1_000_000);
     fill(log, 80, seed);
     const before = values(log);
@@ -134,7 +134,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) =
     expect(others.reverse()).toEqual(latest(before));
   });
 
-  test('a stop at any point of a cleaning loses nothing', async () => {
+  test('loses no records when the power fails at any step of a compaction', async () => {
     for (let stopAfter = 0; ; stopAfter++) {
       const world = new SimulatedWorld({ seed });
       let { disk } = world.runtimeFor(1);
@@ -151,7 +151,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) =
       for (let count = 0; count < stopAfter && !isDone; count++) {
         const step = steps.next();
         isDone = step.done === true;
-        // The last step may be one that was still waiting for the device.
+        // Leave the last step's sync unfinished, so that the crash interrupts it.
         if (step.value instanceof Promise && count + 1 < stopAfter) await world.settle(step.value);
       }
       log.abandon();
@@ -166,7 +166,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) =
   });
 });
 
-test('tombstones stay for delete.retention.ms after the first cleaning that saw them, then they go', () => {
+test('tombstones are removed delete.retention.ms after the first compaction that saw them', () => {
   const clock = movableClock();
   const log = open(newDisk(), clock);
   append(log, [record('old', startMs, 'a')]);
@@ -187,7 +187,7 @@ test('tombstones stay for delete.retention.ms after the first cleaning that saw 
   expect(values(log).map((each) => each.key)).toEqual(['b', 'c', 'd']);
 });
 
-test('the last batch of a producer stays, empty, so that its next sequence still follows', () => {
+test("a producer's last batch is kept as an empty batch, which preserves its sequence number", () => {
   const disk = newDisk();
   const log = open(disk);
   append(log, [record('1', startMs, 'a')], { producerId: 7, producerEpoch: 0, baseSequence: 0 });
@@ -214,7 +214,7 @@ test('neither the active segment nor what is above the last stable offset is cle
   expect(cleanAll(log, startMs)).toBe(2);
 });
 
-test('a log that is cut while it is cleaned is left as it is', () => {
+test('a compaction is abandoned when the log is truncated during it', () => {
   const log = open(newDisk());
   fill(log, 40, 3);
   const range = log.cleaningRange(null, startMs);
@@ -229,7 +229,7 @@ test('a log that is cut while it is cleaned is left as it is', () => {
   expect(values(log)).toEqual(rest);
 });
 
-test('a record without a key never enters a compacted log', () => {
+test('a compacted log rejects a record without a key', () => {
   const log = open(newDisk());
   expect(() => log.appendAsLeader(batchOf(['no key']), { leaderEpoch: toLeaderEpoch(0), origin: 'client' })).toThrow(
     /key/,

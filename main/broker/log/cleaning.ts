@@ -1,7 +1,12 @@
-// One cleaning of one compacted log, as a generator that yields after each piece of work: the event loop goes on
-// between. Maps the last offset of each key in the dirty part, then writes every segment anew without what is
-// outdated, and swaps the new ones in. Nothing of the log changes until a swap. Where it has to wait for the device it
-// yields a promise instead: a sync may take a second, in which a broker that waited would serve nobody.
+// One compaction pass over a log. It maps each key in the dirty range to its latest offset, rewrites the segments
+// without superseded records, and swaps the new segments in.
+//
+// Compaction never changes an offset and never removes the latest value of a key. The log is untouched until a new
+// segment is complete and synced, so a crash leaves either the old segments or their replacement. If the log is
+// truncated or loses segments during the pass, the pass is abandoned, because a swap would bring removed records back.
+//
+// The pass is a generator that yields after each chunk, so that the event loop keeps running. It yields a promise when
+// it must wait for a sync, which can take a second and would otherwise block every request to the broker.
 
 import type { Offset } from '../../core/ids.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
@@ -18,28 +23,30 @@ import type { AbortedTransaction } from './log-types.ts';
 import { OffsetMap } from './offset-map.ts';
 import type { Segment } from './segment.ts';
 
-/** Yields the bytes that were read and written since, or what must be done before it goes on. */
+/**
+ * Yields the bytes read and written since the last yield, or a promise that the caller must wait for before resuming.
+ */
 export type Cleaning = Generator<number | Promise<void>, number | null, undefined>;
 
-/** Bytes looked at before the event loop gets a turn. */
+/** The bytes processed between two yields. */
 const pieceBytes = 256 * 1024;
 
-/** What a cleaning may see and do of a log; PartitionLog provides it. */
+/** The operations that compaction needs from a PartitionLog. */
 export type CleanableLog = {
   readonly segments: readonly Segment[];
   readonly config: LogConfig;
   readonly nowMs: number;
   abortedTransactions(from: number, to: number): AbortedTransaction[];
-  /** Last data offset of the producer, or −1; null when it is not remembered. */
+  /** The producer's epoch and last data offset (-1 if it has none). Null if the producer is unknown. */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null;
   createCleaned(baseOffset: Offset): Segment;
-  /** Puts `cleaned` in the place of the segments it was made from, at once; done when that outlives a power loss. */
+  /** Replaces `sources` with `cleaned` immediately. Resolves once the swap would survive a power loss. */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void>;
-  /** Batches went meanwhile: what was read is not what is there. */
+  /** True if the log was closed or batches were removed since the pass began. */
   isStale(): boolean;
 };
 
-/** The result is the new first dirty offset; null when it was given up. */
+/** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
 export function* clean(log: CleanableLog, range: CleaningRange): Cleaning {
   const map = new OffsetMap();
   yield* buildMap(log, range, map);
@@ -87,12 +94,12 @@ function* buildMap(log: CleanableLog, range: CleaningRange, map: OffsetMap): Gen
       if (isFull) return;
       yield piece.end - piece.start;
     }
-    // Offsets may be missing at the segment's end: they are accounted for as well.
+    // Also cover any offset gap between this segment's last batch and the next segment.
     map.latestOffset = Math.max(map.latestOffset, (dirty[index + 1]?.baseOffset ?? end) - 1);
   }
 }
 
-/** False when the map had no room for all of the batch. */
+/** Adds the batch's keys to the map. Returns false if the map filled up before the end of the batch. */
 function mapBatch(batch: RecordBatch, transactions: CleanedTransactions, map: OffsetMap, start: number): boolean {
   if (transactions.canDiscard(batch) || batch.isControl || batch.isLegacy) return true;
   if (!isCompressionReady(batch.compression)) throw new CodecNotLoaded(batch.compression);
@@ -112,7 +119,10 @@ type GroupCleaning = {
   readonly upperBound: number;
 };
 
-/** False when the log changed under it. */
+/**
+ * Copies the retained records of a group of segments into the cleaned segment. Returns false if the log changed
+ * meanwhile.
+ */
 function* cleanGroup(
   log: CleanableLog,
   cleaning: GroupCleaning,
@@ -128,7 +138,7 @@ function* cleanGroup(
       visitPiece(segment, piece, (batch) => {
         const bytes = batch.isLegacy ? batch.bytes : filterBatch(batch, filter).bytes;
         if (bytes === null) return;
-        // The batch's own memory is read over with the next piece.
+        // Copy an unchanged batch, because the next read overwrites its buffer.
         kept.push(bytes.buffer === batch.buffer.buffer ? Buffer.from(bytes) : bytes);
         lastOffset = batch.lastOffset;
       });
@@ -144,7 +154,7 @@ function* cleanGroup(
   return !log.isStale();
 }
 
-/** Kafka's rules for what a cleaning keeps. */
+/** Kafka's rules for which batches and records survive compaction. */
 class CleanerFilter implements RecordFilter {
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
@@ -171,7 +181,7 @@ class CleanerFilter implements RecordFilter {
     if (this.#discardsRecords) return false;
     if (batch.isControl || record.offset > this.#cleaning.map.latestOffset) return true;
     const key = record.key();
-    // A record without a key has no place in a compacted topic; validation keeps new ones out.
+    // Drop superseded records, and records without a key, which validation no longer admits to a compacted topic.
     if (key === null || record.offset < this.#cleaning.map.get(key)) return false;
     if (record.valueLength >= 0) return true;
     const horizonMs = batch.deleteHorizonMs;
@@ -180,12 +190,15 @@ class CleanerFilter implements RecordFilter {
 
   #retention(batch: RecordBatch): BatchDecision['retention'] {
     if (batch.hasProducerId && this.#isLastOfProducer(batch)) return 'retain-empty';
-    // The round's last batch keeps the last offset known.
+    // Keep the last batch of the range, even if it becomes empty, so that the last offset is preserved.
     if (batch.nextOffset === this.#cleaning.upperBound) return 'retain-empty';
     return this.#discardsRecords ? 'delete' : 'delete-empty';
   }
 
-  /** Its sequence, or a marker's epoch, is what the producer is checked against after the next start. */
+  /**
+   * Whether this is the producer's last batch. It must be kept, because recovery restores the producer's sequence
+   * number or epoch from it.
+   */
   #isLastOfProducer(batch: RecordBatch): boolean {
     const last = this.#log.lastRecordOf(batch.producerId);
     if (last === null) return false;
@@ -194,7 +207,7 @@ class CleanerFilter implements RecordFilter {
   }
 }
 
-/** Neighbours whose sizes together fit one segment become one. */
+/** Groups adjacent segments whose combined data and indexes fit into one segment. */
 export function groupBySize(segments: readonly Segment[], config: LogConfig, endOffset: number): Segment[][] {
   const groups: Segment[][] = [];
   let sums = { bytes: 0, offsetEntries: 0, timeEntries: 0 };
@@ -232,8 +245,8 @@ export function groupBySize(segments: readonly Segment[], config: LogConfig, end
 type Piece = { readonly start: number; end: number };
 
 /**
- * Runs over a segment in pieces that end at a batch; each is visited before the next is asked for. Throws RecordsError when
- * the segment ends amid a batch: its file is damaged.
+ * Yields consecutive chunks of a segment. The caller must visit each chunk, which sets its end to a batch boundary,
+ * before requesting the next. Throws RecordsError if the file ends in the middle of a batch.
  */
 function* piecesOf(segment: Segment, start: number): Generator<Piece, void, undefined> {
   let position = start;

@@ -1,5 +1,5 @@
-// What compaction leaves of a batch: the records that a filter keeps, in a batch that still covers the same offsets
-// and sequences. Pure. Which records those are is the cleaner's decision.
+// Rewrites a batch to hold only the records that a filter keeps. The new batch covers the same offsets and sequence
+// numbers, so consumer positions and producer sequence checks are unaffected. No I/O.
 
 import { putInt64 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
@@ -7,12 +7,12 @@ import { BatchBuilder } from '../../wire/records/batch-builder.ts';
 import { attributeBits, RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 
-/** Of a batch as a whole: gone; gone if no record is kept; kept even without records. */
+/** What happens to a batch as a whole: it is deleted, deleted if no record is kept, or kept even without records. */
 export type BatchRetention = 'delete' | 'delete-empty' | 'retain-empty';
 
 export type BatchDecision = {
   readonly retention: BatchRetention;
-  /** The end marker of a transaction of which nothing is left: it goes after delete.retention.ms. */
+  /** True for the marker of a transaction with no data left. Such a marker is removed after delete.retention.ms. */
   readonly isMarkerOfEmptyTransaction: boolean;
 };
 
@@ -20,12 +20,12 @@ export type RecordFilter = {
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
   decide(batch: RecordBatch): BatchDecision;
-  /** Called after `decide` for each record; the cursor stands on it. */
+  /** Called for each record after `decide`, with the cursor positioned on the record. */
   keeps(batch: RecordBatch, record: RecordCursor): boolean;
 };
 
 export type FilteredBatch = {
-  /** The batch itself where nothing changes; null when nothing is left. */
+  /** The original bytes if nothing changed, or null if the batch is removed. */
   readonly bytes: Buffer | null;
   readonly recordsRead: number;
   readonly recordsKept: number;
@@ -38,7 +38,10 @@ const baseTimestampAt = 27;
 const recordCountAt = 57;
 const lengthPrefixBytes = 12;
 
-/** Format 2 only: batches of the old formats are kept as they are, since no producer can write new ones. */
+/**
+ * Filters a batch of message format 2. The caller keeps batches of older formats unchanged, since producers can no
+ * longer write them.
+ */
 export function filterBatch(batch: RecordBatch, filter: RecordFilter): FilteredBatch {
   const { retention, isMarkerOfEmptyTransaction } = filter.decide(batch);
   if (retention === 'delete') return gone;
@@ -76,11 +79,12 @@ function rebuilt(batch: RecordBatch, cursor: RecordCursor, kept: readonly boolea
     initialBytes: batch.sizeInBytes + 64,
   });
   for (let index = 0; cursor.next(); index++) if (kept[index] === true) builder.appendFrom(cursor);
-  // The last offset stays, and with it the last sequence: the producer's next batch must still follow.
+  // Preserve the last offset, and with it the last sequence number, so that the producer's next batch is still in
+  // sequence.
   return builder.build(batch.lastOffset);
 }
 
-/** The header alone. */
+/** Returns a copy of the batch's header with no records. */
 function emptied(batch: RecordBatch): Buffer {
   assert(!batch.isLegacy, 'a batch of an old format cannot be empty');
   const bytes = Buffer.from(batch.buffer.subarray(batch.position, batch.position + recordBatchOverheadBytes));

@@ -1,4 +1,5 @@
-// Directories of deleted logs (`…-delete`), removed after file.delete.delay.ms: until then readers may have their files open.
+// Removes the `…-delete` directories of deleted logs after file.delete.delay.ms. Until then, their files may still be
+// open.
 
 import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import { busyRetryMs } from './partition-directory.ts';
@@ -21,7 +22,7 @@ export class DeletedLogs {
     this.#removals.push({ path, dueMs: this.#clock.wallMs() + delayMs });
   }
 
-  /** In the background. Returns when the next one is due. */
+  /** Starts removing the directories that are due, in the background. Returns the time at which the next one is due. */
   removeDue(nowMs: number): number {
     if (this.#removals.length === 0) return Number.POSITIVE_INFINITY;
     for (const { path, dueMs } of this.#removals) {
@@ -31,7 +32,7 @@ export class DeletedLogs {
     return Math.min(...this.#removals.map((removal) => removal.dueMs), Number.POSITIVE_INFINITY);
   }
 
-  /** A virus scanner may look into it at this very moment. */
+  /** Retries later if another program, such as a virus scanner, has the directory open. */
   #stays(path: string, error: unknown): void {
     if (error instanceof DiskError && error.code === 'busy') this.add(path, busyRetryMs);
     else this.#onFailure(error);

@@ -1,19 +1,19 @@
-// What formatting leaves in a log directory, and the check at each start that it is still this node's and this cluster's.
+// Formats a log directory, and checks at each start that it belongs to this node and cluster.
 
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { LogDirectoryError } from './log-error.ts';
 import { metaPropertiesName, readMetaProperties, writeMetaProperties, type MetaProperties } from './meta-properties.ts';
 import { joinPath } from './segment-names.ts';
 
-/** What `kafka-storage format` leaves for the first controller. */
+/** The file in which `kafka-storage format` stores the initial metadata records for the first active controller. */
 export const bootstrapName = 'bootstrap.checkpoint';
 
 export type FormatOptions = MetaProperties & {
   readonly disk: Disk;
-  /** For the date that Kafka notes in meta.properties. */
+  /** Supplies the date comment in meta.properties. */
   readonly clock?: Clock;
   readonly path: string;
-  /** Batches with the first records of a new cluster, in the form of a metadata snapshot. */
+  /** The initial records of a new cluster, encoded as a metadata snapshot. */
   readonly bootstrapCheckpoint?: Uint8Array;
 };
 
@@ -33,7 +33,10 @@ export function formatLogDirectory(options: FormatOptions): void {
   writeMetaProperties(disk, path, options, options.clock?.wallMs() ?? null);
 }
 
-/** `clusterId` null: whatever the directory says. */
+/**
+ * Reads meta.properties and throws LogDirectoryError unless it matches the node and cluster. A null `clusterId` accepts
+ * any cluster.
+ */
 export function identify(options: {
   readonly disk: Disk;
   readonly path: string;

@@ -1,4 +1,4 @@
-// Two processes must never write to one log directory.
+// Locks a log directory. Two processes that wrote to the same directory would corrupt its logs.
 
 import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
 import { LogDirectoryError } from './log-error.ts';
@@ -7,11 +7,14 @@ import { joinPath } from './segment-names.ts';
 const lockName = '.lock';
 const holderName = '.highwater-lock';
 
-/** Kafka's empty `.lock`, held open, for Kafka's tools; and a lock that names its holder, for us. */
+/**
+ * Takes a lock that records its holder, and keeps Kafka's empty `.lock` file open for Kafka's tools. Throws
+ * LogDirectoryError if the directory is missing, in use or not writable.
+ */
 export function lockDirectory(options: {
   readonly disk: Disk;
   readonly path: string;
-  /** Where the lock that names its holder lies; in the directory itself when not given. */
+  /** Path of the lock that records its holder. Defaults to a file in the directory. */
   readonly lockFile?: string;
 }): { release(): void } {
   const { disk, path } = options;
@@ -39,7 +42,7 @@ export function lockDirectory(options: {
   return {
     release: () => {
       file.close();
-      // On a disk that fails the empty file stays: it locks nothing.
+      // A failing disk may leave the empty file behind, which is harmless because it locks nothing.
       ignoringDiskErrors(() => disk.remove(joinPath(path, lockName)));
       ignoringDiskErrors(() => holder.release());
     },

@@ -1,4 +1,5 @@
-// Names of the partition directories in a log directory: `topic-3`, and the marked ones of logs that come or go.
+// Names of the partition directories in a log directory: `topic-3` for a live log, with a suffix for deleted, stray and
+// future logs.
 
 import { AssertionFailure } from '../../core/assert.ts';
 import { partitionName, toPartitionId, type PartitionId } from '../../core/ids.ts';
@@ -7,7 +8,7 @@ import { joinPath } from './segment-names.ts';
 
 const deletedDirectory = /^(.+)\.([0-9a-f]{32})-(delete|stray|future)$/;
 
-/** Reads `topic-3` and `topic-3.<32 hex>-delete`; null for anything else. */
+/** Parses `topic-3` or `topic-3.<32 hex digits>-<delete|stray|future>`. Returns null for any other name. */
 export function parsePartitionDirectory(name: string): {
   readonly topic: string;
   readonly partition: PartitionId;
@@ -19,7 +20,7 @@ export function parsePartitionDirectory(name: string): {
   const digits = live.slice(dash + 1);
   if (dash < 1 || !/^\d{1,10}$/.test(digits)) return null;
   const topic = live.slice(0, dash);
-  // Kafka cuts long topic names when it renames a directory to delete it: such a name may lack its partition.
+  // Accept only legal topic names. Kafka may have shortened the name in a directory that it renamed for deletion.
   if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic)) return null;
   const mark = marked?.[3];
   const state = mark === 'delete' || mark === 'stray' || mark === 'future' ? mark : 'live';
@@ -27,17 +28,17 @@ export function parsePartitionDirectory(name: string): {
 }
 
 const fileNameCharactersMax = 255;
-/** What `parsePartitionDirectory` reads, and Kafka's Integer.parseInt. */
+/** The most digits that `parsePartitionDirectory` and Kafka's Integer.parseInt accept. */
 const partitionDigitsMax = 10;
 
-/** `topic-3.<32 hex>-future`; null where the topic's name is too long for that, as in Kafka (KAFKA-4893). */
+/** Returns `topic-3.<32 hex digits>-future`, or null if that exceeds the file name limit, as in Kafka (KAFKA-4893). */
 export function futureDirectoryName(topic: string, partition: number, hex: string): string | null {
   if (hex.length !== 32) throw new AssertionFailure(`32 hex digits are needed to mark a directory future: ${hex}`);
   const name = `${topic}-${partition}.${hex}-future`;
   return name.length > fileNameCharactersMax ? null : name;
 }
 
-/** `topic-3.<32 hex>-delete`, the topic cut where the name would be too long for a file system. */
+/** Returns `topic-3.<32 hex digits>-delete`, shortening the topic name if needed to fit the file name limit. */
 export function deletedDirectoryName(topic: string, partition: number, hex: string): string {
   if (hex.length !== 32) throw new AssertionFailure(`32 hex digits are needed to mark a directory deleted: ${hex}`);
   const suffix = `-${partition}.${hex}-delete`;
@@ -45,15 +46,16 @@ export function deletedDirectoryName(topic: string, partition: number, hex: stri
 }
 
 /**
- * The name for a log's own directory: `orders-3`, as in Kafka. Where the file system takes that for another topic's
- * `Orders-3`, the partition gets zeros in front, `orders-03`: Kafka reads it as the same number and opens both.
+ * The directory name for a live log, normally `orders-3` as in Kafka. If a case-insensitive file system already holds
+ * another topic's `Orders-3`, the partition number is padded with zeros (`orders-03`). Kafka parses that as the same
+ * number and opens both.
  */
 export function liveDirectoryName(disk: Disk, parent: string, topic: string, partition: number): string {
   const plain = partitionName(topic, partition);
   if (!disk.exists(joinPath(parent, plain))) return plain;
   const taken = new Set(disk.list(parent));
   for (let name = plain, digits = String(partition).length; ;) {
-    // Its own name, in its own letters: what a crash or a failed disk left of this very log.
+    // An exact match, including case, is this log's own directory, left by a crash or a disk failure.
     if (taken.has(name) || !disk.exists(joinPath(parent, name))) return name;
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;

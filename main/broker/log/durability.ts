@@ -1,5 +1,10 @@
-// Which part of a log is safe from power loss: the recovery point, and how it advances. Everything below it is on disk,
-// with the small files that it needs. Recovery starts there after an unclean stop.
+// Tracks a log's recovery point: the offset below which all records, and the small files that they depend on, are
+// synced.
+//
+// After an unclean shutdown, recovery trusts everything below the recovery point and validates the rest. A recovery
+// point that is too low only costs time. One that is too high would let torn batches be served as valid. It therefore
+// advances only after the segments and the directory are synced, and only if no batches were removed during that sync.
+// A truncation lowers it immediately.
 
 import { maxOffset, minOffset, type Offset } from '../../core/ids.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
@@ -21,7 +26,7 @@ export type DurabilityOptions = {
 export class Durability {
   readonly #options: DurabilityOptions;
   #recoveryPoint: Offset;
-  /** Rises whenever batches go: a sync that overlaps one proves nothing. */
+  /** Incremented whenever batches are removed. A sync that overlaps a removal must not advance the recovery point. */
   #removalCount = 0;
   #lastFlushMs: number;
   #failure: DiskError | null = null;
@@ -45,7 +50,7 @@ export class Durability {
     return this.#lastFlushMs;
   }
 
-  /** A background flush failed: what it should have made safe may not be. */
+  /** The first error of a background sync. After it, unsynced records may be lost. */
   get failure(): DiskError | null {
     return this.#failure;
   }
@@ -65,15 +70,18 @@ export class Durability {
   }
 
   /**
-   * Before an append. Pages reach the device in any order: after a power loss a batch that was cut away could stand before those
-   * that followed the cut, with a valid checksum and a lower epoch, and nobody would notice that this replica differs. The whole
-   * log is flushed: the cut segment alone could outlive the end of the one before it.
+   * Flushes the log if a truncation is still unsynced. Called before each append.
+   *
+   * Pages reach the disk in any order. Without this flush, a power loss could restore a truncated batch in front of the
+   * batches that replaced it. That batch has a valid checksum and a lower epoch, so the replica would diverge
+   * undetected. The whole log is flushed, because syncing only the truncated segment could preserve it while the end of
+   * the previous segment is lost.
    */
   secureCut(logEndOffset: Offset): void {
     if (this.#options.marks.hasCut) this.flush(logEndOffset);
   }
 
-  /** Without blocking; records appended meanwhile are not waited for. */
+  /** Like `flush`, but asynchronous. Records appended during the sync are not covered. */
   async sync(logEndOffset: Offset): Promise<void> {
     const { unsynced } = this.#options.segments;
     if (this.#isClosed || (unsynced.length === 0 && this.#recoveryPoint >= logEndOffset)) return;
@@ -88,7 +96,10 @@ export class Durability {
     }
   }
 
-  /** Makes all but the active segment, which begins at `baseOffset`, safe soon: Kafka's scheduled flush. */
+  /**
+   * Syncs the rolled segments in the background and advances the recovery point to `baseOffset`, the start of the
+   * active segment. This is Kafka's scheduled flush after a roll.
+   */
   flushRolled(baseOffset: Offset): void {
     const { segments, producers, marks } = this.#options;
     const { active } = segments;
@@ -103,31 +114,31 @@ export class Durability {
     flush().catch((error: unknown) => this.#noteFailure(error));
   }
 
-  /** Batches or whole segments are gone. */
+  /** Records that batches or segments were removed, which invalidates any sync in progress. */
   noteRemoval(): void {
     this.#removalCount++;
   }
 
-  /** The log now ends at `offset`; true when that is below what was safe. */
+  /** Lowers the recovery point after a truncation to `offset`. Returns true if it moved. */
   lowerTo(offset: Offset): boolean {
     const isLower = offset < this.#recoveryPoint;
     this.#recoveryPoint = minOffset(this.#recoveryPoint, offset);
     return isLower;
   }
 
-  /** What is not in the log any more, or never was, needs no recovery. */
+  /** Raises the recovery point without a sync. Use it only for offsets below which no record needs recovery. */
   raiseTo(offset: Offset): void {
     this.#recoveryPoint = maxOffset(this.#recoveryPoint, offset);
   }
 
-  /** Everything is safe, and the log is done. */
+  /** Records a clean close. The caller has already synced everything. */
   close(logEndOffset: Offset): void {
     this.#options.marks.noteSynced(logEndOffset);
     this.raiseTo(logEndOffset);
     this.#isClosed = true;
   }
 
-  /** Nothing is written any more. */
+  /** Stops all further syncs without advancing the recovery point. */
   abandon(): void {
     this.#isClosed = true;
   }

@@ -1,4 +1,5 @@
-// Reads `leader-epoch-checkpoint`. A damaged file is set aside: recovery notes the epochs again from the batches.
+// Loads `leader-epoch-checkpoint`. A damaged file is treated as empty and flagged, and recovery adds the epochs of the
+// batches that it reads.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpoint, readEpochCheckpoint } from './checkpoints.ts';

@@ -1,17 +1,17 @@
-// Files that are opened on first use and closed when too many are open, so that thousands of idle partitions need no
-// file descriptors. Only the pool decides which files stay open.
+// A bounded pool of open files. Files are opened on first use and closed when too many are open, so thousands of idle
+// partitions need no file descriptors. Callers must not keep a file handle, because the pool may close it.
 
 import { assert } from '../../core/assert.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
-/** Per node; brokers of one laptop share its limit of descriptors. */
+/** The limit per node. It is low because all brokers on the machine share the system's file descriptors. */
 export const openFilesMaxDefault = 768;
 
 export class FilePool {
   readonly disk: Disk;
   readonly #openFilesMax: number;
-  /** Open files, oldest first; a file used since it was last looked at gets a second round. */
+  /** Open files in eviction order. A file used since the last scan moves to the back (second-chance eviction). */
   readonly #open = new Set<PooledFile>();
 
   constructor(disk: Disk, openFilesMax: number = openFilesMaxDefault) {
@@ -23,18 +23,18 @@ export class FilePool {
     return this.#open.size;
   }
 
-  /** Only for PooledFile. */
+  /** Called by PooledFile after it opens its file. */
   opened(file: PooledFile): void {
     this.#open.add(file);
     if (this.#open.size > this.#openFilesMax) this.#closeSome(file);
   }
 
-  /** Only for PooledFile. */
+  /** Called by PooledFile after it closes its file. */
   closed(file: PooledFile): void {
     this.#open.delete(file);
   }
 
-  /** Closes what was not used since the last call. */
+  /** Closes the files that were not used since the previous call. */
   closeIdle(): void {
     for (const file of this.#open) {
       if (file.wasUsed) file.wasUsed = false;
@@ -42,7 +42,9 @@ export class FilePool {
     }
   }
 
-  /** `newest` is in use by the caller. */
+  /**
+   * Evicts files until the pool is within its limit. `newest` is never evicted, because the caller is about to use it.
+   */
   #closeSome(newest: PooledFile): void {
     let rounds = this.#open.size * 2;
     for (const file of this.#open) {
@@ -56,22 +58,25 @@ export class FilePool {
   }
 }
 
-/** What a file is to those who only look. */
+/** The read-only operations of a file. */
 export type ReadableFile = Pick<File, 'read' | 'size'>;
 
-/** One opening of a file: a sync under way keeps it open after its owner has let go. */
+/** An open file handle. A sync in progress keeps it open after its owner has released it. */
 type Opening = { readonly file: File; syncs: number; isReleased: boolean };
 
 export class PooledFile {
   readonly #pool: FilePool;
-  /** Apart: the directory's name is shared, and most files have one of four names. */
+  /** Stored separately from the name to save memory: both strings are usually shared with other files. */
   #directory: string;
   #name: string;
   #opening: Opening | null = null;
   #isRemoved = false;
-  /** Somebody has seen it: its first opening need not ask. */
+  /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isSeen: boolean;
-  /** Writes since it was made, and those that a sync has covered. What an earlier process left behind is the first. */
+  /**
+   * The file needs a sync while these two counters differ. They start out different, because an earlier process may
+   * have left unsynced writes.
+   */
   #changeCount = 1;
   #syncedChangeCount = 0;
   wasUsed = false;
@@ -91,13 +96,13 @@ export class PooledFile {
     return this.#opening !== null && this.#opening.syncs > 0;
   }
 
-  /** The file, open, made when missing. Not to be kept: the next `get` of another file may close it. */
+  /** Opens the file for reading, creating it if missing. Do not keep the result: opening another file may close it. */
   get(): ReadableFile {
     this.wasUsed = true;
     return this.#opening?.file ?? this.#open().file;
   }
 
-  /** The same, to change it: the next sync is not in vain. */
+  /** Like `get`, but allows writes and marks the file as needing a sync. */
   getToChange(): Pick<File, 'read' | 'size' | 'write' | 'truncate'> {
     this.wasUsed = true;
     this.#changeCount++;
@@ -108,12 +113,12 @@ export class PooledFile {
     return this.#opening !== null || this.#isSeen || this.#pool.disk.exists(this.path);
   }
 
-  /** 0 when missing. */
+  /** Returns 0 if the file does not exist. */
   sizeBytes(): number {
     return this.exists() ? this.get().size() : 0;
   }
 
-  /** Does nothing when nothing was written since the last one: it would cost a call into the system, and a thread. */
+  /** Syncs the file, blocking. Skips the system call if nothing was written since the last sync. */
   syncNow(): void {
     if (this.#syncedChangeCount === this.#changeCount) return;
     if (this.exists()) (this.#opening ?? this.#open()).file.syncNow();
@@ -122,7 +127,7 @@ export class PooledFile {
 
   async sync(): Promise<void> {
     if (this.#syncedChangeCount === this.#changeCount) return;
-    // What is written while the device works is not covered.
+    // Writes made during the sync are not covered by it.
     const covered = this.#changeCount;
     if (this.exists()) await this.#syncOpening(this.#opening ?? this.#open());
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
@@ -147,7 +152,7 @@ export class PooledFile {
     if (opening.syncs === 0) opening.file.close();
   }
 
-  /** Closed first: open files can't be renamed on Windows. Missing is fine. */
+  /** Closes the file first, because Windows cannot rename open files. A missing file is not an error. */
   rename(to: string): void {
     this.close();
     this.#isSeen = false;

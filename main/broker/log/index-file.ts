@@ -1,5 +1,6 @@
-// Entries of fixed size in a file, for the offset and the time index. The newest entries wait in memory and go to
-// disk a block at a time: an index that lost its tail is rebuilt by recovery, so it never needs a write per append.
+// A file of fixed-size entries, used by the offset index and the time index. New entries are buffered in memory and
+// written in blocks. That is safe because recovery rebuilds an index that lost its tail, so an append never needs an
+// index write.
 
 import { assert } from '../../core/assert.ts';
 import type { PooledFile } from './file-pool.ts';
@@ -11,16 +12,16 @@ export class IndexFile {
   readonly file: PooledFile;
   readonly entryBytes: number;
   readonly maxEntries: number;
-  /** Entries in all; −1 until the file was looked at. */
+  /** The total number of entries, or -1 until the file has been read. */
   #count = -1;
-  /** The last of them, not on disk yet. */
+  /** The newest entries, which are not yet written to the file. */
   #pending: Buffer | null = null;
   #pendingCount = 0;
   #block: Buffer | null = null;
   #blockFirst = -1;
   #blockCount = 0;
   #isPreallocated = false;
-  /** What stands in the file counts no more. */
+  /** True if the file's contents were discarded and it must be truncated before the next write. */
   #isOutdated = false;
 
   constructor(file: PooledFile, entryBytes: number, maxBytes: number) {
@@ -34,12 +35,14 @@ export class IndexFile {
     return this.#count;
   }
 
-  /** For a new segment: there is no file to look at. */
+  /** Marks the index of a new segment as empty without accessing the disk. */
   beginEmpty(): void {
     this.#count = 0;
   }
 
-  /** The buffer that holds entry `index`; its bytes begin at `entryPosition`. Valid until the next call. */
+  /**
+   * Returns the buffer that holds entry `index`, at `entryPosition(index)`. The buffer is valid until the next call.
+   */
   entryBuffer(index: number): Buffer {
     const onDisk = this.count - this.#pendingCount;
     if (index >= onDisk) return this.#pendingBuffer();
@@ -52,7 +55,7 @@ export class IndexFile {
     return (index >= onDisk ? index - onDisk : index - this.#blockFirst) * this.entryBytes;
   }
 
-  /** Makes room for one entry and returns the buffer to write it to, at `entryPosition(count − 1)`. */
+  /** Adds an entry and returns the buffer in which the caller must write it, at `entryPosition(count - 1)`. */
   push(): Buffer {
     if (this.#pendingCount === pendingEntriesMax) this.writePending();
     assert(this.count <= this.maxEntries, `${this.file.path} is full`);
@@ -85,17 +88,17 @@ export class IndexFile {
     this.#count = count;
   }
 
-  /** Gives the file its full size, the rest zero, as Kafka's memory-mapped indexes have it. */
+  /** Extends the file with zeros to its maximum size, like Kafka's memory-mapped indexes. */
   preallocate(): void {
     if (this.#isPreallocated) return;
-    // Counted first: afterwards the file's size says nothing.
+    // Read `count` before extending the file, while its size still gives the number of entries.
     const bytes = Math.max(this.maxEntries, this.count) * this.entryBytes;
     const file = this.#fileToChange();
     if (file.size() < bytes) file.truncate(bytes);
     this.#isPreallocated = true;
   }
 
-  /** Cuts the file to its entries. */
+  /** Writes pending entries and removes the preallocated space. */
   trim(): void {
     const count = this.count;
     this.writePending();
@@ -104,7 +107,7 @@ export class IndexFile {
     if (this.file.sizeBytes() !== bytes || !this.file.exists()) this.file.getToChange().truncate(bytes);
   }
 
-  /** Forgets all entries; the file is cut to nothing. */
+  /** Discards all entries and truncates the file. */
   reset(): void {
     this.#pendingCount = 0;
     this.#count = 0;
@@ -115,7 +118,7 @@ export class IndexFile {
     this.file.getToChange().truncate(0);
   }
 
-  /** The same, but the file is cut only when it is next written to. */
+  /** Like `reset`, but defers truncating the file until the next write. */
   forget(): void {
     this.#pendingCount = 0;
     this.#count = 0;
@@ -125,7 +128,7 @@ export class IndexFile {
     this.#isOutdated = true;
   }
 
-  /** Drops what can be read again. */
+  /** Writes pending entries and frees the buffers. */
   releaseMemory(): void {
     this.writePending();
     this.#pending = null;
@@ -156,7 +159,10 @@ export class IndexFile {
     this.#blockCount = count;
   }
 
-  /** Zeros behind the entries are room that a crash left; no true entry is all zero but perhaps the first. */
+  /**
+   * Counts the entries in the file. Trailing zeros are preallocated space left by a crash. Only the first real entry
+   * can be all zeros.
+   */
   #countOnDisk(): number {
     if (!this.file.exists()) return 0;
     const file = this.file.get();
@@ -178,7 +184,7 @@ export class IndexFile {
   }
 }
 
-/** How many of the entries [0, count) `isBefore` holds for; they come first. */
+/** Binary search: returns the first index in [0, count) for which `isBefore` is false, or `count` if there is none. */
 export function partitionPoint(count: number, isBefore: (index: number) => boolean): number {
   let low = 0;
   let high = count;

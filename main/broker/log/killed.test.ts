@@ -1,5 +1,5 @@
-// Facts about logs whose process was killed while the machine ran on: opened by what was written, they are as if every byte
-// had been looked at.
+// Recovery after a process kill without a power loss. The fast recovery, which skips most checksums, must give the same
+// state as a full one.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch, toPartitionId, toTopicId } from '../../core/ids.ts';
@@ -14,7 +14,7 @@ import type { PartitionLog } from './partition-log.ts';
 
 class Killed extends Error {}
 
-/** Ends with change `changesMax`, of which a write is done in part. */
+/** A disk that throws Killed after `changesMax` changes. If the fatal change is a write, half of it is applied. */
 function dyingDisk(disk: Disk, changesMax: number): Disk {
   let changes = 0;
   const change = (partly?: () => void): void => {
@@ -45,13 +45,13 @@ function dyingDisk(disk: Disk, changesMax: number): Disk {
   });
 }
 
-/** With large segments recovery passes most batches of each; with small ones there are many that were rolled. */
+/** Large segments test header-only scanning. Small ones test skipping rolled segments. */
 const settingsOf = (seed: number) => ({
   'internal.segment.bytes': seed < 60 ? '150000' : '30000',
   'index.interval.bytes': '2000',
 });
 
-/** The same for the same seed, up to the kill. Returns what was acknowledged and not cut away since. */
+/** Runs a seeded workload until the kill. Returns the records that were acknowledged and not truncated later. */
 function work(disk: Disk, seed: number): string[] {
   const random = seededRandom(seed, 'work');
   const acknowledged: string[] = [];
@@ -62,11 +62,11 @@ function work(disk: Disk, seed: number): string[] {
   try {
     for (let step = 0; step < 60; step++) {
       const dice = random.below(14);
-      // Writes the checkpoint of epochs, as a timer does in a broker.
+      // Writes the leader epoch checkpoint, which a timer does in a broker.
       if (step % 7 === seed % 7) log.flush();
       if (dice === 0) log.assignEpoch(toLeaderEpoch(++epoch), log.logEndOffset);
       else if (dice === 1 && log.logEndOffset > 0) {
-        // The batches are of one record.
+        // Each batch holds one record, so every offset is a batch boundary.
         const cut = Math.max(0, log.logEndOffset - random.below(6));
         acknowledged.length = Math.min(acknowledged.length, cut);
         log.truncateTo(cut);
@@ -103,7 +103,7 @@ function work(disk: Disk, seed: number): string[] {
   return acknowledged;
 }
 
-/** A recovery that reads every segment makes their indexes anew, and is killed on its way. */
+/** Starts a full recovery, which rebuilds every index, and kills it partway through. */
 function killInRecovery(disk: Disk, seed: number): void {
   const dying = dyingDisk(disk, seededRandom(seed, 'second kill').below(30));
   try {
@@ -126,7 +126,7 @@ function stateOf(log: PartitionLog): unknown {
 }
 
 test.each(Array.from({ length: 150 }, (_, seed) => seed))(
-  'seed %i: whatever change of a file the kill comes with, nothing acknowledged is missing and all is as after a full recovery',
+  'seed %i: a kill during any file operation loses no acknowledged record, and fast recovery matches full recovery',
   (seed) => {
     const settings = settingsOf(seed);
     const changesMax = 10 + seededRandom(seed, 'kill').below(190);
@@ -151,7 +151,7 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
 
 const topicId = toTopicId('CCCCCCCCCCCCCCCCCCCCCC');
 
-/** A formatted log directory on node 3, and how many bytes its last opening has read. */
+/** A formatted log directory on node 3 that counts the bytes read since it was last opened. */
 function countedDirectory(settings: Record<string, string> = {}) {
   const world = new SimulatedWorld({ seed: 1 });
   const identity = { clusterId: 'a-cluster-of-tests-xyz', nodeId: 3, directoryId: 'DDDDDDDDDDDDDDDDDDDDDD' };
@@ -185,7 +185,7 @@ function countedDirectory(settings: Record<string, string> = {}) {
   return { world, open, readBytes: () => readBytes };
 }
 
-test('every byte is read after a power loss, hardly any after a kill, and what a killed process left is safe after a flush', () => {
+test('recovery reads little after a kill and everything after a power loss, and a flush makes the recovered records durable', () => {
   const { world, open, readBytes } = countedDirectory();
   const value = 'v'.repeat(100_000);
   const first = open().createLog('t', toPartitionId(0), topicId);
@@ -202,14 +202,14 @@ test('every byte is read after a power loss, hardly any after a kill, and what a
   expect(readBytes()).toBeGreaterThan(3_000_000);
 });
 
-test('segments that were rolled before a kill are not read again, and are safe after a flush', () => {
+test('recovery after a kill skips rolled segments, and a flush makes them durable', () => {
   const { world, open, readBytes } = countedDirectory({ 'internal.segment.bytes': '1000000' });
   const first = open().createLog('t', toPartitionId(0), topicId);
   append(first, ['first']);
   first.flush();
-  // The sync that follows a roll does not end before the kill.
+  // Delay the sync after each roll, so that it is unfinished at the kill.
   world.disk(3).syncDelayMs = 1000;
-  // So close together that to pass their headers is to read them.
+  // The batches are so small that even a header scan would read every byte.
   for (let count = 0; count < 1000; count++) append(first, ['v'.repeat(3000)]);
   expect(first.segments).toHaveLength(4);
 

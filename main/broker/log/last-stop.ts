@@ -1,21 +1,26 @@
-// How the last process on a log directory ended, and what the next one may trust: after a clean stop everything, after a kill
-// on a machine that ran on all that was written, after anything else only what lies below the recovery points.
+// Determines how the previous process on a log directory ended, and so how much recovery can trust:
+// - After a clean shutdown, all data is synced.
+// - After a kill without a power loss, every completed write is intact, because it is still in the page cache.
+// - Otherwise, only the data below the recovery points can be trusted.
+//
+// Both marker files grant trust, so losing one only causes a more thorough recovery. A stale marker is dangerous: it
+// would make recovery skip torn data.
 
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const cleanShutdownName = '.kafka_cleanshutdown';
-/** Stands while the machine has kept all that the process on this directory wrote. */
+/** A marker that stays valid only until the machine restarts or loses power. */
 const powerMarkName = '.highwater-power-mark';
 
 export class LastStop {
-  /** Broker epoch that a clean stop noted (−1 when it noted none); null after any other end. */
+  /** The broker epoch recorded by a clean shutdown (-1 if it recorded none). Null after an unclean shutdown. */
   readonly brokerEpoch: number | null;
   readonly hasKeptPower: boolean;
   readonly #disk: Disk;
   readonly #path: string;
 
-  /** Uses up the note of a clean stop. */
+  /** Reads and deletes the clean shutdown marker. */
   constructor(disk: Disk, path: string) {
     this.#disk = disk;
     this.#path = path;
@@ -27,12 +32,15 @@ export class LastStop {
     return this.brokerEpoch !== null;
   }
 
-  /** All logs are open. Not before: what an opening did not finish the next one has to do. */
+  /**
+   * Writes the power marker. Call it only after all logs are open, so that the next start repeats an interrupted full
+   * recovery.
+   */
   markPower(): void {
     this.#disk.markPower(this.#powerMark);
   }
 
-  /** Everything is closed and safe. */
+  /** Writes the clean shutdown marker. Call it only after all logs are synced and closed. */
   noteCleanShutdown(brokerEpoch: number): void {
     this.#disk.writeFileAtomic(
       joinPath(this.#path, cleanShutdownName),
@@ -41,7 +49,10 @@ export class LastStop {
     this.#disk.remove(this.#powerMark);
   }
 
-  /** What the system could not write it may have dropped: the next start has to look at every byte. */
+  /**
+   * Removes the power marker after a disk error. The operating system may have dropped the failed writes, so the next
+   * start must run a full recovery.
+   */
   distrust(): void {
     try {
       this.#disk.remove(this.#powerMark);
@@ -60,7 +71,8 @@ function takeCleanShutdown(disk: Disk, path: string): number | null {
   if (!disk.exists(note)) return null;
   const text = Buffer.from(disk.readFile(note)).toString('utf8');
   disk.remove(note);
-  // Or a power loss brings the note back, and the next start takes torn logs for whole ones.
+  // Sync the removal. Otherwise a power loss could restore the marker, and the next start would skip recovery of torn
+  // logs.
   disk.syncDirectory(path);
   const epoch = /"brokerEpoch"\s*:\s*(-?\d+)/.exec(text)?.[1];
   return epoch === undefined ? -1 : Number(epoch);

@@ -1,5 +1,5 @@
-// Files that are written a moment later: `leader-epoch-checkpoint` after a new epoch, and before anything of it counts as safe;
-// those of the indexes after a new log.
+// Deferred file writes: the index files of a new log, and `leader-epoch-checkpoint`, which must still be written before
+// the recovery point passes a new epoch.
 
 import { expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
@@ -16,7 +16,7 @@ function newWorld() {
   return { world, disk, clock, read };
 }
 
-test('a new leader serves before its epoch is in the file, which follows by itself', async () => {
+test('assignEpoch returns before the checkpoint is written, and the write follows in the background', async () => {
   const { world, disk, clock, read } = newWorld();
   const log = openKitLog({ disk, clock });
   log.assignEpoch(toLeaderEpoch(3), log.logEndOffset);
@@ -27,7 +27,7 @@ test('a new leader serves before its epoch is in the file, which follows by itse
 
 const whole = ['index', 'log', 'timeindex'].map((ending) => `00000000000000000000.${ending}`);
 
-test('a new log has all of Kafka’s files after a moment, with records or without', async () => {
+test("an empty new log gets all of Kafka's files after a short delay", async () => {
   const { world, disk, clock } = newWorld();
   const log = openKitLog({ disk, clock });
   const names = (): string[] => disk.list('/data/t-0').sort();
@@ -38,7 +38,7 @@ test('a new log has all of Kafka’s files after a moment, with records or witho
   expect(log.read(0, 100, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
-test('killed before it has them, it is nothing to tell of', () => {
+test('a log killed before its index files exist recovers without a journal entry', () => {
   const { world, disk, clock } = newWorld();
   append(openKitLog({ disk, clock }), ['a'], {}, 1);
   world.kill(1);
@@ -50,13 +50,13 @@ test('killed before it has them, it is nothing to tell of', () => {
   expect(again.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
 });
 
-test('a clean stop does not wait for that moment', () => {
+test('a clean shutdown writes the deferred files immediately', () => {
   const { disk, clock } = newWorld();
   openKitLog({ disk, clock }).close();
   expect(disk.list('/data/t-0').sort()).toEqual(expect.arrayContaining([...whole, 'leader-epoch-checkpoint']));
 });
 
-test('epochs with records are in the file before the records count as safe, and after a clean stop', () => {
+test('a flush and a clean shutdown both write the epochs that have records', () => {
   const { disk, clock, read } = newWorld();
   const log = openKitLog({ disk, clock });
   append(log, ['a'], {}, 1);
@@ -71,7 +71,7 @@ test('epochs with records are in the file before the records count as safe, and 
   ]);
 });
 
-test('what a crash takes of the file, the batches tell', () => {
+test('recovery restores unwritten epochs from the batches', () => {
   const { world, disk, clock } = newWorld();
   const log = openKitLog({ disk, clock });
   append(log, ['a'], {}, 1);

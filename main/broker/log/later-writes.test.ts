@@ -12,7 +12,7 @@ function setUp() {
   return { world, add, written: () => written };
 }
 
-test('files follow a second later, also those of a log that comes when all others are written', async () => {
+test('deferred writes run after one second, also when added after the queue has drained', async () => {
   const { world, add, written } = setUp();
   for (const total of [100, 200]) {
     add(100);
@@ -23,7 +23,7 @@ test('files follow a second later, also those of a log that comes when all other
   }
 });
 
-test('a flood of new logs is waited out, and then all get their files', async () => {
+test('deferred writes wait until a burst of new logs has ended', async () => {
   const { world, add, written } = setUp();
   for (let step = 0; step < 30; step++) {
     add(100);

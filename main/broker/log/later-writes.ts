@@ -1,17 +1,20 @@
-// Small files whose text may wait a moment: written a few per turn. After a failover thousands of logs note a new leader epoch
-// at once; written on the spot, that would keep their new leaders from serving. What a crash takes of them recovery reads from
-// the batches.
+// Defers the writes of small files and spreads them over several event-loop iterations. After a failover, thousands of
+// logs start a new leader epoch at once, and writing every checkpoint immediately would delay the new leaders. Recovery
+// rebuilds from the batches whatever a crash prevents from being written.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
-/** Together a few milliseconds. */
+/** The writes per event-loop iteration, which take a few milliseconds in total. */
 const perTurn = 16;
 const pauseMs = 20;
-/** So many new writers in one delay are a flood of new logs or leaders, which needs the disk more: it is waited out. */
+/**
+ * This many new writers within one delay indicate a burst of new logs or leaders. The writes are then delayed again, to
+ * leave the disk to that work.
+ */
 const floodMin = 500;
 
-/** Who has such a file. Must not throw. */
+/** The owner of a deferred write. The callback must not throw. */
 export type LateWriter = { writeLate(): void };
 
 export class LaterWrites {
@@ -23,7 +26,7 @@ export class LaterWrites {
     this.#clock = clock;
   }
 
-  /** Who is added again while it waits writes once. */
+  /** Schedules a write. Adding a writer that is already waiting has no effect. */
   add(writer: LateWriter): void {
     this.#waiting.add(writer);
     if (this.#timer === null) this.#delay();
@@ -33,7 +36,7 @@ export class LaterWrites {
     this.#waiting.delete(writer);
   }
 
-  /** A flood ends at the latest when every log waits. */
+  /** Waits until a burst is over. The wait is bounded, because each log is queued at most once. */
   #delay(): void {
     const countBefore = this.#waiting.size;
     this.#after(delayMs, () => (this.#waiting.size - countBefore >= floodMin ? this.#delay() : this.#writeSome()));

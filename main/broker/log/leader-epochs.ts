@@ -1,5 +1,10 @@
-// Which leader epoch began at which offset: the lineage that followers compare to find where they diverge.
-// Pure; the text of `leader-epoch-checkpoint` is written by PartitionLog. Epochs and start offsets both rise.
+// The start offset of each leader epoch in a log (KIP-101), like Kafka's LeaderEpochFileCache. PartitionDirectory
+// persists it as `leader-epoch-checkpoint`. No I/O.
+//
+// Epochs and start offsets both increase strictly. A follower finds the point where it diverges from its leader by
+// comparing epoch end offsets, so the entries must describe exactly the batches in the log and must be truncated with
+// it. A wrong entry makes a follower keep records that the leader does not have, or discard records that it should
+// keep.
 
 import { assert } from '../../core/assert.ts';
 import { toLeaderEpoch, toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';
@@ -20,25 +25,29 @@ export class LeaderEpochs {
     return this.#entries.at(-1)?.epoch ?? null;
   }
 
-  /** Notes that `epoch` begins at `startOffset`; what contradicts it goes. Returns whether anything changed. */
+  /** Records that `epoch` starts at `startOffset` and removes conflicting entries. Returns true if anything changed. */
   assign(epoch: number, startOffset: number): boolean {
     assert(epoch >= 0 && startOffset >= 0, `epoch ${epoch} cannot begin at ${startOffset}`);
     const last = this.#entries.at(-1);
     if (last !== undefined && last.epoch === epoch && startOffset >= last.startOffset) return false;
     while (this.#isContradicted(epoch, startOffset)) this.#entries.pop();
-    // Not pushed nor spread: an array that grows takes room for sixteen more, and there is one for each partition.
+    // `concat` allocates the exact size. `push` and spread reserve 16 extra slots, which adds up with one array per
+    // partition.
     this.#entries = this.#entries.concat({ epoch: toLeaderEpoch(epoch), startOffset: toOffset(startOffset) });
     return true;
   }
 
-  /** Largest epoch known that is not above the asked one, and where it ends. Null when none can be told. */
+  /**
+   * Returns the largest known epoch that is at most `epoch`, with its end offset. Null if `epoch` is negative or newer
+   * than every known epoch.
+   */
   endOffsetFor(epoch: number, logEndOffset: Offset): EpochEndOffset | null {
     if (epoch < 0) return null;
     if (this.latestEpoch === epoch) return { epoch: toLeaderEpoch(epoch), endOffset: logEndOffset };
     const higher = this.#entries.find((entry) => entry.epoch > epoch);
     if (higher === undefined) return null;
     const floor = this.#entries.findLast((entry) => entry.epoch <= epoch);
-    // Every epoch up to the asked one is gone from the log: it ends where what is left begins.
+    // If every known epoch is newer, the requested epoch ends where the first known one starts.
     return { epoch: floor?.epoch ?? toLeaderEpoch(epoch), endOffset: higher.startOffset };
   }
 
@@ -46,14 +55,17 @@ export class LeaderEpochs {
     return this.#entries.findLast((entry) => entry.startOffset <= offset)?.epoch ?? null;
   }
 
-  /** Drops epochs that begin at `endOffset` or later. */
+  /** Removes the epochs that start at or after `endOffset`. Returns true if anything changed. */
   truncateFromEnd(endOffset: number): boolean {
     const count = this.#entries.length;
     while ((this.#entries.at(-1)?.startOffset ?? -1) >= endOffset) this.#entries.pop();
     return this.#entries.length !== count;
   }
 
-  /** Drops epochs that end at or before `startOffset`; the one around it begins there. */
+  /**
+   * Removes the epochs that end at or before `startOffset`, and moves the start of the epoch that contains it. Returns
+   * true if anything changed.
+   */
   truncateFromStart(startOffset: number): boolean {
     const index = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
     const around = this.#entries[index];

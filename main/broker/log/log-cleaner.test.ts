@@ -36,12 +36,12 @@ function openWith(settings: () => CleanerSettings, topicConfig: Record<string, s
   return { world, disk, open, directory, log, clock };
 }
 
-/** Calls as often as is asked for, until the log is cleaned; how long that took. */
+/** Calls `maintain` whenever it is due until the log has shrunk by half. Returns the simulated time taken. */
 async function millisecondsToClean({ world, directory, log, clock }: ReturnType<typeof openWith>): Promise<number> {
   const before = log.sizeBytes;
   while (log.sizeBytes > before / 2) {
     const nextMs = directory.maintain(clock.nowMs);
-    // A fast device: what the cleaner waits for is done when it looks again.
+    // Let pending syncs finish before the cleaner polls again.
     await world.runFor(1);
     if (nextMs - startMs > 600_000) return Infinity;
     clock.nowMs = Math.max(nextMs, clock.nowMs);
@@ -49,13 +49,14 @@ async function millisecondsToClean({ world, directory, log, clock }: ReturnType<
   return clock.nowMs - startMs;
 }
 
-test('log.cleaner.io.max.bytes.per.second is what a cleaning reads and writes at most, also when it changes', async () => {
+test("log.cleaner.io.max.bytes.per.second limits the cleaner's reads and writes", async () => {
   const unlimited = openWith(() => cleanerDefaults, { 'cleanup.policy': 'compact' });
   expect(await millisecondsToClean(unlimited)).toBeLessThan(1000);
   let bytesPerSecondMax = 10_000;
   const cleaned = openWith(() => ({ ...cleanerDefaults, bytesPerSecondMax }), { 'cleanup.policy': 'compact' });
   const { sizeBytes } = cleaned.log;
-  // Everything is read twice: for the map of keys, then to be written anew. The last pieces are paid for afterwards.
+  // The log is read twice, to build the offset map and to rewrite it. The delay for the last chunks falls after the
+  // swap.
   const tookMs = await millisecondsToClean(cleaned);
   expect(tookMs).toBeGreaterThan(((sizeBytes * 1.4) / bytesPerSecondMax) * 1000);
   expect(tookMs).toBeLessThan(((sizeBytes * 3) / bytesPerSecondMax) * 1000);
@@ -64,7 +65,7 @@ test('log.cleaner.io.max.bytes.per.second is what a cleaning reads and writes at
   expect(await millisecondsToClean(faster)).toBeLessThan(tookMs / 5);
 });
 
-test('log.cleaner.enable=false leaves compacted logs as they are', () => {
+test('log.cleaner.enable=false disables compaction and retention of compacted logs', () => {
   const config = { 'cleanup.policy': 'compact,delete', 'retention.ms': '1000' };
   const { directory, log, clock } = openWith(() => ({ ...cleanerDefaults, isEnabled: false }), config);
   const { sizeBytes } = log;
@@ -73,7 +74,7 @@ test('log.cleaner.enable=false leaves compacted logs as they are', () => {
   expect(log).toMatchObject({ logStartOffset: 0, sizeBytes });
 });
 
-test('what is compacted and deleted loses its old segments in the rhythm of log.cleaner.backoff.ms', () => {
+test('retention of a compact,delete log runs every log.cleaner.backoff.ms', () => {
   const config = { 'cleanup.policy': 'compact,delete', 'retention.ms': '2000', 'min.cleanable.dirty.ratio': '1' };
   const { directory, log, clock } = openWith(() => ({ ...cleanerDefaults, backoffMs: 5000 }), config);
   expect(directory.maintain(startMs)).toBeLessThanOrEqual(startMs + 5000);
@@ -85,13 +86,13 @@ test('what is compacted and deleted loses its old segments in the rhythm of log.
   expect(log.logStartOffset).toBe(400);
 });
 
-test('a log whose bytes do not hold together is left alone, and the broker goes on', () => {
+test('the cleaner skips a corrupted log without throwing', () => {
   let isEnabled = false;
   const config = { 'cleanup.policy': 'compact' };
   const { disk, open, directory, clock } = openWith(() => ({ ...cleanerDefaults, isEnabled }), config);
   directory.close(1);
   const file = disk.open('/node-3/t-0/00000000000000000000.log', 'write');
-  // The first batch says that it is longer than the file.
+  // Corrupt the first batch's length so that it exceeds the file.
   file.write(Buffer.from([0, 1, 0, 0]), 8);
   file.close();
   isEnabled = true;

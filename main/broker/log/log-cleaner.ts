@@ -1,5 +1,6 @@
-// Cleans the compacted logs of a directory, one at a time, the dirtiest first, a few pieces of work per call. Between
-// cleanings it does their retention, too (LogCleaner.CleanerThread): that of the others has a rhythm of its own.
+// Compacts the logs of one directory, like Kafka's LogCleaner.CleanerThread: one log at a time, the dirtiest first, a
+// few chunks per call. Between passes it also applies retention to compacted logs. LogDirectory applies retention to
+// the other logs on a separate schedule.
 
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
@@ -8,18 +9,18 @@ import type { Cleaning } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
-/** Pieces of work before the event loop gets a turn. */
+/** The chunks processed per call, before control returns to the event loop. */
 const piecesPerStepMax = 8;
-/** Interval of the checks whether the device has finished. */
+/** How often to poll for the completion of a sync. */
 const deviceLookMs = 20;
 
-/** May change from one call to the next. */
+/** The cleaner's dynamic settings, which are read again on every step. */
 export type CleanerSettings = {
-  /** `log.cleaner.enable`; without it compacted logs are neither cleaned nor shortened. */
+  /** `log.cleaner.enable`. If false, compacted logs get neither compaction nor retention. */
   readonly isEnabled: boolean;
   /** `log.cleaner.backoff.ms` */
   readonly backoffMs: number;
-  /** `log.cleaner.io.max.bytes.per.second`: read and written, together. */
+  /** `log.cleaner.io.max.bytes.per.second`, which counts reads and writes together. */
   readonly bytesPerSecondMax: number;
 };
 
@@ -32,27 +33,27 @@ export const cleanerDefaults: CleanerSettings = {
 type Work = {
   readonly log: PartitionLog;
   readonly steps: Cleaning;
-  /** `waiting`: for the device. */
+  /** `waiting` while a sync is in progress. */
   state: 'ready' | 'waiting' | { readonly failure: unknown };
 };
 
 export type LogCleanerOptions = {
   readonly settings: () => CleanerSettings;
-  /** Where each log's last cleaning ended, from cleaner-offset-checkpoint. */
+  /** The offset at which each log's last pass ended, from cleaner-offset-checkpoint. */
   readonly cleanedTo: ReadonlyMap<string, number>;
-  /** After each cleaning. */
+  /** Called after each completed pass. */
   readonly onCleaned: () => void;
 };
 
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
   readonly #cleanedTo: Map<string, number>;
-  /** Logs whose batches could not be read: left alone until the next start. */
+  /** Logs with unreadable batches, which are skipped until the next start. */
   readonly #uncleanable = new Set<string>();
   #work: Work | null = null;
-  /** When there was nothing to do. */
+  /** The last time at which no log needed compaction. */
   #idleSinceMs = Number.NEGATIVE_INFINITY;
-  /** Until then what was read and written is paid for. */
+  /** The I/O throttle pauses the cleaner until this time. */
   #throttledUntilMs = 0;
 
   constructor(options: LogCleanerOptions) {
@@ -64,14 +65,14 @@ export class LogCleaner {
     return this.#cleanedTo.get(log.name) ?? null;
   }
 
-  /** The log is gone or was made anew. */
+  /** Drops all state about a deleted log, including a pass in progress. */
   forget(log: PartitionLog): void {
     this.#cleanedTo.delete(log.name);
     this.#uncleanable.delete(log.name);
     if (this.#work?.log === log) this.#work = null;
   }
 
-  /** Does some work, if there is any; returns when it wants to be called again. */
+  /** Performs one step of work, if any is due. Returns the time at which to call again. */
   step(logs: readonly PartitionLog[], nowMs: number): number {
     const settings = this.#options.settings();
     if (this.#work === null) {
@@ -91,7 +92,7 @@ export class LogCleaner {
     return this.#throttledUntilMs;
   }
 
-  /** The bytes that were read and written. */
+  /** Advances the current pass and returns the bytes read and written. */
   #advance(work: Work): number {
     const { log, steps, state } = work;
     let bytes = 0;
@@ -115,7 +116,7 @@ export class LogCleaner {
     } catch (error) {
       this.#work = null;
       if (error instanceof CodecNotLoaded) {
-        // A failure to load shows again at the next attempt; until then nothing is lost but time.
+        // Load the codec and retry the pass. If the codec cannot be loaded, skip the log.
         prepareCompression(error.codec).catch(() => this.#uncleanable.add(log.name));
         this.#idleSinceMs = Number.NEGATIVE_INFINITY;
         return bytes;
@@ -126,7 +127,10 @@ export class LogCleaner {
     return bytes;
   }
 
-  /** Also of logs that are only compacted: they may have segments below a log start that DeleteRecords moved. */
+  /**
+   * Applies retention to compacted logs. Even with `cleanup.policy=compact` alone, DeleteRecords can leave segments
+   * below the log start offset.
+   */
   #deleteOldSegments(logs: readonly PartitionLog[], nowMs: number): void {
     for (const log of logs) {
       const isLeftAlone = log === this.#work?.log || this.#uncleanable.has(log.name);

@@ -1,5 +1,5 @@
-// The topic settings that a partition's log needs. Names and defaults are Kafka's, in camel case with the unit last.
-// main/broker/metadata validates the values; an invalid value here is a bug.
+// The topic settings that a partition log uses, with Kafka's names in camel case and Kafka's defaults.
+// main/broker/metadata validates the values, so an invalid value here is a bug.
 
 import { AssertionFailure } from '../../core/assert.ts';
 import type { CompressionType } from '../../wire/records/compression-type.ts';
@@ -14,14 +14,14 @@ export type LogConfig = {
   readonly segmentJitterMs: number;
   readonly segmentIndexBytes: number;
   readonly indexIntervalBytes: number;
-  /** −1: no limit. */
+  /** -1 for no limit. */
   readonly retentionBytes: number;
-  /** −1: no limit. */
+  /** -1 for no limit. */
   readonly retentionMs: number;
   readonly fileDeleteDelayMs: number;
   readonly flushMessages: number;
   readonly flushMs: number;
-  /** Both may hold (`cleanup.policy=compact,delete`), or neither. */
+  /** `isCompacted` and `isDeleted` represent `cleanup.policy`. Both can be true, or neither. */
   readonly isCompacted: boolean;
   readonly isDeleted: boolean;
   readonly minCleanableDirtyRatio: number;
@@ -38,12 +38,12 @@ export type LogConfig = {
   readonly messageTimestampAfterMaxMs: number;
   readonly minInsyncReplicas: number;
   readonly uncleanLeaderElectionEnable: boolean;
-  // Broker settings that act inside the log.
+  // This setting and the next are broker settings, not topic settings.
   readonly producerIdExpirationMs: number;
   readonly transactionPartitionVerificationEnable: boolean;
 };
 
-/** Stands in for Java's Long.MAX_VALUE: "never". */
+/** Replaces Java's Long.MAX_VALUE, which Kafka uses to mean "never". */
 export const neverMs = Number.MAX_SAFE_INTEGER;
 const weekMs = 7 * 24 * 3600 * 1000;
 const dayMs = 24 * 3600 * 1000;
@@ -109,7 +109,7 @@ const numberFields: Readonly<Record<string, NumberField>> = {
 
 const compressionTargets: readonly CompressionTarget[] = ['producer', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 
-/** Builds a log's config from topic settings under Kafka's names; settings that a log does not know are left out. */
+/** Builds a LogConfig from topic settings keyed by Kafka's names. Unknown settings are ignored. */
 export function logConfigFrom(
   settings: Readonly<Record<string, string>>,
   defaults: LogConfig = defaultLogConfig,
@@ -141,8 +141,8 @@ export function logConfigFrom(
 }
 
 /**
- * Java's Long.MAX_VALUE and its neighbours end at the largest safe integer, which is as far away. Not so for the timestamps of
- * records: producers write any 64 bits.
+ * Parses a setting and clamps it to the safe integer range, so Long.MAX_VALUE becomes `neverMs`. Timestamp limits are
+ * not clamped, because producers can send any 64-bit timestamp.
  */
 function numberOf(name: string, value: string): number {
   const number = Number(value);

@@ -1,6 +1,6 @@
-// All log directories of a node (`log.dirs`): finds their logs, chooses a directory for new ones, moves logs, and
-// continues with the others when one fails (KIP-112, 113, 858). Each directory has its own lock, identity and
-// checkpoints.
+// All log directories of a node (`log.dirs`). Looks up logs, places new ones, moves logs between directories, and keeps
+// the remaining directories online when one fails (KIP-112, KIP-113, KIP-858). Each directory has its own lock,
+// identity and checkpoints.
 
 import { assert, present } from '../../core/assert.ts';
 import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
@@ -10,21 +10,24 @@ import type { LogDirectory } from './log-directory.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { PartitionLog } from './partition-log.ts';
 
-/** What the metadata may say instead of a directory (KIP-858): unassigned, lost, migrating. */
+/** The prefix of the reserved directory ids: unassigned, lost and migrating (KIP-858). */
 const reservedIdPrefix = 'AAAAAAAAAAAAAAAAAAAAA';
 
 export class LogDirectories {
   readonly #online: LogDirectory[];
-  /** Paths of those that failed, now or at the start. */
+  /** Paths of the directories that failed, at startup or later. */
   readonly #offline: string[];
-  /** In the order of `log.dirs`. */
+  /** All paths: the directories that opened, in `log.dirs` order, then those that failed at startup. */
   readonly #paths: readonly string[];
   /** Paths of directories that get no new logs (KIP-1066). */
   #cordoned: ReadonlySet<string> = new Set();
-  /** Where logs that do not exist yet were asked to go, by `topic-n`. */
+  /** The requested directories of logs that do not exist yet, keyed by `topic-n`. */
   readonly #preferred = new Map<string, LogDirectory>();
 
-  /** The first directory is the one with the metadata log. Throws LogDirectoryError when two hold a log of the same topic. */
+  /**
+   * The first directory must be the one with the metadata log. Throws LogDirectoryError if two directories hold the
+   * same partition with the same topic id.
+   */
   constructor(directories: readonly LogDirectory[], offlinePaths: readonly string[] = []) {
     assert(directories.length > 0, 'a node has a log directory');
     this.#online = [...directories];
@@ -33,7 +36,7 @@ export class LogDirectories {
     this.#refuseDoubles();
   }
 
-  /** The directory with the metadata log: without it the node can't go on. */
+  /** The directory with the metadata log. The node cannot run without it. */
   get main(): LogDirectory {
     return present(this.#online[0], 'main log directory');
   }
@@ -50,13 +53,13 @@ export class LogDirectories {
     return this.#paths;
   }
 
-  /** Of the last clean stop of all that are online; null after any other. */
+  /** The broker epoch of the last clean shutdown, or null unless all online directories recorded the same one. */
   get previousBrokerEpoch(): number | null {
     const [first = null, ...others] = this.#online.map((each) => each.previousBrokerEpoch);
     return others.every((each) => each === first) ? first : null;
   }
 
-  /** Those that get no new logs, unless all are; those that are none of this node's are passed over. */
+  /** The online directories that are cordoned. Configured paths that match no online directory are ignored. */
   get cordoned(): readonly LogDirectory[] {
     return this.#online.filter(({ path }) => this.#cordoned.has(path));
   }
@@ -69,12 +72,10 @@ export class LogDirectories {
     return this.#online.find((each) => each.path === path) ?? null;
   }
 
-  /** The online directory in which the log lies. */
+  /** The online directory that holds the log, or null. */
   directoryOf(log: PartitionLog): LogDirectory | null {
     return this.#online.find((each) => each.holds(log)) ?? null;
   }
-
-  // ── logs ──
 
   *logs(): Generator<PartitionLog> {
     for (const directory of this.#online) yield* directory.logs.values();
@@ -101,15 +102,18 @@ export class LogDirectories {
     return null;
   }
 
-  /** Whether a log that the metadata has in `directoryId` may be made here, or may lie in a directory that failed. */
+  /**
+   * Whether a missing log that is assigned to `directoryId` may be created. False if the log may be in a failed
+   * directory, because an empty replacement would pose as the replica that holds the data.
+   */
   mayCreate(directoryId: string | null): boolean {
     if (this.#offline.length === 0 || directoryId === null || directoryId.startsWith(reservedIdPrefix)) return true;
     return this.#online.some((each) => each.meta.directoryId === directoryId);
   }
 
   /**
-   * The existing log, or a new one: where it was asked to go, else in the directory that the metadata names, else in
-   * the one that holds the fewest logs.
+   * Returns the existing log or creates one. A new log goes into the requested directory, or else the one assigned in
+   * the metadata, or else the one with the fewest logs.
    */
   createLog(
     topic: string,
@@ -134,22 +138,29 @@ export class LogDirectories {
     }
   }
 
-  /** A log that is made later goes there; no effect where the log, or its copy, is there already. */
+  /**
+   * Requests a directory for a log that will be created later. No effect if that directory already holds the log or its
+   * future copy.
+   */
   prefer(topic: string, partition: PartitionId, directory: LogDirectory): void {
     const name = partitionName(topic, partition);
     if (directory.logs.has(name) || directory.futures.has(name)) return;
     this.#preferred.set(name, directory);
   }
 
-  /** Puts the copy in the place of the log. Both are synced first; the former log's files are removed later. */
+  /**
+   * Replaces a log with its future copy in another directory. The copy is flushed first, and the old log's files are
+   * removed after a delay.
+   */
   replaceByFuture(log: PartitionLog, future: PartitionLog): PartitionLog {
     const { topic, partition, highWatermark } = log;
     const from = present(this.directoryOf(log), `directory of ${log.name}`);
     const to = present(this.directoryOf(future), `directory of the future ${future.name}`);
     future.flush();
-    // In this order: a crash in between leaves a copy without a log, which the next start can tell by the metadata.
+    // Delete before promoting. A crash in between then leaves only the future log, which the next start promotes if the
+    // metadata names its directory.
     from.deleteLog(topic, partition);
-    // Or a power loss brings the former log back beside the new one.
+    // Sync the deletion. Otherwise a power loss could restore the old log beside the new one.
     from.syncNames();
     const promoted = to.promoteFuture(topic, partition);
     promoted.updateHighWatermark(highWatermark);
@@ -157,7 +168,10 @@ export class LogDirectories {
     return promoted;
   }
 
-  /** After a crash between the two steps of a move: the copy that the metadata names becomes the log. */
+  /**
+   * Completes the moves that a crash interrupted: promotes each future log that has no live log and whose directory is
+   * the one assigned in the metadata.
+   */
   promoteAbandoned(
     directoryIdOf: (log: PartitionLog) => string | null,
     onFailed: (error: DiskError) => void,
@@ -179,9 +193,7 @@ export class LogDirectories {
     return promoted;
   }
 
-  // ── failure ──
-
-  /** Lets go of a directory that failed, as after a crash. Not of the main one. */
+  /** Takes a failed directory offline without writing to its logs. Must not be called for the metadata directory. */
   fail(directory: LogDirectory): void {
     assert(directory !== this.main, `${directory.path} holds the metadata log`);
     const index = this.#online.indexOf(directory);
@@ -191,8 +203,6 @@ export class LogDirectories {
     for (const [name, preferred] of this.#preferred) if (preferred === directory) this.#preferred.delete(name);
     directory.abandon(true);
   }
-
-  // ── for timers ──
 
   async checkpointHighWatermarks(): Promise<void> {
     await Promise.all(this.#online.map((each) => each.checkpointHighWatermarks()));
@@ -206,7 +216,7 @@ export class LogDirectories {
     await Promise.all(this.#online.map((each) => each.checkpointLogStartOffsets()));
   }
 
-  /** As of one directory. */
+  /** Runs `LogDirectory.maintain` on every online directory and returns the earliest time at which to call again. */
   maintain(nowMs: number): number {
     return Math.min(...this.#online.map((each) => each.maintain(nowMs)));
   }
@@ -215,13 +225,13 @@ export class LogDirectories {
     for (const each of this.#online) each.removeExpiredProducers(nowMs);
   }
 
-  /** A failure in the background that nobody was told of: of a flush, of cleaning, of retention. */
+  /**
+   * The first disk error of any online directory, including errors from background flushes, compaction and retention.
+   */
   get failure(): DiskError | null {
     for (const { failure } of this.#online) if (failure !== null) return failure;
     return null;
   }
-
-  // ── the end ──
 
   async settle(): Promise<void> {
     await Promise.all(this.#online.map((each) => each.settle()));
@@ -236,7 +246,10 @@ export class LogDirectories {
     return this.#online.find((each) => each.meta.directoryId === directoryId) ?? null;
   }
 
-  /** Copies on their way count where they go. Where all are cordoned, a log that must be made goes to the first. */
+  /**
+   * The uncordoned directory with the fewest logs, counting future logs. Falls back to the metadata directory if all
+   * are cordoned.
+   */
   #emptiest(): LogDirectory {
     const sizeOf = ({ logs, futures }: LogDirectory): number => logs.size + futures.size;
     const open = this.#online.filter(({ path }) => !this.#cordoned.has(path));
@@ -245,8 +258,9 @@ export class LogDirectories {
   }
 
   /**
-   * Of two topics of one name, one was deleted while its directory was offline: it is a stray, which the metadata will
-   * tell. Two logs of the same topic are none's business but the user's.
+   * Throws if two directories hold the same partition with the same topic id, because only the user can decide which to
+   * keep. Different topic ids are allowed: one topic was deleted while its directory was offline, and the metadata will
+   * identify it as a stray.
    */
   #refuseDoubles(): void {
     const known = new Map<string, { readonly path: string; readonly topicId: TopicId | null }>();

@@ -1,4 +1,4 @@
-// Facts about a node's log directory: identity, locks, clean and unclean stops, deletion, checkpoints.
+// LogDirectory: identity, locking, clean and unclean shutdowns, deletion and checkpoints.
 
 import { expect, test, vi } from 'vitest';
 import { toOffset, toPartitionId, toTopicId } from '../../core/ids.ts';
@@ -37,7 +37,7 @@ function text(disk: Disk, name: string): string {
   return Buffer.from(disk.readFile(`/node-3/${name}`)).toString('utf8');
 }
 
-test('meta.properties is written and read as Kafka does', () => {
+test("meta.properties is written and read in Kafka's format", () => {
   const disk = newDisk();
   format(disk, movableClock(Date.UTC(2026, 10, 22, 14, 52, 44)));
   expect(text(disk, 'meta.properties')).toBe(
@@ -47,7 +47,7 @@ test('meta.properties is written and read as Kafka does', () => {
   expect(() => format(disk)).toThrow(/formatted already, for node 3 of cluster a-cluster-of-tests-xyz/);
 });
 
-test('a directory that is missing, not formatted, of another node or of another cluster is refused by name', () => {
+test('open rejects a directory that is missing, unformatted, or belongs to another node or cluster', () => {
   const disk = newDisk();
   expect(() => open(disk)).toThrow(/\/node-3 does not exist/);
   disk.makeDirectory('/node-3');
@@ -57,11 +57,11 @@ test('a directory that is missing, not formatted, of another node or of another 
   expect(() => open(disk, { clusterId: 'another' })).toThrow(
     /belongs to cluster a-cluster-of-tests-xyz, not to another/,
   );
-  // A refusal lets the lock go.
+  // A failed open releases the lock.
   open(disk).close(1);
 });
 
-test('a directory in use is refused until its holder lets go', () => {
+test('open rejects a locked directory until its holder closes it', () => {
   const disk = newDisk();
   format(disk);
   const holder = open(disk);
@@ -70,7 +70,7 @@ test('a directory in use is refused until its holder lets go', () => {
   open(disk).close(1);
 });
 
-test('a clean stop is told from any other, with the broker epoch it had', () => {
+test('a clean shutdown records the broker epoch in a marker that the next start consumes', () => {
   const disk = newDisk();
   format(disk);
   expect(open(disk)).toMatchObject({ hadCleanShutdown: false, previousBrokerEpoch: null });
@@ -84,7 +84,7 @@ test('a clean stop is told from any other, with the broker epoch it had', () => 
   expect(second.exists('/node-3/.kafka_cleanshutdown')).toBe(false);
 });
 
-test('partitions, their high watermarks and log starts survive a restart; the checkpoints are those of Kafka', () => {
+test("logs, high watermarks and log start offsets survive a restart through Kafka's checkpoint files", () => {
   const disk = newDisk();
   format(disk);
   const directory = open(disk);
@@ -106,7 +106,7 @@ test('partitions, their high watermarks and log starts survive a restart; the ch
   expect(again.logs.size).toBe(2);
 });
 
-test('a deleted partition that another program looks into is removed later, and is no failure of the disk', async () => {
+test('removal of a busy deleted directory is retried and does not count as a disk failure', async () => {
   const disk = newDisk();
   format(disk);
   const clock = movableClock();
@@ -125,7 +125,7 @@ test('a deleted partition that another program looks into is removed later, and 
   expect([left().length, directory.failure]).toEqual([0, null]);
 });
 
-test('a deleted partition is renamed at once and removed after its delay, also when the node stops between', () => {
+test('a deleted partition is renamed immediately and removed after the delay, even across a restart', () => {
   const disk = newDisk();
   format(disk);
   const clock = movableClock();
@@ -148,7 +148,7 @@ test('a deleted partition is renamed at once and removed after its delay, also w
   expect(marked()).toEqual([]);
 });
 
-test('a topic made anew under its name takes over nothing that the checkpoints say of the one before', () => {
+test('a recreated topic inherits no checkpoint entries from its predecessor', () => {
   const world = new SimulatedWorld({ seed: 6 });
   let { disk } = world.runtimeFor(3);
   format(disk);
@@ -168,7 +168,7 @@ test('a topic made anew under its name takes over nothing that the checkpoints s
   expect(text(disk, 'recovery-point-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
   expect(text(disk, 'replication-offset-checkpoint')).not.toMatch(/^t 0 4$/m);
   expect(directory.checkpointedHighWatermark({ topic: 't', partition })).toBe(0);
-  // The power goes: what nobody flushed may be torn, the file with the topic's id, too.
+  // Simulate a power loss that tears the unsynced partition.metadata.
   const file = disk.open('/node-3/t-0/partition.metadata', 'write');
   file.truncate(7);
   file.close();
@@ -177,7 +177,7 @@ test('a topic made anew under its name takes over nothing that the checkpoints s
   expect(found === null ? [] : contents(found)).toEqual(['0:x', '1:y']);
 });
 
-test('a log that was opened before the metadata was read takes its topic’s settings', () => {
+test("createLog applies the topic's settings to a log that was opened at startup", () => {
   const disk = newDisk();
   format(disk);
   const first = open(disk);
@@ -187,7 +187,7 @@ test('a log that was opened before the metadata was read takes its topic’s set
   expect(open(disk).createLog('t', toPartitionId(0), topicId, config).config).toEqual(config);
 });
 
-test('after a crash the recovery starts at the checkpoint, and a damaged checkpoint only costs time', () => {
+test('recovery keeps all records when the recovery point checkpoint is damaged', () => {
   const world = new SimulatedWorld({ seed: 5 });
   let { disk } = world.runtimeFor(3);
   format(disk);
@@ -206,7 +206,7 @@ test('after a crash the recovery starts at the checkpoint, and a damaged checkpo
   expect(found === null ? [] : contents(found)).toEqual(['0:a', '1:b']);
 });
 
-test('cutting below the recovery point corrects its checkpoint at once', () => {
+test('truncating below the recovery point rewrites its checkpoint immediately', () => {
   const disk = newDisk();
   format(disk);
   const directory = open(disk);
@@ -219,7 +219,7 @@ test('cutting below the recovery point corrects its checkpoint at once', () => {
   expect(text(disk, 'recovery-point-offset-checkpoint')).toBe('0\n1\nt 0 1\n');
 });
 
-test('maintenance removes expired segments and says when it wants to be called again', () => {
+test('maintain deletes expired segments and returns the time of its next run', () => {
   const disk = newDisk();
   format(disk);
   const clock = movableClock();
@@ -243,7 +243,7 @@ test('maintenance removes expired segments and says when it wants to be called a
   expect(log).toMatchObject({ logStartOffset: 1, sizeBytes: 0 });
 });
 
-test('compacted logs are cleaned in the course of maintenance, and the checkpoint says how far', async () => {
+test('maintain compacts logs and records the progress in cleaner-offset-checkpoint', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(3);
   format(disk);
@@ -261,7 +261,7 @@ test('compacted logs are cleaned in the course of maintenance, and the checkpoin
   const log = directory.createLog('t', toPartitionId(0), topicId);
   for (let index = 0; index < 40; index++) append(log, [record(`value ${index}`, startMs, `key ${index % 4}`)]);
   const before = log.sizeBytes;
-  // The pause until the next look at all logs is far longer than any in the midst of a cleaning.
+  // Loop until the cleaner backs off, which takes far longer than any pause within a pass.
   for (let nextMs = startMs; nextMs < startMs + 1000; await world.runFor(10)) nextMs = directory.maintain(startMs);
   expect(log.sizeBytes).toBeLessThan(before / 2);
   expect(contents(log).slice(-4)).toEqual(['36:value 36', '37:value 37', '38:value 38', '39:value 39']);
@@ -269,7 +269,7 @@ test('compacted logs are cleaned in the course of maintenance, and the checkpoin
   expect(text(disk, 'cleaner-offset-checkpoint')).toBe(`0\n1\nt 0 ${cleanedTo}\n`);
 });
 
-test('a topic id that a power loss took is written anew once the metadata says whose log it is', () => {
+test('createLog rewrites a torn partition.metadata with the topic id from the metadata', () => {
   const world = new SimulatedWorld({ seed: 10 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
@@ -277,7 +277,7 @@ test('a topic id that a power loss took is written anew once the metadata says w
   const file = world.runtimeFor(3).disk.open(path, 'write');
   file.truncate(20);
   file.close();
-  // Logs made by the first releases have no notes.
+  // Directories from early releases have no .highwater-topic-ids file.
   world.runtimeFor(3).disk.remove('/node-3/.highwater-topic-ids');
   world.kill(3);
   const directory = open(world.runtimeFor(3).disk);
@@ -286,17 +286,17 @@ test('a topic id that a power loss took is written anew once the metadata says w
   expect(Buffer.from(world.runtimeFor(3).disk.readFile(path)).toString()).toContain(topicId);
 });
 
-test('the first record makes the topic id safe: what outlives a power loss is never another topic’s', () => {
+test('the first append makes the topic id survive a power loss', () => {
   const world = new SimulatedWorld({ seed: 15 });
   format(world.runtimeFor(3).disk);
   append(open(world.runtimeFor(3).disk).createLog('t', toPartitionId(0), topicId), ['a']);
-  // The name of the partition's directory got to the disk by itself.
+  // Simulate the file system persisting the partition directory's name on its own.
   world.runtimeFor(3).disk.syncDirectory('/node-3');
   world.crash(3);
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('after the first record of one new log the ids of all outlive a power loss', () => {
+test('the first append to one new log makes the topic ids of all new logs survive a power loss', () => {
   const world = new SimulatedWorld({ seed: 16 });
   format(world.runtimeFor(3).disk);
   const directory = open(world.runtimeFor(3).disk);
@@ -310,7 +310,7 @@ test('after the first record of one new log the ids of all outlive a power loss'
   expect([0, 1].map((index) => after.getLog('t', toPartitionId(index))?.topicId)).toEqual([topicId, topicId]);
 });
 
-test('a power loss after a clean stop and a start does not bring the note of the clean stop back', () => {
+test('a power loss does not restore the clean shutdown marker of an earlier run', () => {
   const world = new SimulatedWorld({ seed: 12 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -321,7 +321,7 @@ test('a power loss after a clean stop and a start does not bring the note of the
   expect(open(world.runtimeFor(3).disk)).toMatchObject({ hadCleanShutdown: false, previousBrokerEpoch: null });
 });
 
-test('what a clean stop left unsynced of an empty log the next flush makes safe', () => {
+test('the first flush syncs the topic id of a log that was empty at the last clean shutdown', () => {
   const world = new SimulatedWorld({ seed: 14 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -336,7 +336,7 @@ test('what a clean stop left unsynced of an empty log the next flush makes safe'
   expect(open(world.runtimeFor(3).disk).getLog('t', toPartitionId(0))?.topicId).toBe(topicId);
 });
 
-test('a recovery point that the start of the log raises says that the topic id is safe, too', () => {
+test('raising the log start offset syncs the topic id before it advances the recovery point', () => {
   const world = new SimulatedWorld({ seed: 13 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
@@ -350,14 +350,14 @@ test('a recovery point that the start of the log raises says that the topic id i
   expect([0, 1].map((index) => directory.getLog('t', toPartitionId(index))?.topicId)).toEqual([topicId, topicId]);
 });
 
-test('an empty log whose topic id a power loss took after a clean stop is no reason to refuse the directory', () => {
+test('an empty log with a torn partition.metadata still opens after a clean shutdown', () => {
   const world = new SimulatedWorld({ seed: 11 });
   format(world.runtimeFor(3).disk);
   const first = open(world.runtimeFor(3).disk);
   append(first.createLog('t', toPartitionId(1), topicId), ['a']);
   first.createLog('t', toPartitionId(0), topicId);
   first.close(7);
-  // Unsynced bytes of a file whose name was: what the device then holds is anything.
+  // A power loss can leave arbitrary contents in a file whose name was synced but whose data was not.
   const file = world.runtimeFor(3).disk.open('/node-3/t-0/partition.metadata', 'write');
   file.truncate(20);
   file.close();
@@ -369,7 +369,7 @@ test('an empty log whose topic id a power loss took after a clean stop is no rea
   expect(directory.createLog('t', toPartitionId(0), topicId).topicId).toBe(topicId);
 });
 
-test('settling makes many logs safe at once, and the clean stop finds nothing left to sync', async () => {
+test('settle advances the recovery point of every log to its end', async () => {
   const world = new SimulatedWorld({ seed: 9 });
   const { disk } = world.runtimeFor(3);
   format(disk);
@@ -385,7 +385,7 @@ test('settling makes many logs safe at once, and the clean stop finds nothing le
   expect(logs.map((log) => log.recoveryPoint)).toEqual([2, 2, 2]);
 });
 
-test('topics whose names differ in case only have logs of their own on a disk that ignores case', () => {
+test('topics that differ only in case get separate directories on a case-insensitive disk', () => {
   const world = new SimulatedWorld({ seed: 21 });
   const inOtherLetters = toTopicId('EEEEEEEEEEEEEEEEEEEEEE');
   const partition = toPartitionId(0);
@@ -396,7 +396,7 @@ test('topics whose names differ in case only have logs of their own on a disk th
   append(first.createLog('orders', partition, inOtherLetters), ['b', 'c']);
   append(first.createLog('ORDERS', partition, toTopicId('FFFFFFFFFFFFFFFFFFFFFF')), ['d']);
   const partitions = (): string[] => world.runtimeFor(3).disk.list('/node-3');
-  // Kafka reads all three, each as partition 0.
+  // Kafka parses all three names as partition 0.
   expect(partitions().filter((name) => /^orders/i.test(name))).toEqual(['ORDERS-000', 'Orders-0', 'orders-00']);
   world.kill(3);
   const second = open(world.runtimeFor(3).disk);
@@ -407,14 +407,14 @@ test('topics whose names differ in case only have logs of their own on a disk th
   expect([held('Orders'), held('orders'), held('ORDERS')]).toEqual([['0:a'], ['0:b', '1:c'], ['0:d']]);
   second.deleteLog('Orders', partition);
   expect(held('orders')).toEqual(['0:b', '1:c']);
-  // The plain name is free again, for whoever comes next.
+  // The unpadded name is free again for the next topic.
   second.createLog('oRDERS', partition, toTopicId('GGGGGGGGGGGGGGGGGGGGGG'));
   expect(partitions()).toContain('oRDERS-0');
   second.close(1);
   expect(open(world.runtimeFor(3).disk).logs.size).toBe(3);
 });
 
-test('a copy that takes the place of a log finds a name beside a topic in other letters', () => {
+test('a promoted future log gets a padded name if a topic that differs only in case exists', () => {
   const world = new SimulatedWorld({ seed: 22 });
   const partition = toPartitionId(0);
   world.disk(3).ignoresCase = true;

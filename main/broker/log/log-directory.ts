@@ -1,5 +1,9 @@
-// One node's log directory (`node-I`): its lock, identity, checkpoints and all partition logs. What the broker does
-// on timers is a method here; nothing runs by itself.
+// One log directory of a node: its lock, identity, checkpoint files and partition logs. The broker's timers drive the
+// periodic work through `maintain` and the checkpoint methods.
+//
+// The clean shutdown marker is written only after every log and checkpoint is synced, and never after a disk error,
+// because the next start skips recovery when it finds the marker. Checkpoint entries are keyed by partition name, not
+// topic id, so a deleted topic's entries are purged before a log of the same name is created.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { assert, present } from '../../core/assert.ts';
@@ -45,9 +49,12 @@ const highWatermarksName = 'replication-offset-checkpoint';
 const recoveryPointsName = 'recovery-point-offset-checkpoint';
 const logStartsName = 'log-start-offset-checkpoint';
 const cleanedToName = 'cleaner-offset-checkpoint';
-/** Files of so many logs are synced at once, and are open meanwhile: one sync may do for all. */
+/**
+ * The number of logs that `settle` syncs concurrently. Concurrent syncs can share one device flush, but each keeps its
+ * files open.
+ */
 const settledAtOnceMax = 256;
-/** Files that were not used between two such moments are closed. */
+/** Files that stay unused for a whole interval are closed. */
 const idleCheckIntervalMs = 60_000;
 
 export type LogDirectoryOptions = {
@@ -56,7 +63,7 @@ export type LogDirectoryOptions = {
   readonly random: Random;
   readonly path: string;
   readonly nodeId: number;
-  /** Null: whatever the directory says. */
+  /** Null accepts the cluster id in meta.properties. */
   readonly clusterId: string | null;
   readonly configFor: (topic: string) => LogConfig;
   readonly tailCacheBytesMax?: number;
@@ -64,19 +71,19 @@ export type LogDirectoryOptions = {
   /** `log.retention.check.interval.ms` */
   readonly retentionCheckIntervalMs?: number;
   readonly cleanerSettings?: () => CleanerSettings;
-  /** Kafka keeps room in open indexes; false saves memory where the disk is simulated. */
+  /** Whether to preallocate active index files, as Kafka does. False saves memory on a simulated disk. */
   readonly preallocateIndexes?: boolean;
   readonly journal?: Journal;
-  /** Where the lock that names its holder lies; in the directory itself when not given. */
+  /** Path of the lock that records its holder. Defaults to a file in the directory. */
   readonly lockFile?: string;
-  /** Of a node's other directories: files and cached tails are bounded together. */
+  /** The environment of the node's other directories, so that all share one file pool and one tail cache. */
   readonly environment?: LogEnvironment;
 };
 
 type LogIdentity = Pick<PartitionLogOptions, 'directory' | 'topic' | 'partition' | 'topicId' | 'config'>;
 
 export class LogDirectory {
-  /** Takes the lock, checks identity and opens every partition. Throws LogDirectoryError. */
+  /** Takes the lock, checks the identity, and opens and recovers every log. Throws LogDirectoryError. */
   static open(options: LogDirectoryOptions): LogDirectory {
     const lock = lockDirectory(options);
     try {
@@ -95,7 +102,7 @@ export class LogDirectory {
   readonly #lock: { release(): void };
   readonly #lastStop: LastStop;
   readonly #logs = new Map<string, PartitionLog>();
-  /** Copies of logs of the node's other directories, on their way to replace them; by `topic-n`. */
+  /** Future logs: copies in progress that will replace logs in the node's other directories. Keyed by `topic-n`. */
   readonly #futures = new Map<string, PartitionLog>();
   readonly #highWatermarks: Map<string, number>;
   readonly #cleaner: LogCleaner;
@@ -104,9 +111,9 @@ export class LogDirectory {
   readonly #recoveryPointFile: OffsetCheckpoint<PartitionLog>;
   readonly #logStartFile: OffsetCheckpoint<PartitionLog>;
   readonly #cleanedToFile: OffsetCheckpoint<PartitionLog>;
-  /** One for all logs. */
+  /** One callback shared by all logs. */
   readonly #onRecoveryPointLowered = (): void => this.#recoveryPointFile.writeNow();
-  /** Something failed that nobody waited for. */
+  /** The first error from background work, such as a removal or a checkpoint write. */
   #failure: DiskError | null = null;
   #nextRetentionMs: number;
   #nextIdleCheckMs: number;
@@ -153,22 +160,22 @@ export class LogDirectory {
     return this.#lastStop.wasClean;
   }
 
-  /** Broker epoch that the last clean stop noted; null after any other. */
+  /** The broker epoch recorded by the last clean shutdown, or null after an unclean one. */
   get previousBrokerEpoch(): number | null {
     return this.#lastStop.brokerEpoch;
   }
 
-  /** Every partition here but __cluster_metadata, by `topic-n`. */
+  /** All live logs except __cluster_metadata, keyed by `topic-n`. */
   get logs(): ReadonlyMap<string, PartitionLog> {
     return this.#logs;
   }
 
-  /** Logs that are being copied here, by `topic-n`. */
+  /** The logs that are being copied into this directory, keyed by `topic-n`. */
   get futures(): ReadonlyMap<string, PartitionLog> {
     return this.#futures;
   }
 
-  /** Whether the log's files lie here. */
+  /** Whether the log is a live or future log of this directory. */
   holds(log: PartitionLog): boolean {
     return this.#logs.get(log.name) === log || this.#futures.get(log.name) === log;
   }
@@ -177,13 +184,13 @@ export class LogDirectory {
     return this.#logs.get(partitionName(topic, partition)) ?? null;
   }
 
-  /** The existing log, or a new one. */
+  /** Returns the existing log or creates one. */
   createLog(topic: string, partition: PartitionId, topicId: TopicId, config?: LogConfig): PartitionLog {
     assert(!this.#isClosed, `${this.path} is closed`);
     const existing = this.getLog(topic, partition);
     if (existing !== null) {
       existing.adoptTopicId(topicId);
-      // At a start it was opened before the metadata was read, which has the topic's settings.
+      // Logs are opened at startup, before the metadata with their topic's settings is loaded.
       if (config !== undefined) existing.updateConfig(config);
       return existing;
     }
@@ -200,7 +207,10 @@ export class LogDirectory {
     return log;
   }
 
-  /** An empty log beside the live one of another directory; null where the topic's name is too long for it. */
+  /**
+   * Creates an empty future log, the target of a move from another directory. Returns null if the topic name is too
+   * long for the directory suffix.
+   */
   createFuture(topic: string, partition: PartitionId, topicId: TopicId, config: LogConfig): PartitionLog | null {
     assert(!this.#isClosed, `${this.path} is closed`);
     const name = partitionName(topic, partition);
@@ -212,7 +222,7 @@ export class LogDirectory {
     return log;
   }
 
-  /** The copy is not wanted any more. */
+  /** Deletes the future log of a cancelled move, if there is one. */
   deleteFuture(topic: string, partition: PartitionId): void {
     const name = partitionName(topic, partition);
     const log = this.#futures.get(name);
@@ -222,8 +232,8 @@ export class LogDirectory {
   }
 
   /**
-   * Makes a copy the log: closes it, all synced, takes the mark off its directory and opens it anew. The former log
-   * must be out of the way by then, or a crash would leave two.
+   * Turns a future log into the live log: closes and syncs it, renames its directory and reopens it. The previous live
+   * log must already be deleted, or a crash would leave two.
    */
   promoteFuture(topic: string, partition: PartitionId): PartitionLog {
     const name = partitionName(topic, partition);
@@ -241,7 +251,7 @@ export class LogDirectory {
     return log;
   }
 
-  /** One that is new, or was closed by this process. */
+  /** Opens a log that needs no recovery, because it is new or this process closed it. */
   #openWhole(
     { directory, topic, partition, topicId, config }: LogIdentity,
     { recoveryPoint, logStartOffset } = { recoveryPoint: zeroOffset, logStartOffset: zeroOffset },
@@ -262,15 +272,15 @@ export class LogDirectory {
   }
 
   /**
-   * A topic of this name was here before, and the checkpoints may still tell how far its log was flushed, cleaned and
-   * trimmed. Nothing of that is true of the new log: after a crash it would not be recovered, or begin too late.
+   * Purges the checkpoint entries of a deleted log with the same name. If the new log inherited them, a restart would
+   * skip its recovery or hide its first records.
    */
   #forgetFormer(name: string): void {
     this.#highWatermarks.delete(name);
     for (const checkpoint of this.#checkpoints) if (checkpoint.mayName(name)) checkpoint.writeNow();
   }
 
-  /** What the logs here share, for the metadata log: raft opens that one itself, with `PartitionLog.open`. */
+  /** The resources shared by this directory's logs. Raft uses them to open the metadata log. */
   get environment(): LogEnvironment {
     return this.#environment;
   }
@@ -284,7 +294,7 @@ export class LogDirectory {
     this.#renameToDelete(log);
   }
 
-  /** Makes renames and removals of partition directories safe from power loss. */
+  /** Syncs the directory, so that renames and removals of partition directories survive a power loss. */
   syncNames(): void {
     this.#options.disk.syncDirectory(this.path);
   }
@@ -305,38 +315,41 @@ export class LogDirectory {
   }
 
   #everyLog(): PartitionLog[] {
-    // V8 copies a single iterator in one go, and steps through several.
+    // V8 has a fast path for spreading a single iterator, but not for several in one literal.
     return [...this.#logs.values()].concat([...this.#futures.values()]);
   }
 
-  /** The high watermark that the last checkpoint of the previous run held; 0 when none. */
+  /** The high watermark checkpointed by the previous run, or 0 if there is none. */
   checkpointedHighWatermark(partition: TopicPartition): Offset {
     return toOffset(this.#highWatermarks.get(partitionName(partition.topic, partition.partition)) ?? 0);
   }
 
-  /** For timers: `replica.high.watermark.checkpoint.interval.ms`. Rejects with DiskError, as the next two. */
+  /**
+   * Called every `replica.high.watermark.checkpoint.interval.ms`. Rejects with DiskError, as do the other checkpoint
+   * methods.
+   */
   checkpointHighWatermarks(): Promise<void> {
     return this.#highWatermarkFile.write();
   }
 
-  /** For timers: `log.flush.offset.checkpoint.interval.ms`. */
+  /** Called every `log.flush.offset.checkpoint.interval.ms`. */
   checkpointRecoveryPoints(): Promise<void> {
     return this.#recoveryPointFile.write();
   }
 
-  /** For timers: `log.flush.start.offset.checkpoint.interval.ms`. */
+  /** Called every `log.flush.start.offset.checkpoint.interval.ms`. */
   checkpointLogStartOffsets(): Promise<void> {
     return this.#logStartFile.write();
   }
 
-  /** All of them, and nothing else happens until they are safe. */
+  /** Writes all checkpoints and blocks until they are synced. */
   checkpointNow(): void {
     for (const checkpoint of this.#checkpoints) checkpoint.writeNow();
   }
 
   /**
-   * What is due of retention, compaction, delayed deletion, time-based flushing and closing of idle files. Returns
-   * when it wants to be called again (wall clock), `nowMs` when there is more to do right away.
+   * Runs the due retention, compaction, delayed deletions and time-based flushes, and closes idle files. Returns the
+   * wall-clock time at which to call again, which is `nowMs` if more work is ready.
    */
   maintain(nowMs: number): number {
     if (this.#isClosed) return Number.POSITIVE_INFINITY;
@@ -366,14 +379,14 @@ export class LogDirectory {
     for (const log of this.#everyLog()) log.removeExpiredProducers(nowMs);
   }
 
-  /** Space of the volume under the directory. */
+  /** The total and usable space of the directory's volume. */
   usage(): { readonly totalBytes: number; readonly usableBytes: number } {
     return this.#options.disk.volume(this.path);
   }
 
   /**
-   * Makes everything written so far safe without blocking, many logs at once: before a clean stop it leaves `close`
-   * little to wait for. A failing disk shows in `failure`.
+   * Syncs all logs concurrently without blocking, so that a following `close` has little left to sync. Disk errors are
+   * not thrown; check `failure`.
    */
   async settle(): Promise<void> {
     const waiting = this.#everyLog();
@@ -389,7 +402,7 @@ export class LogDirectory {
     await Promise.all(Array.from({ length: settledAtOnceMax }, settleNext));
   }
 
-  /** The first failure since the start, of a log's files or in the background; after one, only a restart with recovery helps. */
+  /** The first disk error of any log or background task. After one, the directory needs a restart with recovery. */
   get failure(): DiskError | null {
     if (this.#failure !== null) return this.#failure;
     for (const log of this.#everyLog()) if (log.failure !== null) return log.failure;
@@ -397,8 +410,8 @@ export class LogDirectory {
   }
 
   /**
-   * A clean stop: closes all logs, writes the checkpoints and .kafka_cleanshutdown, releases the lock. After a failure
-   * it does what `abandon` does: the next start must recover.
+   * Shuts down cleanly: closes all logs, writes the checkpoints and .kafka_cleanshutdown, and releases the lock. After
+   * a disk error it calls `abandon` instead, so that the next start runs recovery.
    */
   close(brokerEpoch: number): void {
     if (this.#isClosed) return;
@@ -410,7 +423,10 @@ export class LogDirectory {
     this.#lock.release();
   }
 
-  /** After a failure of the disk, or as if killed: lets go of everything and writes nothing. */
+  /**
+   * Releases all files and the lock without flushing, as if the process had been killed. `hasFailed` forces a full
+   * recovery at the next start.
+   */
   abandon(hasFailed = this.failure !== null): void {
     if (this.#isClosed) return;
     if (hasFailed) this.#lastStop.distrust();
@@ -446,7 +462,7 @@ export class LogDirectory {
           this.#futures.set(log.name, log);
           break;
         }
-        // Kafka puts aside what the metadata does not know: kept, not served.
+        // Kafka renames logs that are missing from the metadata to `-stray`. They are kept but not served.
         case 'stray':
           break;
       }
@@ -486,7 +502,7 @@ export class LogDirectory {
     return [this.#highWatermarkFile, this.#recoveryPointFile, this.#logStartFile, this.#cleanedToFile];
   }
 
-  /** `offsetOf`: null for a log that the file need not name. */
+  /** `offsetOf` returns null for a log that needs no entry. */
   #checkpoint(name: string, offsetOf: (log: PartitionLog) => number | null): OffsetCheckpoint<PartitionLog> {
     const logs = (): PartitionLog[] => this.#everyLog();
     return new OffsetCheckpoint({ disk: this.#options.disk, directory: this.path, name, logs, offsetOf });

@@ -1,4 +1,4 @@
-// What a partition's log is opened with, and what all logs of a node share.
+// The options for opening a partition log.
 
 import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -8,33 +8,39 @@ import type { SegmentEnvironment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
 import type { TopicIdNotes } from './topic-id-notes.ts';
 
-/** What all logs of a node share. */
+/** Resources shared by all logs of a node. */
 export type LogEnvironment = SegmentEnvironment & {
   readonly tailCache: TailCache;
   readonly laterWrites: LaterWrites;
   readonly journal?: Journal;
-  /** Of the log's own directory. Without: each log syncs its id by itself. */
+  /** The topic id file of the log's directory. If absent, each log syncs its own partition.metadata. */
   readonly topicIds?: TopicIdNotes;
 };
 
 export type PartitionLogOptions = {
   readonly environment: LogEnvironment;
-  /** The partition's own directory, `…/topic-3`; made when missing. */
+  /** The partition's directory, such as `…/topic-3`. Created if missing. */
   readonly directory: string;
-  /** The caller has just seen the directory. */
+  /** True if the caller knows that the directory exists, which saves a system call. */
   readonly isThere?: boolean;
   readonly topic: string;
   readonly partition: PartitionId;
-  /** Null: take what partition.metadata says. */
+  /** Null accepts the id in partition.metadata. */
   readonly topicId: TopicId | null;
   readonly config: LogConfig;
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
-  /** After any other stop: the machine has run on, so that all writes that had returned are there. */
+  /** True if the machine has not lost power since an unclean shutdown, so every completed write is intact. */
   readonly hasKeptPower?: boolean;
-  /** What it is sent as a follower is read here, too, and at once: the metadata's. Others are read by whom they lead. */
+  /**
+   * Caches follower appends too. Set for the metadata log, which followers read immediately. Other logs are normally
+   * read only on the leader.
+   */
   readonly isReadWhileFollowing?: boolean;
-  /** The log was cut below what a checkpoint may claim to be safe: it must be corrected before new records follow. */
+  /**
+   * Called when a truncation lowers the recovery point. The checkpoint must be rewritten before the next append, or
+   * recovery would trust the new, unsynced records.
+   */
   readonly onRecoveryPointLowered?: () => void;
 };

@@ -1,10 +1,10 @@
-// Errors of the log, all expected by someone above: a refused append, an offset that is not there, a directory
-// that cannot be used. Disk failures pass through as DiskError.
+// The errors that callers of the log are expected to handle: a rejected append, an offset out of range and an unusable
+// directory. Disk failures propagate as DiskError.
 
 import type { Offset } from '../../core/ids.ts';
 import type { RecordError } from '../../wire/records/errors.ts';
 
-/** An append or request was refused; `errorCode` is the protocol's and goes to the client as it is. */
+/** A rejected append or request. `errorCode` is a Kafka error code that is returned to the client unchanged. */
 export class LogError extends Error {
   override readonly name = 'LogError';
   readonly errorCode: number;
@@ -16,7 +16,7 @@ export class LogError extends Error {
   }
 }
 
-/** Reading before the log start or beyond the end. */
+/** A read below the log start offset or beyond the log end offset. */
 export class OffsetOutOfRange extends Error {
   override readonly name = 'OffsetOutOfRange';
   readonly offset: number;
@@ -30,7 +30,7 @@ export class OffsetOutOfRange extends Error {
   }
 }
 
-/** A follower was handed records that do not continue its log. */
+/** A follower append whose first offset is below the log end offset. */
 export class UnexpectedAppendOffset extends Error {
   override readonly name = 'UnexpectedAppendOffset';
   readonly firstOffset: number;
@@ -44,7 +44,9 @@ export class UnexpectedAppendOffset extends Error {
   }
 }
 
-/** A log directory cannot be used: foreign, of another node or cluster, not writable, in use. Says the way out. */
+/**
+ * A log directory is unusable: it is damaged, unformatted, read-only or in use, or belongs to another node or cluster.
+ */
 export class LogDirectoryError extends Error {
   override readonly name = 'LogDirectoryError';
 }

@@ -1,20 +1,24 @@
-// `.log`: batches back to back. Walks headers without reading bodies, and whole batches where checksums count.
+// Scans a `.log` file, which is a sequence of batches. Callers read only headers where possible, and whole batches
+// where they need records or checksums.
 
 import { RecordBatch, wholeBatchSize } from '../../wire/records/record-batch.ts';
 import type { PooledFile, ReadableFile } from './file-pool.ts';
 
-/** Enough of a batch to read every field of its header, in any format. */
+/** The size of a complete batch header in the largest message format. */
 const headerBytes = 61;
 const overheadBytes = 12;
 const headerChunkBytes = 4096;
-/** Batches that stand closer than this are read through, the others leapt over. */
+/**
+ * When batches average less than this size, a header scan reads large sequential chunks instead of seeking to each
+ * header.
+ */
 const leapBytes = 8192;
 const wholeChunkBytes = 256 * 1024;
 
 /**
- * Visits the headers of whole batches in [start, end) of the file. Stops at a cut tail, at bytes that are no batch,
- * and when `visit` says false; returns the position where it stopped, `end` when all is whole. Only header fields of
- * the view may be read; `position` is the place in the file.
+ * Visits the header of each complete batch in the byte range [start, end), with its position in the file. Only header
+ * fields may be read from the view. Stops at a partial batch, at a malformed header, or when `visit` returns false.
+ * Returns the position at which it stopped, which is `end` if every batch was visited.
  */
 export function forEachHeader(
   log: PooledFile,
@@ -50,7 +54,10 @@ export function forEachHeader(
   return position;
 }
 
-/** Whether a batch can begin like this. Beyond it only the checksum tells, which takes the body. */
+/**
+ * Whether the header's magic byte and size are plausible. Further validation needs the checksum, and so the whole
+ * batch.
+ */
 export function isHeaderSound(header: RecordBatch): boolean {
   const { magic } = header;
   if (magic < 0 || magic > 2) return false;
@@ -58,8 +65,8 @@ export function isHeaderSound(header: RecordBatch): boolean {
 }
 
 /**
- * Visits the whole batches in [start, end) with all their bytes; they are valid only during the visit. Returns where
- * the last visited one ends. Throws RecordsError where bytes are no batch.
+ * Visits each complete batch in the byte range [start, end). A batch's bytes are valid only during its visit. Returns
+ * the end of the last visited batch. Throws RecordsError on malformed bytes.
  */
 export function forEachStoredBatch(
   log: PooledFile,
@@ -90,7 +97,7 @@ export function forEachStoredBatch(
   return position;
 }
 
-/** Bytes [position, position + length) of the file, fewer only at its end. */
+/** Reads `length` bytes at `position`, or fewer at the end of the file. */
 export function readRange(file: ReadableFile, position: number, length: number): Buffer {
   const buffer = Buffer.allocUnsafe(length);
   const read = file.read(buffer, 0, length, position);

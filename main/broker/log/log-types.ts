@@ -1,19 +1,21 @@
-// What crosses the door of a partition's log: arguments and answers of PartitionLog. Offsets are positions,
-// end offsets are exclusive.
+// The argument and result types of PartitionLog. End offsets are exclusive.
 
 import type { LeaderEpoch, Offset } from '../../core/ids.ts';
 import type { AppendOrigin } from '../../wire/records/validation.ts';
 
 export type { AppendOrigin } from '../../wire/records/validation.ts';
 
-/** Proof that the transaction coordinator has confirmed a producer's transaction; made by `startVerification`. */
+/**
+ * A token from `startVerification`. Pass it to the append once the coordinator has confirmed the producer's
+ * transaction.
+ */
 export type VerificationGuard = { readonly producerId: number };
 
 export type AppendAsLeaderOptions = {
   readonly leaderEpoch: LeaderEpoch;
   readonly origin: AppendOrigin;
   readonly verificationGuard?: VerificationGuard | null;
-  /** Of WriteTxnMarkers; 2 demands a producer epoch above the last one seen (KIP-890). */
+  /** From WriteTxnMarkers. Version 2 requires a producer epoch above the last one seen (KIP-890). */
   readonly transactionVersion?: number;
 };
 
@@ -21,16 +23,18 @@ export type AppendResult = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
   readonly maxTimestamp: number;
-  /** −1 under CreateTime. */
+  /** -1 if the topic uses CreateTime. */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: Offset;
   readonly recordCount: number;
   readonly validBytes: number;
-  /** True when these batches were in the log already: nothing was written, the offsets are the old ones. */
+  /**
+   * True if the batch was already in the log. Nothing was written, and the offsets are those of the original append.
+   */
   readonly isDuplicate: boolean;
 };
 
-/** How far a read may see: all, up to the high watermark, or up to the last stable offset. */
+/** The upper bound of a read: the log end offset, the high watermark or the last stable offset. */
 export type ReadLimit = 'log-end' | 'high-watermark' | 'last-stable';
 
 export type AbortedTransaction = {
@@ -41,7 +45,7 @@ export type AbortedTransaction = {
 };
 
 export type ReadResult = {
-  /** Whole batches, in order, as slices: of the tail in memory, or of one buffer read from disk. */
+  /** Whole batches in offset order, as slices of the tail cache or of one buffer read from disk. */
   readonly records: Buffer[];
   readonly sizeBytes: number;
   readonly startOffset: Offset;
@@ -49,7 +53,7 @@ export type ReadResult = {
   readonly lastStableOffset: Offset;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
-  /** Only for `last-stable`; else null. */
+  /** Null unless the read limit was `last-stable`. */
   readonly abortedTransactions: readonly AbortedTransaction[] | null;
 };
 
@@ -60,7 +64,7 @@ export type EpochEndOffset = { readonly epoch: LeaderEpoch; readonly endOffset: 
 export type TimestampQuery = number | 'earliest' | 'latest' | 'max-timestamp' | 'earliest-local';
 
 export type TimestampAndOffset = {
-  /** −1 where the question was not about a timestamp. */
+  /** -1 for the earliest and latest offset queries. */
   readonly timestamp: number;
   readonly offset: Offset;
   readonly leaderEpoch: LeaderEpoch | null;
@@ -70,11 +74,11 @@ export type TimestampAndOffset = {
 export type ActiveProducer = {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** −1: none. */
+  /** -1 if there is none. */
   readonly lastSequence: number;
   readonly lastTimestamp: number;
   readonly coordinatorEpoch: number;
-  /** −1: no open transaction. */
+  /** -1 if no transaction is open. */
   readonly currentTxnStartOffset: number;
 };
 

@@ -1,4 +1,4 @@
-// For the tests of this folder: a partition on a simulated disk, batches to put into it, and what it then holds.
+// Test helpers: open a partition log on a simulated disk, append batches and list its contents.
 
 import { toLeaderEpoch, toOffset, toPartitionId, zeroTopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -58,7 +58,7 @@ export function kitEnvironment(options: KitOptions): LogEnvironment {
   };
 }
 
-/** `/data/t-0`, made when missing. */
+/** Opens or creates the log in `/data/t-0`. */
 export function openKitLog(options: KitOptions): PartitionLog {
   const settings = { 'segment.index.bytes': '4096', 'transaction.partition.verification.enable': 'false' };
   return PartitionLog.open({
@@ -81,7 +81,7 @@ export function record(value: string, timestamp: number = startMs, key: string |
 
 export function batchOf(values: readonly (string | NewRecord)[], options: BatchOptions = {}): Buffer {
   const records = values.map((value) => (typeof value === 'string' ? record(value) : value));
-  // A copy: builders hand out slices of larger buffers, frames of a network do not.
+  // Copy the batch, because the builder returns a slice of a larger buffer.
   return Buffer.from(buildBatch(options, records));
 }
 
@@ -99,7 +99,7 @@ export function append(
   return result;
 }
 
-/** `offset:value` of all records from `from` on that a reader gets, in steps of `maxBytes`. */
+/** Reads the log from `from` on, `maxBytes` at a time, and returns each record as `offset:value`. */
 export function contents(
   log: PartitionLog,
   from: number = log.logStartOffset,

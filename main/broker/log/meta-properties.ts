@@ -1,5 +1,5 @@
-// meta.properties: which cluster, which node and which directory this is. Written once by formatting, read and
-// compared at every start, so that a directory never ends up under another node or cluster.
+// Reads and writes meta.properties, which holds the cluster id, node id and directory id. It is written once by
+// formatting and checked at every start, so that a directory is never used by another node or cluster.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { LogDirectoryError } from './log-error.ts';
@@ -10,11 +10,11 @@ export const metaPropertiesName = 'meta.properties';
 export type MetaProperties = {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** 22 characters of url-safe base64. */
+  /** 22 characters of URL-safe base64. */
   readonly directoryId: string;
 };
 
-/** Null: not formatted. */
+/** Returns null if the directory is not formatted. */
 export function readMetaProperties(disk: Disk, directory: string): MetaProperties | null {
   const path = joinPath(directory, metaPropertiesName);
   if (!disk.exists(path)) return null;
@@ -33,7 +33,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   return { clusterId, nodeId, directoryId: properties.get('directory.id') ?? '' };
 }
 
-/** `wallMs`: the date noted on top; null leaves it out. */
+/** `wallMs` is the date in the header comment. Null omits the date. */
 export function writeMetaProperties(disk: Disk, directory: string, meta: MetaProperties, wallMs: number | null): void {
   const lines = [
     '#',
@@ -54,7 +54,7 @@ const dayMs = 86_400_000;
 function javaDate(wallMs: number): string {
   const day = Math.floor(wallMs / dayMs);
   const second = Math.floor((wallMs - day * dayMs) / 1000);
-  // Days since 1 March of year 0, so that leap days come last in a year of 365.25 days less the skipped ones.
+  // Count days from 1 March of year 0, so that each leap day is the last day of its year.
   const sinceMarch = day + 719_468;
   const era = Math.floor(sinceMarch / 146_097);
   const dayOfEra = sinceMarch - era * 146_097;
@@ -71,7 +71,7 @@ function javaDate(wallMs: number): string {
   return `${days[((day % 7) + 7) % 7] ?? ''} ${months[month] ?? ''} ${two(dayOfMonth)} ${time} UTC ${year}`;
 }
 
-/** The part of Java's properties format that Kafka writes. */
+/** Parses the subset of Java's properties format that Kafka writes. */
 function parseProperties(text: string): Map<string, string> {
   const properties = new Map<string, string>();
   for (const line of text.split(/\r?\n/)) {

@@ -23,7 +23,7 @@ function setUp() {
 
 const textOn = (disk: Disk): string => Buffer.from(disk.readFile(path)).toString();
 
-test('a renewal in the background waits for a slow device, and is then safe from a power loss', async () => {
+test('a background write replaces the file only after its sync, and then survives a power loss', async () => {
   const { world, disk, lines, checkpoint } = setUp();
   lines.push({ name: 't-0', topic: 't', partition: 0, offset: 4 });
   checkpoint.writeNow();
@@ -38,25 +38,25 @@ test('a renewal in the background waits for a slow device, and is then safe from
   expect(textOn(world.runtimeFor(node).disk)).toBe('0\n1\nt 0 9\n');
 });
 
-test('what must stand at once overtakes a renewal that is under way', async () => {
+test('writeNow supersedes a background write in progress', async () => {
   const { world, disk, lines, checkpoint } = setUp();
   lines.push({ name: 't-0', topic: 't', partition: 0, offset: 9 });
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
   expect(checkpoint.mayName('t-0')).toBe(true);
-  // The log was cut: were the renewal to win, a start after a crash would take torn records for safe ones.
+  // Simulate a truncation. If the background write won, recovery would trust torn records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();
   await world.runFor(5000);
   await renewal;
   expect(textOn(disk)).toBe('0\n1\nt 0 3\n');
-  // Nor does it take the file for one that needs no change.
+  // The superseded write must not be remembered as the file's contents either.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 9 };
   checkpoint.writeNow();
   expect(textOn(disk)).toBe('0\n1\nt 0 9\n');
 });
 
-test('it is written when an offset moves or a log comes or goes, and not otherwise', () => {
+test('the file is written only when an offset changes or a log is added or removed', () => {
   const { disk, lines, checkpoint } = setUp();
   const first = { name: 't-0', topic: 't', partition: 0, offset: 1 };
   const second = { name: 't-1', topic: 't', partition: 1, offset: -1 };

@@ -1,12 +1,15 @@
-// One of a log directory's small files with a line a partition: high watermarks, recovery points, log starts, or what is
-// cleaned. Timers renew it in the background: after heavy writing a device takes a second and more for a sync, in which a
-// broker that waited would serve nobody and look dead. What must stand before anything else happens is written at once.
+// A checkpoint file with one offset per partition: high watermarks, recovery points, log start offsets or cleaner
+// offsets.
+//
+// Periodic writes run in the background. Under heavy load a sync can take over a second, and a broker that blocked on
+// it would appear dead. `writeNow` blocks, and is used when correctness depends on the new contents. It supersedes a
+// background write, which could otherwise finish later and restore a recovery point that a truncation has lowered.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { DamagedCheckpoint, offsetCheckpointText, readOffsetCheckpoint } from './checkpoints.ts';
 import { joinPath } from './segment-names.ts';
 
-/** `name`: `topic-3`. */
+/** `name` has the form `topic-3`. */
 export type NamedLog = { readonly name: string; readonly topic: string; readonly partition: number };
 
 type OffsetCheckpointOptions<Log> = {
@@ -14,21 +17,24 @@ type OffsetCheckpointOptions<Log> = {
   readonly directory: string;
   readonly name: string;
   readonly logs: () => readonly Log[];
-  /** What it is to say of a log now; null: nothing. */
+  /** The offset to store for a log, or null to omit the log. */
   readonly offsetOf: (log: Log) => number | null;
 };
 
-/** What the file says, by the same index. */
+/** The entries of the file, as parallel arrays. */
 type Lines<Log> = { readonly logs: readonly Log[]; readonly offsets: readonly number[] };
 
 export class OffsetCheckpoint<Log extends NamedLog> {
   readonly #options: OffsetCheckpointOptions<Log>;
   readonly #path: string;
-  /** What stands in the file; null while nobody knows. */
+  /** The entries last written, or null if the file's contents are unknown. */
   #written: Lines<Log> | null = null;
-  /** Logs that the file may name. */
+  /** The names of the logs that may have an entry in the file. */
   #named: ReadonlySet<string> = new Set();
-  /** The write in the background; whoever finds another one in its place has been overtaken and leaves the file alone. */
+  /**
+   * Identifies the background write in progress. A write that no longer finds its own token here was superseded and
+   * must not replace the file.
+   */
   #underWay: object | null = null;
 
   constructor(options: OffsetCheckpointOptions<Log>) {
@@ -36,7 +42,7 @@ export class OffsetCheckpoint<Log extends NamedLog> {
     this.#path = joinPath(options.directory, options.name);
   }
 
-  /** Offsets by `topic-n` as the last run left them; none where the file is missing or damaged. */
+  /** Reads the offsets, keyed by `topic-n`. Returns an empty map if the file is missing or damaged. */
   read(): Map<string, number> {
     try {
       const offsets = readOffsetCheckpoint(this.#options.disk, this.#path) ?? new Map<string, number>();
@@ -44,17 +50,17 @@ export class OffsetCheckpoint<Log extends NamedLog> {
       return offsets;
     } catch (error) {
       if (!(error instanceof DamagedCheckpoint)) throw error;
-      // Every one of these only saves work or narrows a window: without it the logs are read from their starts.
+      // Continue without the checkpoint. Each log then falls back to the start of its first segment.
       return new Map();
     }
   }
 
-  /** Whether the file says something of the log, or a write under way will. */
+  /** Whether the file, or a write in progress, may have an entry for the log. */
   mayName(log: string): boolean {
     return this.#named.has(log);
   }
 
-  /** Blocks until it is safe. */
+  /** Writes the file if it changed, and blocks until it is synced. */
   writeNow(): void {
     const lines = this.#changedLines();
     if (lines === null) return;
@@ -66,7 +72,10 @@ export class OffsetCheckpoint<Log extends NamedLog> {
     this.#named = named;
   }
 
-  /** The same without blocking. While an earlier one is under way it does nothing: its timer comes again. */
+  /**
+   * Writes the file in the background if it changed. Does nothing while another write is in progress; the next periodic
+   * call catches up.
+   */
   async write(): Promise<void> {
     if (this.#underWay !== null) return;
     const lines = this.#changedLines();
@@ -86,7 +95,7 @@ export class OffsetCheckpoint<Log extends NamedLog> {
     }
   }
 
-  /** The directory is let go of: what is under way leaves the file alone. */
+  /** Cancels a background write, so that it cannot replace the file after the directory's lock is released. */
   abandon(): void {
     this.#underWay = null;
   }
@@ -107,7 +116,10 @@ export class OffsetCheckpoint<Log extends NamedLog> {
     await disk.settleDirectory(directory);
   }
 
-  /** Null: the file says so already. Timers ask every few seconds, and of an idle broker's logs none has changed. */
+  /**
+   * Returns the current entries, or null if they match the file. On an idle broker, this avoids a write every few
+   * seconds.
+   */
   #changedLines(): Lines<Log> | null {
     const logs: Log[] = [];
     const offsets: number[] = [];

@@ -1,5 +1,5 @@
-// `.index`: which batch begins where. An entry names a batch by its last offset (relative to the segment) and
-// holds the position where it starts; not every batch has one.
+// The `.index` file: a sparse map from offsets to file positions. Each entry holds a batch's last offset, relative to
+// the segment's base offset, and the position at which the batch starts.
 
 import { putInt32 } from '../../core/big-endian.ts';
 import { assert } from '../../core/assert.ts';
@@ -21,7 +21,7 @@ export class OffsetIndex {
     return this.entries.count >= this.entries.maxEntries;
   }
 
-  /** The base offset when empty. */
+  /** The offset of the last entry, or the base offset if the index is empty. */
   get lastOffset(): number {
     const count = this.entries.count;
     return count === 0 ? this.#baseOffset : this.#offsetAt(count - 1);
@@ -35,7 +35,9 @@ export class OffsetIndex {
     putInt32(buffer, at + 4, position);
   }
 
-  /** Where a batch starts that ends at or before `offset`: the place to begin looking for it. 0 when none does. */
+  /**
+   * The position at which to start scanning for `offset`: that of the last indexed batch ending at or before it, or 0.
+   */
   positionBefore(offset: number): number {
     const index = partitionPoint(this.entries.count, (entry) => this.#offsetAt(entry) <= offset) - 1;
     return index < 0 ? 0 : this.#positionAt(index);

@@ -1,25 +1,28 @@
-// The last offset of each key in the dirty part of a log. Bounded: when it is full, cleaning stops at the last
-// batch that was mapped whole and goes on another time.
+// Maps each key in the dirty range of a log to its latest offset. Its size is bounded. When it is full, the pass stops
+// at the last fully mapped batch, and a later pass continues from there.
 
-/** Kafka's log.cleaner.dedupe.buffer.size allows some five million keys; a laptop's log has fewer. */
+/**
+ * Smaller than Kafka's log.cleaner.dedupe.buffer.size, which holds about five million keys, because logs on a laptop
+ * have fewer.
+ */
 export const offsetMapBytesMaxDefault = 32 * 1024 * 1024;
-/** Rough cost of an entry besides its key. */
+/** The approximate memory per entry, excluding its key. */
 const entryBytes = 64;
 
 export class OffsetMap {
   readonly #bytesMax: number;
   readonly #offsets = new Map<string, number>();
   #bytes = 0;
-  /** Every record up to here is in the map. */
+  /** The map covers all dirty records up to and including this offset. */
   latestOffset = -1;
 
   constructor(bytesMax: number = offsetMapBytesMaxDefault) {
     this.#bytesMax = bytesMax;
   }
 
-  /** False when it is full and the key is new. */
+  /** Returns false if the key is new and the map is full. */
   put(key: Buffer, offset: number): boolean {
-    // Latin-1 keeps every byte apart and costs one byte each.
+    // Latin-1 maps each byte to a distinct character, which V8 stores in one byte.
     const text = key.toString('latin1');
     if (!this.#offsets.has(text)) {
       const bytes = text.length + entryBytes;
@@ -30,7 +33,7 @@ export class OffsetMap {
     return true;
   }
 
-  /** −1 for a key that is not in the dirty part. */
+  /** Returns -1 if the key is not in the map. */
   get(key: Buffer): number {
     return this.#offsets.get(key.toString('latin1')) ?? -1;
   }

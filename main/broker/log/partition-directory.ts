@@ -1,5 +1,10 @@
-// The directory of one partition besides its segments: the small text files, which names and files a power loss may
-// still take, and files that wait to be removed.
+// Manages a partition directory apart from its segments: partition.metadata, leader-epoch-checkpoint and delayed file
+// removals.
+//
+// Unlike Kafka, it writes these files without a sync, so that creating or electing thousands of partitions does not
+// block on the disk. It tracks which files and directory entries are unsynced, and Durability syncs them before it
+// advances the recovery point. Otherwise a power loss could keep records whose epochs or segment file names are lost.
+// The topic id is needed even earlier (see `secureTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -20,48 +25,48 @@ import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
 import type { TopicIdNotes } from './topic-id-notes.ts';
 
-/** What of a log's files may be made a moment later. */
+/** The owner of files whose creation can be deferred. */
 export type IncompleteFiles = { completeFiles(): void };
 
-/** What another program has open is removed later. */
+/** The delay before retrying the removal of a file that another program has open. */
 export const busyRetryMs = 60_000;
 
 const smallFiles = [partitionMetadataName, epochCheckpointName] as const;
 
 type SmallFile = (typeof smallFiles)[number];
 
-/** Of most logs nothing is in these lists: there is one for all. */
+/** A shared empty array. These lists are empty for most logs. */
 const none: readonly never[] = [];
 
-/** Learns of what could not be done and nobody waited for. */
+/** Receives the errors of background work. */
 export type FailureNotes = { noteFailure(error: unknown): void };
 
 type Removal = { readonly paths: readonly string[]; readonly dueMs: number };
 
 export class PartitionDirectory implements LateWriter {
   readonly path: string;
-  /** Made just now: there is nothing in it to look for. */
+  /** True if this process just created the directory, so it is known to be empty. */
   readonly isNew: boolean;
   readonly #disk: Disk;
   readonly #laterWrites: LaterWrites;
   readonly #topicIds: TopicIdNotes | null;
   readonly #owner: FailureNotes;
-  /** Counts changes: a sync makes safe only what was there when it began. */
+  /** Numbers the changes, because a sync covers only those made before it started. */
   #changeCount = 0;
-  /** Of each small file the last change that no sync covers; 0: none. The log is safe only with them. */
+  /** For each small file, the number of its latest unsynced change, or 0 if it is synced. */
   readonly #unsyncedFiles: Record<SmallFile, number> = { [partitionMetadataName]: 0, [epochCheckpointName]: 0 };
   #isTopicIdUnsynced = false;
-  /** The last change of names that no sync covers; null: none. */
+  /** The number of the latest unsynced change to the directory's entries, or null if they are synced. */
   #unsyncedNames: number | null = 0;
   #isParentUnsynced: boolean;
-  /** As the checkpoint has them; null: unknown. */
+  /** The entries in the checkpoint file, or null if unknown. */
   #storedEpochs: readonly EpochEntry[] | null = null;
-  /** They changed since. */
+  /** Returns the current epochs. Set while a deferred checkpoint write is pending. */
   #lateEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
   #incomplete: IncompleteFiles | null = null;
   #removals: readonly Removal[] = none;
-  /** Of the small files those that an earlier process has left. */
+  /** The small files that existed when the log was opened. */
   #found: readonly SmallFile[] = none;
 
   constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureNotes) {
@@ -77,8 +82,8 @@ export class PartitionDirectory implements LateWriter {
   }
 
   /**
-   * After a crash nobody knows which small files the process before had synced, and an empty log's a clean stop leaves
-   * out: the next flush takes them along.
+   * Marks the existing small files as unsynced, so that the next flush includes them. Needed after a crash, and for an
+   * empty log, whose small files a clean shutdown does not sync.
    */
   noteUnsyncedFiles(): void {
     for (const name of this.#found) this.#unsyncedFiles[name] = ++this.#changeCount;
@@ -90,7 +95,10 @@ export class PartitionDirectory implements LateWriter {
     return this.#unsyncedNames !== null || hasUnsyncedFile || this.#lateEpochs !== null;
   }
 
-  /** The stored topic id, or the given one from now on. `mayBeTorn`: no flush has made the file safe yet. */
+  /**
+   * Returns the stored topic id, or stores and returns `topicId` if there is none. Throws LogError if the two differ.
+   * `mayBeTorn` means that the file was never synced and may be incomplete.
+   */
   openTopicId(name: string, topicId: TopicId | null, mayBeTorn: boolean): TopicId | null {
     const path = joinPath(this.path, partitionMetadataName);
     const written = this.isNew ? null : readPartitionMetadata(this.#disk, path, { mayBeTorn });
@@ -112,8 +120,8 @@ export class PartitionDirectory implements LateWriter {
   }
 
   /**
-   * Before the first record: were the records to outlive a power loss and the id not, the next topic of that name would
-   * take them for its own. (UnifiedLog.maybeFlushMetadataFile)
+   * Makes the topic id durable before the first append, like Kafka's UnifiedLog.maybeFlushMetadataFile. If records
+   * survived a power loss without their id, a later topic of the same name would adopt them.
    */
   secureTopicId(name: string): void {
     if (!this.#isTopicIdUnsynced) return;
@@ -138,13 +146,14 @@ export class PartitionDirectory implements LateWriter {
     return loaded;
   }
 
-  /** Writes those that recovery has found, where the file does not say the same. */
+  /** Writes the recovered epochs if they differ from the file. */
   correctEpochs(entries: readonly EpochEntry[]): void {
     if (!isSame(entries, this.#storedEpochs)) this.writeEpochs(entries);
   }
 
   writeEpochs(entries: readonly EpochEntry[]): void {
-    // Nothing of an empty file can be lost, and a rename over it would make the file system write it out at once.
+    // Write the first entries in place. An empty file has nothing to lose, and a rename over it would make the file
+    // system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
     this.#lateEpochs = null;
     this.#lacksEpochFile = false;
@@ -152,18 +161,21 @@ export class PartitionDirectory implements LateWriter {
     this.#write(epochCheckpointName, epochCheckpointText(entries), isFirst);
   }
 
-  /** Their checkpoint follows in a moment, and in any case before anything that it tells of counts as safe. */
+  /**
+   * Schedules a deferred write of the epoch checkpoint. A sync of the directory writes it earlier, so it is never
+   * behind the recovery point.
+   */
   noteLateEpochs(entries: () => readonly EpochEntry[]): void {
     this.#lateEpochs = entries;
     this.#laterWrites.add(this);
   }
 
-  /** Nothing is written any more. */
+  /** Cancels the deferred writes. */
   release(): void {
     this.#laterWrites.remove(this);
   }
 
-  /** Only for LaterWrites. */
+  /** Called by LaterWrites to perform the deferred writes. */
   writeLate(): void {
     try {
       this.#completeFiles();
@@ -178,7 +190,10 @@ export class PartitionDirectory implements LateWriter {
     if (entries !== undefined && !isSame(entries, this.#storedEpochs)) this.writeEpochs(entries);
   }
 
-  /** At a clean stop all files are there. An epoch without a record needs no place: the next start forgets it. */
+  /**
+   * Performs the deferred writes before a clean shutdown. The checkpoint is not rewritten just for an epoch without
+   * records, which the next start would discard.
+   */
   completeAtStop(logEndOffset: number): void {
     const isWithin = ({ startOffset }: EpochEntry): boolean => startOffset < logEndOffset;
     const entries = this.#lateEpochs?.().filter(isWithin);
@@ -186,14 +201,17 @@ export class PartitionDirectory implements LateWriter {
     this.#completeFiles();
   }
 
-  /** Kafka makes the file empty, before there is an epoch. */
+  /** Creates an empty checkpoint, as Kafka does before the first epoch. */
   createEpochFile(): void {
     this.#lacksEpochFile = false;
     writeNewFile(this.#disk, joinPath(this.path, epochCheckpointName), '');
     this.noteNamesChanged();
   }
 
-  /** Kafka's other files follow in a moment: thousands of logs may be new at once, and records wait for them. */
+  /**
+   * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
+   * for these files.
+   */
   completeLater(files: IncompleteFiles): void {
     if (this.#incomplete !== null) return;
     this.#incomplete = files;
@@ -207,7 +225,7 @@ export class PartitionDirectory implements LateWriter {
     if (this.#lacksEpochFile) this.createEpochFile();
   }
 
-  /** A file was made, renamed or removed. */
+  /** Records that a file was created, renamed or removed, so the directory needs a sync. */
   noteNamesChanged(): void {
     this.#unsyncedNames = ++this.#changeCount;
   }
@@ -255,7 +273,7 @@ export class PartitionDirectory implements LateWriter {
     if (paths.length > 0) this.#removals = [...this.#removals, { paths, dueMs }];
   }
 
-  /** Returns when the next removal is due. */
+  /** Starts removing the files that are due. Returns the time at which the next removal is due. */
   removeDue(nowMs: number): number {
     let nextMs = Number.POSITIVE_INFINITY;
     if (this.#removals.length === 0) return nextMs;

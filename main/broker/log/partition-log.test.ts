@@ -1,4 +1,4 @@
-// Facts about a partition's log, through its door, on a simulated disk.
+// PartitionLog, tested through its public interface on a simulated disk.
 
 import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch, toOffset } from '../../core/ids.ts';
@@ -42,7 +42,7 @@ function errorOf(action: () => unknown): LogError {
 }
 
 describe('reading', () => {
-  test('the tail in memory and the files give the same batches, whatever the start and the size', () => {
+  test('returns the same batches from the tail cache and from disk, for any start offset and size', () => {
     const cached = openKitLog({ disk: newDisk(), settings: smallSegments });
     const uncached = openKitLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 0 });
     const half = openKitLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 2000 });
@@ -55,7 +55,7 @@ describe('reading', () => {
     }
   });
 
-  test('nothing is cut: a size too small for one batch gives none, or one if asked for', () => {
+  test('never splits a batch, and exceeds maxBytes only with minOneBatch', () => {
     for (const tailCacheBytesMax of [0, 1 << 20]) {
       const log = openKitLog({ disk: newDisk(), tailCacheBytesMax });
       append(log, ['x'.repeat(500)]);
@@ -67,7 +67,7 @@ describe('reading', () => {
     }
   });
 
-  test('a reader sees up to its limit: log end, high watermark, last stable offset', () => {
+  test('stops at the requested limit: log end offset, high watermark or last stable offset', () => {
     for (const tailCacheBytesMax of [0, 1 << 20]) {
       const log = openKitLog({ disk: newDisk(), tailCacheBytesMax });
       append(log, ['a', 'b']);
@@ -82,7 +82,7 @@ describe('reading', () => {
     }
   });
 
-  test('aborted transactions come with what is read, and not with what is not', () => {
+  test('returns the aborted transactions that overlap a last-stable read', () => {
     const log = openKitLog({ disk: newDisk(), settings: smallSegments });
     append(log, ['a'], { producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true });
     const marker = buildEndTransactionMarker({
@@ -102,7 +102,7 @@ describe('reading', () => {
     expect(log.read(0, 100, 'high-watermark', true).abortedTransactions).toBe(null);
   });
 
-  test('files close when too many are open, and open again when needed', () => {
+  test('reopens files that the pool has closed', () => {
     const log = openKitLog({ disk: newDisk(), settings: smallSegments, openFilesMax: 2, tailCacheBytesMax: 0 });
     const expected = fill(log, 60);
     expect(contents(log)).toEqual(expected);
@@ -110,7 +110,7 @@ describe('reading', () => {
 });
 
 describe('truncating', () => {
-  test('cuts the batch that holds the offset, in any segment, and goes on from there', () => {
+  test('removes the batches from the offset on, in any segment, and appends continue there', () => {
     for (const offset of [0, 1, 17, 40, 77]) {
       const disk = newDisk();
       const log = openKitLog({ disk, settings: smallSegments });
@@ -130,7 +130,7 @@ describe('truncating', () => {
     }
   });
 
-  test('to the end or beyond changes nothing but epochs that never got a record', () => {
+  test('to the log end removes only epochs without records', () => {
     const log = openKitLog({ disk: newDisk() });
     append(log, ['a'], {}, 3);
     log.assignEpoch(toLeaderEpoch(5), toOffset(1));
@@ -138,7 +138,7 @@ describe('truncating', () => {
     expect(log.latestEpoch).toBe(3);
   });
 
-  test('fully, the log goes on at the given offset, also after a restart', () => {
+  test('fully restarts the log at the given offset, also after reopening', () => {
     const disk = newDisk();
     const log = openKitLog({ disk, settings: smallSegments });
     fill(log, 30);
@@ -149,7 +149,7 @@ describe('truncating', () => {
     expect(contents(openKitLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
   });
 
-  test('forgets sequences behind the cut', () => {
+  test('forgets the sequence numbers of the removed batches', () => {
     const log = openKitLog({ disk: newDisk() });
     const producer = (baseSequence: number) => ({ producerId: 9, producerEpoch: 0, baseSequence });
     append(log, ['a'], producer(0));
@@ -159,8 +159,8 @@ describe('truncating', () => {
   });
 });
 
-describe('a follower', () => {
-  test('takes batches with their offsets, gaps included, and notes their epochs', () => {
+describe('appendAsFollower', () => {
+  test("keeps the leader's offsets, including gaps, and records the epochs", () => {
     const log = openKitLog({ disk: newDisk() });
     const first = batchOf(['a'], { baseOffset: 0, partitionLeaderEpoch: 1 });
     const second = batchOf(['b'], { baseOffset: 10, partitionLeaderEpoch: 4 });
@@ -173,7 +173,7 @@ describe('a follower', () => {
     expect(log.endOffsetForEpoch(2)).toEqual({ epoch: 1, endOffset: 10 });
   });
 
-  test('takes more at once than one of its segments holds, as a leader with larger ones hands it out', () => {
+  test('accepts more bytes than fit into one segment', () => {
     const log = openKitLog({ disk: newDisk(), settings: { 'internal.segment.bytes': '200' } });
     const batches = ['a', 'b', 'c', 'd', 'e', 'f'].map((value, baseOffset) =>
       batchOf([value], { baseOffset, partitionLeaderEpoch: 1 }),
@@ -183,7 +183,7 @@ describe('a follower', () => {
     expect(contents(log)).toEqual(['0:a', '1:b', '2:c', '3:d', '4:e', '5:f']);
   });
 
-  test('refuses what it has already, and leaves out batches of an epoch that it does not follow', () => {
+  test('rejects offsets below the log end and skips batches of a newer epoch', () => {
     const log = openKitLog({ disk: newDisk() });
     log.appendAsFollower(batchOf(['a', 'b'], { baseOffset: 0, partitionLeaderEpoch: 1 }));
     const stale = batchOf(['b'], { baseOffset: 1, partitionLeaderEpoch: 1 });
@@ -195,7 +195,7 @@ describe('a follower', () => {
 });
 
 describe('retention', () => {
-  test('by time removes whole old segments below the high watermark, and the files after their delay', () => {
+  test('by time deletes whole segments and removes their files after file.delete.delay.ms', () => {
     const clock = movableClock(startMs);
     const disk = newDisk();
     const settings = { ...smallSegments, 'retention.ms': '1000', 'file.delete.delay.ms': '500' };
@@ -216,7 +216,7 @@ describe('retention', () => {
     expect(() => log.read(0, 100, 'log-end', true)).toThrow(OffsetOutOfRange);
   });
 
-  test('of everything rolls first, so that the offsets go on', () => {
+  test('rolls before deleting the last segment, so offsets continue', () => {
     const clock = movableClock(startMs);
     const log = openKitLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
     append(log, ['a', 'b']);
@@ -226,7 +226,7 @@ describe('retention', () => {
     expect(append(log, ['c']).firstOffset).toBe(2);
   });
 
-  test('by size keeps at least the size; nothing goes above the high watermark', () => {
+  test('by size keeps at least retention.bytes and never deletes above the high watermark', () => {
     const settings = { ...smallSegments, 'retention.ms': '-1', 'retention.bytes': '1500' };
     const log = openKitLog({ disk: newDisk(), settings });
     fill(log, 40);
@@ -239,7 +239,7 @@ describe('retention', () => {
     expect(log.sizeBytes).toBeLessThan(size);
   });
 
-  test('a raised log start is kept over a restart and lets the segments before it go', () => {
+  test('deletes the segments below a raised log start offset, which survives a restart', () => {
     const disk = newDisk();
     const log = openKitLog({ disk, settings: smallSegments });
     const expected = fill(log, 40);
@@ -254,8 +254,8 @@ describe('retention', () => {
   });
 });
 
-describe('time', () => {
-  test('a timestamp finds the first record not older, in any segment', () => {
+describe('timestamps', () => {
+  test('offsetForTimestamp finds the first record at or after the timestamp in any segment', () => {
     const log = openKitLog({ disk: newDisk(), settings: smallSegments });
     for (let index = 0; index < 40; index++) append(log, [record('v'.repeat(30), startMs + index * 10)]);
     for (const index of [0, 1, 13, 39]) {
@@ -270,7 +270,7 @@ describe('time', () => {
     expect(log.offsetForTimestamp('earliest')).toEqual({ timestamp: -1, offset: 0, leaderEpoch: 0 });
   });
 
-  test('producers that were silent too long are forgotten, those in a transaction are not', () => {
+  test('idle producers expire unless they have an open transaction', () => {
     const clock = movableClock(startMs);
     const log = openKitLog({ disk: newDisk(), clock, settings: { 'producer.id.expiration.ms': '1000' } });
     append(log, ['a'], { producerId: 1, producerEpoch: 0, baseSequence: 0 });
@@ -280,8 +280,8 @@ describe('time', () => {
   });
 });
 
-describe('after a stop', () => {
-  test('a clean one, a repeated batch is still answered with its old offset', () => {
+describe('reopening a log', () => {
+  test('recognizes a duplicate batch after a clean shutdown', () => {
     const disk = newDisk();
     const log = openKitLog({ disk });
     const options = { producerId: 5, producerEpoch: 0, baseSequence: 0 };
@@ -291,7 +291,7 @@ describe('after a stop', () => {
     expect(append(again, ['a', 'b'], options)).toMatchObject({ isDuplicate: true, firstOffset: 0, lastOffset: 1 });
   });
 
-  test('what the process before left unsynced is safe after the next flush', () => {
+  test("syncs the previous process's unsynced files with the next flush", () => {
     const world = new SimulatedWorld({ seed: 1 });
     world.runtimeFor(1).disk.makeDirectory('/data');
     append(openKitLog({ disk: world.runtimeFor(1).disk }), ['a']);
@@ -305,7 +305,7 @@ describe('after a stop', () => {
     expect(Buffer.from(disk.readFile('/data/t-0/leader-epoch-checkpoint')).toString()).toBe('0\n1\n0 0\n');
   });
 
-  test('the device is asked only for what was written since it was last asked', async () => {
+  test('syncs only the files that changed since the last sync', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { disk } = world.runtimeFor(1);
     disk.makeDirectory('/data');
@@ -332,13 +332,13 @@ describe('after a stop', () => {
     expect(synced).toEqual(['.log', '.log', '.index', '.timeindex']);
   });
 
-  test('an unclean one, the batches name the epochs, not a checkpoint that is younger than they are', () => {
+  test('takes the epochs from the batches, not from a newer checkpoint, after an unclean shutdown', () => {
     const disk = newDisk();
     const log = openKitLog({ disk });
     append(log, ['a'], {}, 1);
     append(log, ['b', 'c'], {}, 2);
     log.abandon();
-    // As after a power loss that undid a truncation to 0, but not the epoch that began there since.
+    // Simulate a power loss that undid a truncation to offset 0 but kept the checkpoint written after it.
     const file = disk.open('/data/t-0/leader-epoch-checkpoint', 'create');
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
@@ -351,7 +351,7 @@ describe('after a stop', () => {
     ]);
   });
 
-  test('another topic id than the stored one is refused', () => {
+  test('rejects a topic id that differs from the stored one', () => {
     const disk = newDisk();
     openKitLog({ disk }).close();
     const file = disk.open('/data/t-0/partition.metadata', 'write');
@@ -362,7 +362,7 @@ describe('after a stop', () => {
   });
 
   test.each(Array.from({ length: 25 }, (_, seed) => seed))(
-    'seed %i: power loss at any moment leaves all that was flushed, and behind it only what was once written there',
+    'seed %i: keeps all flushed records after a power loss, followed only by records once written at those offsets',
     (seed) => {
       const world = new SimulatedWorld({ seed });
       const random = seededRandom(seed, 'script');
@@ -375,7 +375,7 @@ describe('after a stop', () => {
       for (let life = 0; life < 4; life++) {
         const log = openKitLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
         const found = contents(log);
-        // A cut that was not flushed may be undone: then what it took away is back.
+        // An unflushed truncation may be undone, which restores the records that it removed.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
         expect(found.filter((line) => !everWritten.has(line))).toEqual([]);
         expect(found.map((line) => Number.parseInt(line))).toEqual([...Array(log.logEndOffset).keys()]);
@@ -413,7 +413,7 @@ describe('after a stop', () => {
 });
 
 describe('when the disk fails', () => {
-  test('the log takes nothing more, says so, and leaves it to recovery to find its end', () => {
+  test('the log rejects further appends, reports the failure and recovers on the next open', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { disk } = world.runtimeFor(1);
     disk.makeDirectory('/data');
@@ -448,7 +448,7 @@ describe('damaged files', () => {
   const indexed = { 'index.interval.bytes': '100' };
   const settings = { ...indexed, 'internal.segment.bytes': '100000' };
 
-  test('whatever bit of an offset index is wrong after a clean stop, all is served and appends go on', () => {
+  test('reads and appends work after any single bit of the offset index is flipped', () => {
     const disk = newDisk();
     const first = openKitLog({ disk, settings });
     const expected = fill(first, 12);
@@ -462,14 +462,14 @@ describe('damaged files', () => {
       for (let from = 0; from < expected.length; from += 3) {
         expect(contents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
       }
-      // Enough for the next index entry, which must not find the last one above it.
+      // Append enough for a new index entry, whose offset must be above the previous entry's.
       for (let count = 0; count < 3; count++) append(log, ['more'.repeat(20)]);
       log.truncateTo(expected.length);
       log.close();
     }
   });
 
-  test('an index longer than its entries, or of another segment, is made anew', () => {
+  test('an offset index with extra or garbage entries is rebuilt', () => {
     for (const change of [
       (bytes: Buffer) => Buffer.concat([bytes, Buffer.alloc(40, 0xee)]),
       (bytes: Buffer) => Buffer.concat([bytes, bytes]),
@@ -487,7 +487,7 @@ describe('damaged files', () => {
     }
   });
 
-  test('a segment that lost its index in an unclean stop keeps the batches before its last epoch', () => {
+  test('a segment that lost its index in an unclean shutdown keeps the batches of all epochs', () => {
     const disk = newDisk();
     const first = openKitLog({ disk, settings });
     for (const epoch of [1, 3, 5]) {
@@ -504,7 +504,7 @@ describe('damaged files', () => {
     expect(log.epochEntries).toEqual(epochs);
   });
 
-  test('a time index that names a wrong last time does not make a segment older or younger than it is', () => {
+  test("a corrupted last time index entry does not change the segment's largest timestamp", () => {
     const disk = newDisk();
     const first = openKitLog({ disk, settings });
     fill(first, 12);
@@ -518,7 +518,7 @@ describe('damaged files', () => {
     }
   });
 
-  test('what is appended after a clean stop does not land behind bytes that are no batch', () => {
+  test('a damaged log tail is truncated even after a clean shutdown, so new appends are readable', () => {
     for (const change of [
       (bytes: Buffer) => Buffer.concat([bytes, Buffer.alloc(500)]),
       (bytes: Buffer) => Buffer.concat([bytes, Buffer.from('garbage'.repeat(20))]),
@@ -539,13 +539,13 @@ describe('damaged files', () => {
     }
   });
 
-  test('a read that comes to a damaged place gives what is before it, then CORRUPT_MESSAGE naming file and way out', () => {
+  test('a read returns the batches before the damage, then fails with CORRUPT_MESSAGE naming the file and the fix', () => {
     const disk = newDisk();
     const first = openKitLog({ disk, settings: smallSegments });
     const expected = fill(first, 30);
     const second = first.segments[1]?.baseOffset ?? 0;
     first.close();
-    // The first batch's length, in a segment that recovery does not look at after a clean stop.
+    // Corrupt the second batch's length, in a segment that is not recovered after a clean shutdown.
     spoil(disk, `${path}.log`, (bytes) => {
       const size = bytes.readInt32BE(8) + 12;
       bytes.writeInt32BE(-5, size + 8);

@@ -1,6 +1,17 @@
-// The log of one partition, and the only way to its files. Everything is synchronous; only `sync` waits for the disk.
-// Invariants: logStartOffset ≤ highWatermark ≤ logEndOffset; recoveryPoint ≤ logEndOffset; lastStableOffset ≤
-// highWatermark; only the last segment is written to.
+// The log of one partition, and the only interface to its files.
+//
+// Appends, reads and truncations are synchronous, so nothing can change between a check and the write that it guards.
+// Only the last segment is appended to. These bounds always hold:
+// - logStartOffset ≤ lastStableOffset ≤ highWatermark ≤ logEndOffset. Otherwise consumers could read deleted or
+//   unreplicated records, or those of an open transaction.
+// - recoveryPoint ≤ logEndOffset. Otherwise recovery would trust records appended later, before they are synced.
+//
+// The leader epochs, the producer state and the tail cache are derived from the batches, so every truncation must
+// update all three. Stale producer state, for example, would acknowledge a retry as the duplicate of a batch that no
+// longer exists.
+//
+// An append is not synced by default. As in Kafka, replication provides durability. After a disk error the log rejects
+// all appends, because its files and its memory may disagree until recovery runs.
 
 import { assert, present } from '../../core/assert.ts';
 import {
@@ -60,7 +71,7 @@ export class PartitionLog implements FailureNotes {
 
   readonly topic: string;
   readonly partition: PartitionId;
-  /** `topic-3` */
+  /** The partition's name, such as `topic-3`. */
   readonly name: string;
   readonly #environment: LogEnvironment;
   readonly #directory: PartitionDirectory;
@@ -89,7 +100,7 @@ export class PartitionLog implements FailureNotes {
     this.#onRecoveryPointLowered = options.onRecoveryPointLowered ?? (() => undefined);
     this.#tail = environment.tailCache.newTail(options.isReadWhileFollowing);
     this.#directory = new PartitionDirectory(options, this);
-    // A clean close flushes no small files of an empty log: what a power loss then takes holds nothing but the id.
+    // The small files may be torn if the log was never flushed. Even a clean close does not sync them for an empty log.
     const mayBeTorn = options.recoveryPoint === 0;
     this.#topicId = this.#directory.openTopicId(this.name, options.topicId, mayBeTorn);
     const { epochs, isMissing, isDamaged } = this.#directory.loadEpochs();
@@ -134,7 +145,10 @@ export class PartitionLog implements FailureNotes {
     return this.#topicId;
   }
 
-  /** For a log whose partition.metadata a power loss took: writes it anew, or the next start would refuse the log. */
+  /**
+   * Sets the topic id of a log that lost partition.metadata in a power loss, and rewrites the file. Otherwise a start
+   * after the next flush would reject the torn file.
+   */
   adoptTopicId(topicId: TopicId): void {
     this.#topicId ??= this.#directory.openTopicId(this.name, topicId, true);
   }
@@ -187,8 +201,9 @@ export class PartitionLog implements FailureNotes {
   }
 
   /**
-   * Validates, assigns offsets and writes. Throws LogError (its code goes to the client) or DiskError. The buffer is
-   * patched in place and kept: it is the log's from here on.
+   * Validates the batches, assigns their offsets and appends them. A retried batch is not written again and returns its
+   * original offsets. The log takes ownership of `records`: it patches the buffer in place and may cache it. Throws
+   * LogError, whose code is returned to the client, or DiskError.
    */
   appendAsLeader(records: Buffer, options: AppendAsLeaderOptions): AppendResult {
     this.#requireUsable();
@@ -202,8 +217,8 @@ export class PartitionLog implements FailureNotes {
   }
 
   /**
-   * Writes and keeps batches as the leader sent them, up to the first of an epoch above `leaderEpoch`. What does not
-   * follow the log's end throws UnexpectedAppendOffset. Null when there was no whole batch.
+   * Appends fetched batches unchanged, stopping before the first one whose epoch is above `leaderEpoch`. Returns null
+   * if no batch was appended. Throws UnexpectedAppendOffset if the batches start below the log end offset.
    */
   appendAsFollower(records: Buffer, leaderEpoch: LeaderEpoch | null = null): AppendResult | null {
     this.#requireUsable();
@@ -211,8 +226,8 @@ export class PartitionLog implements FailureNotes {
       return this.#appendAsFollower(records, leaderEpoch);
     } catch (error) {
       if (!(error instanceof UnexpectedAppendOffset) || !this.#beginsWithin(error)) throw error;
-      // As Kafka: the leader's log starts inside a batch (DeleteRecords), and this one has nothing yet. It begins with
-      // the whole batch, or it could never begin.
+      // DeleteRecords moved the leader's log start into the middle of a batch, and this log is empty. As in Kafka,
+      // restart the log at that batch's base offset, or the follower could never append it.
       this.truncateFullyAndStartAt(error.firstOffset, this.#logStartOffset);
       return this.#appendAsFollower(records, leaderEpoch);
     }
@@ -234,8 +249,8 @@ export class PartitionLog implements FailureNotes {
   }
 
   /**
-   * Whole batches from the one that holds `startOffset` on. Empty at or above the limit; throws OffsetOutOfRange
-   * below the log start and above the log end.
+   * Reads whole batches, starting with the one that contains `startOffset`. The result is empty at or above the limit.
+   * Throws OffsetOutOfRange below the log start offset or above the log end offset.
    */
   read(startOffset: number, maxBytes: number, limit: ReadLimit, minOneBatch: boolean): ReadResult {
     assert(!this.#isClosed, `${this.name} is closed`);
@@ -261,19 +276,22 @@ export class PartitionLog implements FailureNotes {
     };
   }
 
-  /** Aborted transactions that touch [from, to). */
+  /** The aborted transactions that overlap the offset range [from, to). */
   abortedTransactions(from: number, to: number): AbortedTransaction[] {
     return this.#segments.abortedTransactions(from, to);
   }
 
-  /** Moves the high watermark, kept within [logStartOffset, logEndOffset]. Returns it. */
+  /** Sets the high watermark, clamped to [logStartOffset, logEndOffset], and returns the new value. */
   updateHighWatermark(offset: number): Offset {
     this.#highWatermark = toOffset(Math.max(this.#logStartOffset, Math.min(offset, this.#logEndOffset)));
     this.#producers.state.onHighWatermark(this.#highWatermark);
     return this.#highWatermark;
   }
 
-  /** Returns whether it rose. Throws LogError OFFSET_OUT_OF_RANGE above the high watermark. */
+  /**
+   * Raises the log start offset and returns true if it moved. Throws LogError OFFSET_OUT_OF_RANGE above the high
+   * watermark.
+   */
   incrementLogStartOffset(offset: number): boolean {
     if (offset > this.#highWatermark) {
       throw new LogError(
@@ -291,11 +309,14 @@ export class PartitionLog implements FailureNotes {
     return true;
   }
 
-  /** Drops everything from `offset` on. Returns false when there was nothing to drop. */
+  /**
+   * Removes the batch that contains `offset` and all later ones, and rolls back the epochs, producer state, high
+   * watermark and recovery point to match. Returns false if there was nothing to remove.
+   */
   truncateTo(offset: number): boolean {
     assert(offset >= 0, `${this.name} cannot be cut at ${offset}`);
     if (offset >= this.#logEndOffset) {
-      // An epoch may be noted that never got a record.
+      // Remove any epoch that was assigned but has no records.
       if (this.#epochs.truncateFromEnd(offset)) this.#noteEpochs();
       return false;
     }
@@ -315,7 +336,10 @@ export class PartitionLog implements FailureNotes {
     return true;
   }
 
-  /** Drops all records; the log goes on at `offset`, as a follower does whose leader has deleted what it lacks. */
+  /**
+   * Removes all records and restarts the log at `offset`. Used by a follower that has fallen behind its leader's log
+   * start offset.
+   */
   truncateFullyAndStartAt(offset: number, logStartOffset: number = offset): void {
     this.#tail.clear();
     this.#turnover.dropAll();
@@ -331,22 +355,31 @@ export class PartitionLog implements FailureNotes {
     this.#onRecoveryPointLowered();
   }
 
-  /** A recovery point above 0 says that the small files are safe, the topic's id among them. */
+  /**
+   * Syncs the small files before the recovery point first rises above 0. From then on, a start assumes that
+   * partition.metadata is intact.
+   */
   #syncFirstFiles(): void {
     if (this.recoveryPoint === 0 && this.#directory.isUnsynced) this.#directory.syncNow();
   }
 
-  /** A new leader notes its epoch here before it serves. */
+  /**
+   * Records the start offset of a new leader epoch. A leader must call this before it serves fetches, so that followers
+   * can find where they diverge.
+   */
   assignEpoch(leaderEpoch: LeaderEpoch, startOffset: Offset): void {
     if (this.#epochs.assign(leaderEpoch, startOffset)) this.#noteEpochs();
   }
 
-  /** Largest epoch ≤ the asked one and where it ends; null when unknown (Kafka's −1, −1). */
+  /**
+   * The largest epoch that is at most `leaderEpoch`, with its end offset. Null if unknown, which Kafka reports as (-1,
+   * -1).
+   */
   endOffsetForEpoch(leaderEpoch: number): EpochEndOffset | null {
     return this.#epochs.endOffsetFor(leaderEpoch, this.#logEndOffset);
   }
 
-  /** Null: no record that young. */
+  /** Resolves a ListOffsets query. Returns null if no record matches the timestamp. */
   offsetForTimestamp(query: TimestampQuery): TimestampAndOffset | null {
     return findOffset(query, this.#segments.all, this.#epochs, this);
   }
@@ -356,8 +389,9 @@ export class PartitionLog implements FailureNotes {
   }
 
   /**
-   * Before a transactional append: null when the transaction is open here already, else a guard to hand to
-   * appendAsLeader once the coordinator has confirmed. Throws LogError INVALID_PRODUCER_EPOCH for a fenced producer.
+   * Starts verifying a transaction before its first append (KIP-890). Returns a guard to pass to `appendAsLeader` once
+   * the coordinator has confirmed the transaction, or null if it is already open in this log. Throws LogError
+   * INVALID_PRODUCER_EPOCH for a fenced producer.
    */
   startVerification(
     producerId: number,
@@ -372,28 +406,31 @@ export class PartitionLog implements FailureNotes {
     return state.startVerification(producerId, sequence, producerEpoch, supportsEpochBump, nowMs);
   }
 
-  /** Blocks until all records are on the device; the recovery point moves to the end. */
+  /** Blocks until all records are synced, and advances the recovery point to the log end. */
   flush(): void {
     this.#requireUsable();
     this.#guarded(() => this.#durability.flush(this.#logEndOffset));
   }
 
-  /** The same without blocking; records appended meanwhile are not waited for. */
+  /** Like `flush`, but asynchronous. Records appended during the sync are not covered. */
   sync(): Promise<void> {
     return this.#durability.sync(this.#logEndOffset);
   }
 
-  /** Of a write or a background flush; null while all is well. The owner takes the directory offline. */
+  /** The first disk error of a write or a background flush, or null. The owner must then take the directory offline. */
   get failure(): DiskError | null {
     return this.#failure ?? this.#durability.failure;
   }
 
-  /** Begins a new segment at the end and returns its base offset. */
+  /** Starts a new segment at the log end and returns its base offset. */
   roll(): Offset {
     return this.#turnover.roll(this.#logEndOffset).baseOffset;
   }
 
-  /** Retention by time, size and log start; returns how many segments went. */
+  /**
+   * Deletes the segments that exceed the retention time or size or lie below the log start offset. Returns their
+   * number.
+   */
   deleteOldSegments(nowMs: number): number {
     const segments = this.#segments.all;
     const count = segmentsToDelete(segments, nowMs, this);
@@ -405,9 +442,7 @@ export class PartitionLog implements FailureNotes {
     return count;
   }
 
-  /**
-   * Removes files whose delay is over, and flushes by `flush.ms`. Returns when it wants to be called again.
-   */
+  /** Performs the due file removals and the `flush.ms` flush. Returns the time at which to call again. */
   maintain(nowMs: number): number {
     let nextMs = this.#directory.removeDue(nowMs);
     if (this.recoveryPoint < this.#logEndOffset && this.#config.flushMs < neverMs) {
@@ -418,22 +453,28 @@ export class PartitionLog implements FailureNotes {
     return nextMs;
   }
 
-  /** Forgets those that were silent for `producer.id.expiration.ms`. */
+  /** Removes the producers that have no open transaction and have been idle for `producer.id.expiration.ms`. */
   removeExpiredProducers(nowMs: number): void {
     this.#producers.state.removeExpired(nowMs, this.#config.producerIdExpirationMs);
   }
 
-  /** Null unless records were deleted inside the first segment: what log-start-offset-checkpoint must remember. */
+  /**
+   * The entry for log-start-offset-checkpoint. Null if the first segment's base offset already implies the log start
+   * offset.
+   */
   get logStartOffsetToCheckpoint(): Offset | null {
     return this.#logStartOffset > this.#segments.first.baseOffset ? this.#logStartOffset : null;
   }
 
-  /** What of a compacted log may be cleaned; null when nothing may. `cleanedTo`: where the last cleaning ended. */
+  /** The range that may be compacted now, or null. `cleanedTo` is the offset at which the last pass ended. */
   cleaningRange(cleanedTo: number | null, nowMs: number): CleaningRange | null {
     return cleaningRange(this.#segments.all, cleanedTo, nowMs, this);
   }
 
-  /** Cleans in steps; ends with where the next cleaning begins, or with null when the log was cut meanwhile. */
+  /**
+   * Starts a compaction pass. The generator returns the next first dirty offset, or null if the log changed during the
+   * pass.
+   */
   clean(range: CleaningRange, nowMs: number): Cleaning {
     const removals = this.#durability.removalCount;
     const log: CleanableLog = {
@@ -444,7 +485,8 @@ export class PartitionLog implements FailureNotes {
       lastRecordOf: (producerId) => this.#producers.state.lastRecordOf(producerId),
       createCleaned: (baseOffset) => this.#turnover.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
-        // Aborted records there are no longer listed as such: from memory readers would take them for committed.
+        // Evict the compacted range from the tail cache. Its aborted transactions may no longer be indexed, so
+        // consumers would treat their cached records as committed.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
         return this.#turnover.replace(cleaned, sources);
       },
@@ -453,7 +495,7 @@ export class PartitionLog implements FailureNotes {
     return clean(log, range);
   }
 
-  /** Does what `close` needs without blocking for the device: what is not written to afterwards closes at once. */
+  /** Performs the syncs of `close` asynchronously. If nothing is appended afterwards, `close` does not block. */
   async settle(): Promise<void> {
     if (this.#isClosed || this.failure !== null) return;
     this.#segments.active.seal();
@@ -463,7 +505,10 @@ export class PartitionLog implements FailureNotes {
     if (!this.#isClosed) await this.#producers.sync(this.#logEndOffset);
   }
 
-  /** A clean close: everything synced, a snapshot at the end, indexes cut to their entries. After a failure: abandon. */
+  /**
+   * Closes the log cleanly: writes a producer snapshot, trims the indexes and syncs. After a disk error it calls
+   * `abandon` instead.
+   */
   close(): void {
     if (this.#isClosed) return;
     if (this.failure !== null) return this.abandon();
@@ -482,8 +527,8 @@ export class PartitionLog implements FailureNotes {
   }
 
   /**
-   * `former` was this log under another name: what it remembered of producers goes on. The snapshot on disk holds the last
-   * batch of each only, and a leader that moves a replica must still know the repetition of the others.
+   * Takes over the in-memory producer state of `former`, which is this log before its directory was renamed. A snapshot
+   * holds only each producer's last batch, but the leader must still recognize retries of the earlier ones.
    */
   adoptProducers(former: PartitionLog): void {
     assert(
@@ -494,7 +539,7 @@ export class PartitionLog implements FailureNotes {
     this.#producers.state.onHighWatermark(this.#highWatermark);
   }
 
-  /** As after a crash: descriptors go, nothing is written. */
+  /** Closes the files without writing anything, as a crash would. */
   abandon(): void {
     this.#isClosed = true;
     this.#directory.release();
@@ -503,7 +548,10 @@ export class PartitionLog implements FailureNotes {
     for (const segment of this.#segments.all) segment.closeFiles();
   }
 
-  /** Returns the batch that is repeated, when nothing is to be written. */
+  /**
+   * Checks the producers and writes the batches. If the append is a duplicate, writes nothing and returns the original
+   * batch.
+   */
   #append(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): BatchMetadata | null {
     return this.#guarded(() => {
       this.#durability.secureCut(this.#logEndOffset);
@@ -515,7 +563,10 @@ export class PartitionLog implements FailureNotes {
     });
   }
 
-  /** A failed write leaves files and memory apart: from then on the log is only good for recovery. */
+  /**
+   * Marks the log as failed if `action` throws a DiskError. A failed write leaves the files and the memory
+   * inconsistent, and only recovery can reconcile them.
+   */
   #guarded<T>(action: () => T): T {
     try {
       return action();
@@ -535,7 +586,10 @@ export class PartitionLog implements FailureNotes {
     if (this.#failure !== null) throw this.#failure;
   }
 
-  /** The order is Kafka's: epoch, roll, producers. A refused producer may leave a fresh, empty segment behind. */
+  /**
+   * Assigns the epoch, rolls if needed and checks the producers, in Kafka's order. A rejected append may therefore
+   * leave a new, empty segment.
+   */
   #prepare(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): ProducerChanges {
     const { records, lastOffset } = validated;
     forEachBatch(records, (batch) => this.#noteEpoch(batch));
@@ -580,7 +634,10 @@ export class PartitionLog implements FailureNotes {
     return limit === 'high-watermark' ? this.#highWatermark : this.lastStableOffset;
   }
 
-  /** A new epoch: from the recovery point on its checkpoint is not asked after a crash, so it may come later. */
+  /**
+   * Schedules a write of the epoch checkpoint. It can be deferred, because recovery rebuilds the epochs above the
+   * recovery point from the batches.
+   */
   #noteEpochs(): void {
     this.#directory.noteLateEpochs(() => this.#epochs.entries);
   }

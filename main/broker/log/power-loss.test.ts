@@ -1,4 +1,5 @@
-// After a power loss a log holds one history without a hole, whichever of its pages and names reached the device.
+// After a power loss, a log must hold a gapless prefix of one history, whichever pages and directory entries reached
+// the disk.
 
 import { describe, expect, test } from 'vitest';
 import { present } from '../../core/assert.ts';
@@ -8,7 +9,7 @@ import { append, batchOf, contents, openKitLog, record, startMs } from './log.te
 const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
 
-/** Its batch fills a page: an old one fits exactly in the place of a new one, as records of one size do now and then. */
+/** A value whose batch fills exactly one page, so that an old batch can reappear exactly in place of a new one. */
 function pageOf(name: string): string {
   const overheadBytes = batchOf(['.'.repeat(4000)]).length - 4000;
   return name.padEnd(pageBytes - overheadBytes, '.');
@@ -51,7 +52,7 @@ describe.each([
   { stop: 'without a stop', isKilled: false },
   { stop: 'with a kill in between', isKilled: true },
 ])('$stop', ({ isKilled }) => {
-  test('a batch that was cut away never stands again before those that followed the cut', () => {
+  test('a truncated batch never reappears before the batches that replaced it', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed);
       let log = open();
@@ -65,7 +66,7 @@ describe.each([
     }
   });
 
-  test('a segment that loses its end takes the later ones along', () => {
+  test('recovery drops all segments after one that lost its end', () => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
       let log = open();
@@ -78,7 +79,7 @@ describe.each([
     }
   });
 
-  test.each([1, 2, 3])('segments behind a cut at offset %i never come back without what was cut', (cut) => {
+  test.each([1, 2, 3])('the segments after a truncation at offset %i never reappear behind a gap', (cut) => {
     for (const seed of seeds) {
       const { open, write, killed, expectStartOf } = machine(seed, twoPagesPerSegment);
       let log = open();
@@ -92,7 +93,7 @@ describe.each([
   });
 });
 
-test('what recovery has cut away does not come back with a second power loss', () => {
+test('records truncated by recovery do not reappear after a second power loss', () => {
   for (const seed of seeds) {
     const { world, open, write, expectStartOf } = machine(seed);
     const first = open();
@@ -107,7 +108,7 @@ test('what recovery has cut away does not come back with a second power loss', (
   }
 });
 
-test('a gap that the leader had is kept, with all behind it', () => {
+test('recovery keeps offset gaps replicated from the leader, and the records after them', () => {
   const { world, open } = machine(0, twoPagesPerSegment);
   const log = open();
   for (const offset of [0, 1, 7, 8, 20]) {
@@ -124,7 +125,7 @@ test('a gap that the leader had is kept, with all behind it', () => {
   expect(offsetsOf(open())).toEqual([0, 1, 7, 8, 20]);
 });
 
-test('what compaction has removed from a segment that was never flushed is not taken for lost', () => {
+test('recovery does not mistake compaction gaps in an unflushed segment for lost batches', () => {
   const { open } = machine(0, { 'cleanup.policy': 'compact', ...twoPagesPerSegment });
   const log = open();
   for (const key of ['a', 'b', 'c', 'b', 'd']) append(log, [record('.'.repeat(3000), startMs, key)]);
@@ -134,7 +135,7 @@ test('what compaction has removed from a segment that was never flushed is not t
   expect(contents(open()).map((line) => Number.parseInt(line))).toEqual([0, 2, 3, 4]);
 });
 
-test('a log that is flushed has no files but those of Kafka', () => {
+test('a flush removes the unsynced marker files', () => {
   const { world, open, write } = machine(0, twoPagesPerSegment);
   const log = open();
   write(log, 'a', 6);

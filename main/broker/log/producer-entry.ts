@@ -1,5 +1,8 @@
-// What a partition remembers of one producer, and the check of its next batches against that. Pure. The check
-// works on a copy, so that a refused append leaves nothing behind.
+// The state of one producer on a partition, and the validation of its next batches. No I/O.
+//
+// Sequence numbers make retries idempotent: a batch that matches a recent one is a duplicate, and a batch that skips a
+// number is rejected, because an earlier batch was lost. The producer epoch fences older instances of the same
+// producer. Validation works on a copy of the entry, so a rejected append changes nothing.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from './log-error.ts';
@@ -7,11 +10,14 @@ import type { AppendOrigin } from './log-types.ts';
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 
-/** Duplicates of this many last batches are recognised. */
+/**
+ * The number of recent batches per producer whose retries are recognized. It matches the five requests that an
+ * idempotent producer may have in flight.
+ */
 export const retainedBatchesMax = 5;
 const sequenceMax = 0x7fff_ffff;
 const producerEpochMax = 0x7fff;
-/** Of batches that are no markers. */
+/** The transaction version used for data batches. Only markers have a real one. */
 const noTransactionVersion = -1;
 
 export type BatchMetadata = {
@@ -27,9 +33,9 @@ export type ProducerEntry = {
   producerEpoch: number;
   coordinatorEpoch: number;
   lastTimestamp: number;
-  /** −1: no open transaction. */
+  /** -1 if no transaction is open. */
   currentTxnFirstOffset: number;
-  /** Oldest first, all of the current epoch. */
+  /** The most recent batches of the current producer epoch, oldest first. */
   batches: BatchMetadata[];
 };
 
@@ -48,7 +54,7 @@ export function lastSequenceOf(entry: ProducerEntry): number {
   return entry.batches.at(-1)?.lastSequence ?? -1;
 }
 
-/** The remembered batch that `batch` repeats. */
+/** Returns the recent batch with the same producer epoch and sequence range, or null. */
 export function findDuplicate(entry: ProducerEntry, batch: RecordBatch): BatchMetadata | null {
   if (batch.producerEpoch !== entry.producerEpoch) return null;
   const first = batch.baseSequence;
@@ -56,7 +62,10 @@ export function findDuplicate(entry: ProducerEntry, batch: RecordBatch): BatchMe
   return entry.batches.find((known) => known.firstSequence === first && known.lastSequence === last) ?? null;
 }
 
-/** What a producer may not do while its transaction waits for the coordinator's word. */
+/**
+ * A pending transaction verification. `lowestSequence` prevents a later batch from overtaking an earlier one that still
+ * awaits the coordinator.
+ */
 export type VerificationState = {
   readonly guard: { readonly producerId: number };
   readonly timestampMs: number;
@@ -72,17 +81,17 @@ export type CompletedTransaction = {
   readonly isAborted: boolean;
 };
 
-/** Replayed records are history: they are taken as they are. */
+/** Replicated and replayed batches skip the sequence and epoch checks, because a leader has already accepted them. */
 export type ProducerOrigin = AppendOrigin | 'replication';
 
 export type ProducerCheckOptions = {
   readonly origin: ProducerOrigin;
-  /** For messages. */
+  /** Used in error messages. */
   readonly partitionName: string;
   readonly transactionVersion: number;
 };
 
-/** One producer's part of one append. */
+/** Validates one producer's batches within an append and accumulates its updated entry. */
 export class ProducerAppend {
   readonly updated: ProducerEntry;
   readonly startedTransactions: number[] = [];
@@ -97,11 +106,14 @@ export class ProducerAppend {
     this.#options = options;
   }
 
-  /** Throws LogError where the batch may not follow. */
+  /**
+   * Applies a batch and returns the transaction that it completes, if any. Throws LogError if the batch is invalid for
+   * this producer.
+   */
   append(batch: RecordBatch): CompletedTransaction | null {
     if (batch.isControl) {
       const marker = readEndTransactionMarker(batch);
-      // An empty control batch is what compaction leaves of a transaction: nothing to note.
+      // An empty control batch is a marker whose record was compacted away. It changes no state.
       return marker === null ? null : this.#appendMarker(batch, marker.type === 'ABORT', marker.coordinatorEpoch);
     }
     this.#appendData(batch);
@@ -146,7 +158,7 @@ export class ProducerAppend {
     updated.coordinatorEpoch = coordinatorEpoch;
     updated.currentTxnFirstOffset = -1;
     updated.lastTimestamp = batch.maxTimestamp;
-    // A marker without data changes neither the last stable offset nor the transaction index.
+    // A marker for a transaction without data affects neither the last stable offset nor the transaction index.
     return firstOffset < 0 ? null : { producerId: updated.producerId, firstOffset, lastOffset: offset, isAborted };
   }
 
@@ -160,7 +172,8 @@ export class ProducerAppend {
     const { producerId, producerEpoch: known, currentTxnFirstOffset } = this.updated;
     const isStrict = transactionVersion >= 2;
     if (isStrict ? producerEpoch > known : producerEpoch >= known) return;
-    // A marker that is sent again: its epoch stands already and no transaction is open (or epochs have run out).
+    // Allow a retried marker: its epoch is already current, and either no transaction is open or the epoch is at its
+    // maximum.
     const isRepeated = producerEpoch === known && (currentTxnFirstOffset < 0 || producerEpoch === producerEpochMax);
     if ((isStrict && isRepeated) || this.#options.origin === 'replication') return;
     throw new LogError(
@@ -198,9 +211,9 @@ export class ProducerAppend {
       );
     }
     if (producerEpoch !== known) {
-      // A producer that nobody remembers may begin anywhere: its history may have been deleted.
+      // An unknown producer may start at any sequence number, because its state may have expired or been deleted.
       if (sequence === 0 || known === -1) return;
-      // Word for word Kafka's, the missing blank included: client libraries and runbooks search for it.
+      // Kafka's message verbatim, including the missing space, because client libraries and runbooks match on it.
       throw outOfOrder(
         `Invalid sequence number for new epoch of ${place.replace(' at', 'at')}: ${producerEpoch} (request epoch), ` +
           `${sequence} (seq. number), ${known} (current producer epoch)`,

@@ -1,5 +1,6 @@
-// Checks an append against the known producers before anything is written: duplicates, sequences, epochs, transactions.
-// Changes nothing; the log updates the producers once the batches are written.
+// Checks an append against the producer state before anything is written: duplicates, sequence numbers, epochs and
+// transactions. It returns the changes without applying them. The log applies them after the write succeeds, so the
+// state never describes batches that are not in the log.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.ts';
@@ -17,9 +18,9 @@ import type { ProducerState } from './producer-state.ts';
 export type ProducerChanges = {
   readonly appends: readonly ProducerAppend[];
   readonly completed: readonly CompletedTransaction[];
-  /** Producers whose transaction has begun or ended with this append: their verification is used up. */
+  /** The producers that wrote a transactional batch or marker. Their verification state can be cleared. */
   readonly verified: readonly number[];
-  /** The batch that the first one repeats: then nothing is to be written. */
+  /** The original batch if this append is a retry, in which case nothing must be written. */
   readonly duplicate: BatchMetadata | null;
 };
 
@@ -33,7 +34,7 @@ export type ProducerGateOptions = {
 
 const noChanges: ProducerChanges = { appends: [], completed: [], verified: [], duplicate: null };
 
-/** Throws LogError where the batches may not follow. */
+/** Returns the changes to the producer state. Throws LogError if a batch must be rejected. */
 export function checkProducers(state: ProducerState, records: Buffer, options: ProducerGateOptions): ProducerChanges {
   let appends: Map<number, ProducerAppend> | null = null;
   const completed: CompletedTransaction[] = [];
@@ -63,7 +64,7 @@ export function checkProducers(state: ProducerState, records: Buffer, options: P
   return appends === null ? noChanges : { appends: valuesOf(appends), completed, verified, duplicate };
 }
 
-/** Throws for a producer that a newer one with the same id has taken the place of. */
+/** Throws LogError INVALID_PRODUCER_EPOCH if the producer was fenced by a higher epoch. */
 export function checkNotFenced(state: ProducerState, producerId: number, producerEpoch: number): void {
   const known = state.entry(producerId);
   if (known === null || producerEpoch >= known.producerEpoch) return;
@@ -73,7 +74,10 @@ export function checkNotFenced(state: ProducerState, producerId: number, produce
   );
 }
 
-/** A transaction's first batch may only be written once its coordinator has confirmed that it is open. */
+/**
+ * A transaction's first batch requires the coordinator's confirmation. Otherwise a late batch could open a transaction
+ * that no marker ever ends, which would block the last stable offset (KIP-890).
+ */
 function checkVerified(state: ProducerState, batch: RecordBatch, options: ProducerGateOptions): void {
   const { producerId, producerEpoch } = batch;
   if (!batch.isTransactional || state.hasOngoingTransaction(producerId, producerEpoch)) return;

@@ -1,4 +1,4 @@
-// Bytes of a `.snapshot` file: every producer that the partition remembers, as of one offset. Pure.
+// Encodes and decodes a `.snapshot` file, which holds the state of every producer of a partition at one offset. No I/O.
 
 import { int64At, putInt64 } from '../../core/big-endian.ts';
 import { crc32c } from '../../wire/records/crc32c.ts';
@@ -71,14 +71,14 @@ function decodeEntry(buffer: Buffer, at: number): ProducerEntry {
   };
 }
 
-/** Wraps from 0 to 2^31 − 1. */
+/** Subtracts from a sequence number, wrapping from 0 to 2^31 - 1. */
 function decrementSequence(sequence: number, by: number): number {
   return sequence < by ? 0x8000_0000 - (by - sequence) : sequence - by;
 }
 
 /**
- * Kafka writes producers in the order of its hash map. Readers don't care; the same order makes our files equal to
- * Kafka's byte for byte.
+ * Sorts the producers in the iteration order of Kafka's hash map. Readers accept any order, but this one makes the
+ * files byte-identical to Kafka's.
  */
 function inHashOrder(entries: readonly ProducerEntry[]): ProducerEntry[] {
   let capacity = 16;

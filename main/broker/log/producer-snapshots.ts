@@ -1,5 +1,8 @@
-// The `.snapshot` files of a partition and how far the producer state in memory reaches. A snapshot named N holds
-// the producers as of offset N (exclusive).
+// The producer state of a partition and its `.snapshot` files. Snapshot N holds the state after all batches below
+// offset N.
+//
+// Snapshots save replaying the whole log at startup or after a truncation. A snapshot beyond the log end describes
+// batches that no longer exist, so it must be deleted before the state is reloaded.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { decodeProducerSnapshot, DamagedSnapshot, encodeProducerSnapshot } from './producer-snapshot.ts';
@@ -14,16 +17,16 @@ export type ProducerSnapshotsOptions = {
 
 export class ProducerSnapshots {
   readonly state = new ProducerState();
-  /** The state holds every batch below this offset. */
+  /** The in-memory state reflects every batch below this offset. */
   mapEndOffset = 0;
   #lastSnapshotOffset = 0;
   readonly #disk: Disk;
   readonly #expirationMs: number;
   readonly #directory: string;
-  /** Of the files, rising. */
+  /** The offsets of the snapshot files, ascending. */
   #offsets: number[];
 
-  /** `offsets`: of the snapshots that the directory holds, rising. */
+  /** `offsets` lists the snapshots in the directory, ascending. */
   constructor(options: ProducerSnapshotsOptions, offsets: readonly number[]) {
     this.#disk = options.disk;
     this.#directory = options.directory;
@@ -39,7 +42,7 @@ export class ProducerSnapshots {
     return this.#offsets;
   }
 
-  /** Writes the state as of `mapEndOffset`, unless that was done. */
+  /** Writes a snapshot at `mapEndOffset`, unless the state has not advanced since the last one. */
   take(options: { readonly syncNow: boolean }): void {
     if (this.mapEndOffset <= this.#lastSnapshotOffset) return;
     const file = this.#disk.open(this.#path(this.mapEndOffset), 'create');
@@ -57,7 +60,7 @@ export class ProducerSnapshots {
     this.#lastSnapshotOffset = this.mapEndOffset;
   }
 
-  /** Makes the snapshot at `offset`, written without a sync, safe. */
+  /** Syncs the snapshot at `offset`, if it exists. */
   async sync(offset: number): Promise<void> {
     if (!this.#offsets.includes(offset)) return;
     const file = this.#disk.open(this.#path(offset), 'write');
@@ -69,8 +72,8 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Goes back to the newest snapshot in (logStartOffset, logEndOffset]; others are removed. Afterwards `mapEndOffset`
-   * says from where the log must be replayed.
+   * Deletes the snapshots outside (logStartOffset, logEndOffset] and loads the newest remaining one, unless the state
+   * is already at the log end. The caller must then replay the log from `mapEndOffset`.
    */
   truncateAndReload(logStartOffset: number, logEndOffset: number, nowMs: number): void {
     for (const offset of this.#offsets) {
@@ -97,7 +100,10 @@ export class ProducerSnapshots {
     this.mapEndOffset = offset;
   }
 
-  /** Keeps the snapshots that belong to a segment, and the newest other if it lies behind them all. */
+  /**
+   * Deletes the snapshots that match no segment's base offset, except the newest one if it is beyond the last base
+   * offset.
+   */
   removeStray(segmentBaseOffsets: readonly number[]): void {
     const bases = new Set(segmentBaseOffsets);
     const newestBase = segmentBaseOffsets.at(-1) ?? -1;
@@ -130,7 +136,7 @@ export class ProducerSnapshots {
         return;
       } catch (error) {
         if (!(error instanceof DamagedSnapshot)) throw error;
-        // An older one and more of the log say the same.
+        // Fall back to an older snapshot. Replaying more of the log gives the same state.
         this.remove(latest);
       }
     }

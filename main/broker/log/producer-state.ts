@@ -1,5 +1,9 @@
-// The producers of one partition: last sequences, epochs, open transactions, and with them the last stable offset.
-// Pure: snapshots on disk are ProducerSnapshots' business.
+// The in-memory state of a partition's producers: sequence numbers, epochs and open transactions. ProducerSnapshots
+// persists it. No I/O.
+//
+// It also determines the last stable offset. A transaction holds that offset back until its marker is below the high
+// watermark, not merely written. An unreplicated marker can still be truncated, so read_committed consumers must not
+// act on it.
 
 import { emptyMap, withEntry, withoutEntry } from '../../core/sparse.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -20,9 +24,12 @@ type Transaction = { readonly producerId: number; readonly firstOffset: number; 
 export class ProducerState {
   #producers = emptyMap<number, ProducerEntry>();
   #verifications = emptyMap<number, VerificationState>();
-  /** Open transactions by first offset, which rises. */
+  /** Open transactions, sorted by first offset. */
   #ongoing: Transaction[] = [];
-  /** Ended ones whose marker is not below the high watermark yet; they still hold the last stable offset. */
+  /**
+   * Completed transactions whose marker is not yet below the high watermark. They still hold back the last stable
+   * offset.
+   */
   #unreplicated: Transaction[] = [];
 
   get isEmpty(): boolean {
@@ -37,7 +44,7 @@ export class ProducerState {
     return [...this.#producers.values()];
   }
 
-  /** What a cleaning must leave of the producer; null when it is not remembered. */
+  /** Identifies the producer's last batch, which compaction must keep. Null if the producer is unknown. */
   lastRecordOf(producerId: number): { readonly lastDataOffset: number; readonly producerEpoch: number } | null {
     const entry = this.#producers.get(producerId);
     if (entry === undefined) return null;
@@ -55,7 +62,7 @@ export class ProducerState {
     }));
   }
 
-  /** Null when nothing holds the last stable offset back. */
+  /** The first offset of the earliest open or unreplicated transaction, or null if there is none. */
   get firstUnstableOffset(): number | null {
     const undecided = this.#ongoing[0]?.firstOffset ?? null;
     const unreplicated = this.#unreplicated[0]?.firstOffset ?? null;
@@ -68,7 +75,7 @@ export class ProducerState {
     return new ProducerAppend(current, this.#verifications.get(producerId) ?? null, options);
   }
 
-  /** Takes over what an accepted append has changed. */
+  /** Applies the changes of an append that was written. */
   update(append: ProducerAppend): void {
     const { updated } = append;
     const entry = this.#producers.get(updated.producerId);
@@ -89,7 +96,7 @@ export class ProducerState {
     }
   }
 
-  /** Ends a transaction; what its entry in the transaction index must hold. */
+  /** Completes a transaction and returns its transaction index entry, which the caller stores if it was aborted. */
   complete(transaction: CompletedTransaction): AbortedTransaction {
     const next = this.#ongoing.find((open) => open.producerId !== transaction.producerId);
     const index = this.#ongoing.findIndex((open) => open.firstOffset === transaction.firstOffset);
@@ -107,7 +114,10 @@ export class ProducerState {
     };
   }
 
-  /** Replays a stored batch: recovery, and loading from the log. Returns the transaction it aborts. */
+  /**
+   * Applies a stored batch while the state is rebuilt from the log. Returns the transaction that the batch aborts, if
+   * any.
+   */
   replay(batch: RecordBatch, partitionName: string): AbortedTransaction | null {
     if (!batch.hasProducerId) return null;
     const append = this.prepare(batch.producerId, { origin: 'replication', partitionName, transactionVersion: -1 });
@@ -159,7 +169,10 @@ export class ProducerState {
     return guard !== null && this.#verifications.get(producerId)?.guard === guard;
   }
 
-  /** The transaction has begun in the log, or ended: from here on the log itself knows. */
+  /**
+   * Drops the verification state once a transactional batch or marker is written. The producer's entry then shows
+   * whether a transaction is open.
+   */
   clearVerification(producerId: number): void {
     this.#verifications = withoutEntry(this.#verifications, producerId);
   }
@@ -185,7 +198,7 @@ export class ProducerState {
     this.#ongoing.sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
-  /** All that `former`, which nobody uses any more, knew. */
+  /** Takes over the state of `former`, which must not be used afterwards. */
   takeOver(former: ProducerState): void {
     this.#producers = former.#producers;
     this.#verifications = former.#verifications;

@@ -1,5 +1,13 @@
-// Opens the files of one partition after a clean or unclean stop, as Kafka's LogLoader does: finishes or undoes what
-// was under way, rebuilds indexes, cuts the tail after the last whole batch, reloads the producers.
+// Loads a partition's files after a clean or unclean shutdown, like Kafka's LogLoader. It completes or undoes an
+// interrupted compaction, rebuilds indexes, truncates after the last valid batch and rebuilds the producer state.
+//
+// The recovered log must be a prefix of a history that this replica really had. A follower fetches a missing suffix
+// again, but it compares only its last epoch and end offset with the leader, so a hole or a stale batch in the middle
+// would never be repaired. Recovery therefore stops at the first invalid batch and drops all later segments, even
+// intact ones.
+//
+// Segments below the recovery point were synced and are not validated. Above it, the epochs are rebuilt from the
+// batches, because the checkpoint and the batches reach the disk independently.
 
 import { maxOffset, toOffset, type Offset, type PartitionId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
@@ -32,16 +40,16 @@ export type RecoveryOptions = {
   readonly recoveryPoint: Offset;
   readonly logStartOffset: Offset;
   readonly hadCleanShutdown: boolean;
-  /** The machine has run on since the process before opened the log. */
+  /** True if the machine has not lost power since the previous process opened the log. */
   readonly hasKeptPower?: boolean;
 };
 
-/** What is known of the log when its small files have been read. */
+/** The state read from the partition's small files before recovery starts. */
 export type FoundLog = {
-  /** `topic-3`, for messages. */
+  /** The partition's name, for error messages. */
   readonly name: string;
   readonly epochs: LeaderEpochs;
-  /** The directory was made just now. */
+  /** True if the directory was just created. */
   readonly isNew: boolean;
 };
 
@@ -52,9 +60,9 @@ export type LoadedLog = {
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly recoveryPoint: Offset;
-  /** Files renamed `.deleted`, to be removed later. */
+  /** Files renamed to `.deleted`, which the caller must remove later. */
   readonly deletedPaths: string[];
-  /** What recovery cut away, and why; empty when nothing was wrong. */
+  /** The number of bytes that recovery discarded. `findings` describes each repair. */
   readonly truncatedBytes: number;
   readonly findings: string[];
 };
@@ -63,7 +71,7 @@ export function loadLog(options: RecoveryOptions, found: FoundLog): LoadedLog {
   return new Recovery(options, found).load();
 }
 
-/** Silent where nothing was wrong. */
+/** Journals the repairs that recovery made, if any. */
 export function reportRecovery(
   journal: Journal | undefined,
   { topic, partition }: { readonly topic: string; readonly partition: PartitionId },
@@ -76,17 +84,17 @@ export function reportRecovery(
 class Recovery {
   readonly #options: RecoveryOptions;
   readonly #found: FoundLog;
-  /** What the directory holds, with no compaction under way. */
+  /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
   readonly #marks: UnsyncedMarks;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
-  /** Snapshots now in the directory. */
+  /** The offsets of the producer snapshots currently in the directory. */
   #snapshots: readonly number[] = [];
   #truncatedBytes = 0;
   #wasDamaged = false;
-  /** As of the log's end, where recovery came that far. */
+  /** The producer state at the log end, if recovering the active segment produced it. */
   #producers: ProducerSnapshots | null = null;
 
   constructor(options: RecoveryOptions, found: FoundLog) {
@@ -100,7 +108,7 @@ class Recovery {
     const { hadCleanShutdown, logStartOffset } = this.#options;
     const { epochs } = this.#found;
     const checkpointed = epochs.entries.slice();
-    // A segment without an index is walked as it is loaded, the others below.
+    // Needed before loading, because a segment without an index is recovered while it is loaded.
     this.#forgetUncertainEpochs();
     if (hadCleanShutdown) this.#marks.clear();
     this.#loadSegments(this.#names);
@@ -131,10 +139,13 @@ class Recovery {
     };
   }
 
-  /** Removes the marks of segments that are synced or gone, and sets one where recovery has cut. */
+  /**
+   * Removes the roll markers of segments that are synced or deleted, and sets the truncation marker if recovery
+   * truncated the log.
+   */
   #settleMarks(active: Segment): void {
     const { environment, directory, recoveryPoint } = this.#options;
-    // What was dropped must not come back behind what is written from now on.
+    // Sync the deletions, so that a second power loss cannot restore the dropped segments after new appends.
     if (this.#deletedPaths.length > 0) environment.pool.disk.syncDirectory(directory);
     this.#marks.removeEnds(0, recoveryPoint);
     this.#marks.removeEnds(active.baseOffset);
@@ -160,14 +171,14 @@ class Recovery {
     return new ProducerSnapshots({ disk: environment.pool.disk, directory, producerIdExpirationMs }, this.#snapshots);
   }
 
-  /** Undoes or completes a compaction that a stop cut short; returns what the directory holds then. */
+  /** Undoes or completes an interrupted compaction and returns the resulting directory listing. */
   #finishInterrupted(names: readonly string[]): readonly string[] {
     if (!names.some(isTemporary)) return names;
     this.#finishSwaps(this.#removeTemporaryFiles(names));
     return this.#list();
   }
 
-  /** Returns the `.swap` files that stand for a finished compaction. */
+  /** Removes the `.deleted` and `.cleaned` files. Returns the `.swap` files of completed compactions. */
   #removeTemporaryFiles(names: readonly string[]): string[] {
     const cleaned = names.filter((name) => name.endsWith(cleanedSuffix));
     const firstCleaned = Math.min(...cleaned.map((name) => offsetInName(name) ?? Number.POSITIVE_INFINITY));
@@ -176,14 +187,18 @@ class Recovery {
     }
     return names.filter((name) => {
       if (!name.endsWith(swapSuffix)) return false;
-      // A swap beside a half-written segment comes from a split that never finished.
+      // A `.swap` file at or after the first `.cleaned` file belongs to an operation that never finished, such as a
+      // Kafka segment split.
       const isFinished = (offsetInName(name) ?? 0) < firstCleaned;
       if (!isFinished) this.#remove(name);
       return isFinished;
     });
   }
 
-  /** A compacted segment had begun to replace its sources: remove those, then take its own name. */
+  /**
+   * Completes an interrupted swap: removes the source segments that the `.swap` files cover, then renames those files
+   * into place.
+   */
   #finishSwaps(swaps: readonly string[]): void {
     if (swaps.length === 0) return;
     const { environment, directory, config } = this.#options;
@@ -222,9 +237,10 @@ class Recovery {
       if (name !== stem + logSuffix) continue;
       const segment = new Segment({ environment, directory, baseOffset, config, names });
       const isIndexed = names.has(stem + offsetIndexSuffix);
-      // As Kafka: a time index alone is made empty, without an offset index both are rebuilt.
+      // As in Kafka, a missing time index is recreated empty, while a missing offset index causes both to be rebuilt.
       if (isIndexed && !names.has(stem + timeIndexSuffix)) segment.timeIndex.entries.reset();
-      // The end of a killed log is recovered anyway. A new one may not have had its indexes yet.
+      // After an unclean shutdown the last segment is recovered later anyway, and a new log may not have had its index
+      // files yet.
       const isRecoveredLater = !isIndexed && !this.#options.hadCleanShutdown && name === newest;
       if (!isRecoveredLater && (!isIndexed || !segment.transactionIndex.isSane())) {
         this.#findings.push(`rebuilt the indexes of segment ${stem}`);
@@ -235,9 +251,9 @@ class Recovery {
   }
 
   /**
-   * After an unclean stop the checkpoint of epochs can have reached the device before the batches that replaced what was
-   * cut away: from the recovery point on, only the batches tell, each time that they are walked. A log that misnames its
-   * epochs is taken for its leader's and differs.
+   * After an unclean shutdown, discards the epochs at or above the recovery point, so that they are rebuilt from the
+   * batches. The checkpoint may have reached the disk while the truncation and the batches that it describes did not.
+   * With wrong epochs, a diverged log would appear to match its leader's.
    */
   #forgetUncertainEpochs(): void {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
@@ -262,15 +278,19 @@ class Recovery {
     }
   }
 
-  /** Whole batches are missing between the two. A gap alone does not tell: compaction leaves those too. */
+  /**
+   * Whether `segment` lost whole batches at its end. An offset gap alone is no proof, because compaction also leaves
+   * gaps, so this checks the roll markers.
+   */
   #hasLostEnd(segment: Segment, next: Segment | undefined): boolean {
     if (next === undefined) return false;
     return this.#marks.hasEndWithin(Math.max(segment.nextOffset(), this.#options.recoveryPoint), next.baseOffset);
   }
 
   /**
-   * On a machine that has run on, a segment that was rolled need not be read again. The snapshot at its end is the proof: a roll
-   * writes it after the indexes, and a recovery removes it before it changes them. Returns the first segment that must be read.
+   * Skips rolled segments if the machine has not lost power, and returns the index of the first segment that must be
+   * read. The producer snapshot at a segment's end proves that its indexes are complete: a roll writes the snapshot
+   * after the indexes, and recovery deletes it before changing them.
    */
   #passRolled(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
@@ -289,7 +309,7 @@ class Recovery {
     }
   }
 
-  /** Appends behind bytes that are no batch would never be read: such an end is cut even after a clean stop. */
+  /** Truncates a malformed tail even after a clean shutdown. Batches appended after it would be unreadable. */
   #recoverDamagedEnd(): void {
     const last = this.#segments.at(-1);
     if (last === undefined || last.endsWhole) return;
@@ -300,10 +320,13 @@ class Recovery {
     );
   }
 
-  /** Rebuilds what can be told from the batches and cuts the rest; returns how many bytes were cut. */
+  /**
+   * Rebuilds the segment's indexes, epochs and producer state from its batches, and truncates it at the first invalid
+   * one. Returns the bytes removed.
+   */
   #recoverSegment(segment: Segment): number {
     const { hadCleanShutdown, recoveryPoint } = this.#options;
-    // What is damaged after a clean stop was damaged by somebody else.
+    // Damage found after a clean shutdown has an external cause, so every checksum must be verified.
     const hasKeptPower = !hadCleanShutdown && this.#options.hasKeptPower === true;
     const producers = this.#newProducers();
     this.#rebuild(producers, this.#options.logStartOffset, segment.baseOffset, false);
@@ -326,7 +349,7 @@ class Recovery {
       },
     });
     if (isActive) this.#producers = producers;
-    // Its checksum tells a torn snapshot from a whole one: no need to wait for the device.
+    // No sync is needed, because a torn snapshot fails its checksum and is discarded.
     else producers.take({ syncNow: false });
     this.#snapshots = producers.offsets;
     this.#truncatedBytes += cut;
@@ -341,7 +364,10 @@ class Recovery {
     }
   }
 
-  /** Null when there is no segment, or none that reaches the log start. */
+  /**
+   * The log end offset, or null if there are no segments. Segments that all end before the log start offset are
+   * deleted, which also gives null.
+   */
   #endOfSegments(): Offset | null {
     const { logStartOffset } = this.#options;
     const { epochs } = this.#found;
@@ -393,13 +419,13 @@ export type RebuildOptions = {
   readonly hadCleanShutdown: boolean;
 };
 
-/** Brings the producer state to `logEndOffset`: from the newest snapshot, then from the batches behind it. */
+/** Rebuilds the producer state up to `logEndOffset` from the newest snapshot and the batches after it. */
 export function rebuildProducers(options: RebuildOptions): void {
   const { producers, segments, logStartOffset, logEndOffset } = options;
   const last = segments.at(-1);
   const snapshotAt = [segments.at(-2)?.baseOffset, last?.baseOffset].filter((offset) => offset !== undefined);
   if (producers.latestOffset === null && options.hadCleanShutdown) {
-    // As Kafka: a clean log without snapshots is taken to have no producers, rather than scanned from its start.
+    // As in Kafka, a cleanly closed log without snapshots is assumed to have no producers, which avoids a full scan.
     for (const offset of [...snapshotAt, logEndOffset]) {
       producers.mapEndOffset = offset;
       producers.take({ syncNow: false });
@@ -435,7 +461,8 @@ function replayProducers(segment: Segment, producers: ProducerSnapshots, logEndO
       return true;
     });
   } catch (error) {
-    // Under a clean stop the batches were not checked; what a reader could not read has no producers either.
+    // Batches are not validated after a clean shutdown. Malformed ones are unreadable for consumers too, so the replay
+    // of this segment stops there.
     if (!(error instanceof RecordsError)) throw error;
   }
 }

@@ -1,4 +1,4 @@
-// Which segments have outlived their topic's retention. Pure but for the segments' timestamps, which may be read.
+// Decides which segments retention may delete. The only I/O is reading segment timestamps.
 
 import type { Offset } from '../../core/ids.ts';
 import type { LogConfig } from './log-config.ts';
@@ -11,7 +11,10 @@ export type RetentionOptions = {
   readonly logEndOffset: Offset;
 };
 
-/** How many segments, counted from the oldest, may go. Never beyond the high watermark, never an empty last one. */
+/**
+ * The number of oldest segments that may be deleted. It never includes an empty active segment, or a segment with
+ * records at or above the high watermark, which followers may still need.
+ */
 export function segmentsToDelete(segments: readonly Segment[], nowMs: number, options: RetentionOptions): number {
   const { config } = options;
   let count = countWhile(

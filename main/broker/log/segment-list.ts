@@ -1,4 +1,5 @@
-// The segments of a log by base offset, oldest first. Never empty while the log is open; the last is the active one.
+// The segments of a log, sorted by base offset. The list is never empty while the log is open, and its last element is
+// the active segment.
 
 import { present } from '../../core/assert.ts';
 import { forEachBatch } from '../../wire/records/record-batch.ts';
@@ -20,7 +21,7 @@ export class SegmentList {
     return present(this.#segments.at(-1), 'active segment');
   }
 
-  /** Makes what the active segment still lacks of its files. */
+  /** Creates the deferred index files of the active segment. */
   completeFiles(): void {
     this.active.completeFiles();
   }
@@ -43,14 +44,14 @@ export class SegmentList {
     return this.#segments.map((segment) => ({
       baseOffset: segment.baseOffset,
       sizeBytes: segment.sizeBytes,
-      // Looked up in the index file, which may have to be opened: only for those who ask.
+      // A getter, because the lookup may have to open the time index.
       get largestTimestamp() {
         return segment.largestTimestamp;
       },
     }));
   }
 
-  /** Index of the segment that holds `offset`; 0 below the first. */
+  /** Index of the last segment whose base offset is at most `offset`, or 0 if there is none. */
   floorIndex(offset: number): number {
     let low = 0;
     let high = this.#segments.length;
@@ -62,10 +63,13 @@ export class SegmentList {
     return Math.max(0, low - 1);
   }
 
-  /** Adds what Segment.read gives from the files to `into`; returns the bytes added. */
+  /**
+   * Reads from the first segment with a batch at or after `startOffset` and adds the result to `into`. Returns the
+   * bytes added.
+   */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
     for (let index = this.floorIndex(startOffset); index < this.#segments.length; index++) {
-      // Null: the segment ends below the start, as compacted ones may; the next one goes on.
+      // A compacted segment may end before `startOffset` and return null. Continue with the next one.
       const read = this.#segments[index]?.read(startOffset, limitOffset, maxBytes, minOneBatch) ?? null;
       if (read === null) continue;
       if (read.length > 0) into.push(read);
@@ -74,7 +78,7 @@ export class SegmentList {
     return 0;
   }
 
-  /** Aborted transactions that touch [from, to). */
+  /** The aborted transactions that overlap the offset range [from, to). */
   abortedTransactions(from: number, to: number): AbortedTransaction[] {
     const found: AbortedTransaction[] = [];
     for (let index = this.floorIndex(from); index < this.#segments.length; index++) {
@@ -83,7 +87,7 @@ export class SegmentList {
     return found;
   }
 
-  /** Those that touch what was read from `startOffset` on. */
+  /** The aborted transactions that overlap `records`, which were read from `startOffset`. */
   abortedIn(startOffset: number, records: readonly Buffer[]): AbortedTransaction[] {
     const last = records.at(-1);
     if (last === undefined) return [];
@@ -102,12 +106,12 @@ export class SegmentList {
     return this.#segments.splice(0, count);
   }
 
-  /** Keeps the first `count`. */
+  /** Keeps the first `count` segments, and removes and returns the rest. */
   removeFrom(count: number): Segment[] {
     return this.#segments.splice(count);
   }
 
-  /** Puts `segment` in the place of `replaced`, which stand in a row. */
+  /** Replaces the consecutive segments in `replaced` with `segment`. */
   replace(replaced: readonly Segment[], segment: Segment): void {
     const index = this.#segments.findIndex((known) => known === replaced[0]);
     this.#segments.splice(index, replaced.length, segment);

@@ -1,4 +1,4 @@
-// Names of the files in a partition directory. A segment is named by 20 digits: its base offset.
+// The file names in a partition directory. A segment's files are named after its base offset, padded to 20 digits.
 
 import { toOffset, type Offset } from '../../core/ids.ts';
 
@@ -7,11 +7,11 @@ export const offsetIndexSuffix = '.index';
 export const timeIndexSuffix = '.timeindex';
 export const transactionIndexSuffix = '.txnindex';
 export const snapshotSuffix = '.snapshot';
-/** Renamed away, to be removed after file.delete.delay.ms. */
+/** Marks a deleted file, which is removed after file.delete.delay.ms. */
 export const deletedSuffix = '.deleted';
-/** What compaction writes before it is complete. */
+/** Marks a segment that compaction is still writing. */
 export const cleanedSuffix = '.cleaned';
-/** A complete compacted segment about to take its place. */
+/** Marks a complete compacted segment that is about to replace its sources. */
 export const swapSuffix = '.swap';
 export const epochCheckpointName = 'leader-epoch-checkpoint';
 export const partitionMetadataName = 'partition.metadata';
@@ -20,7 +20,7 @@ export function offsetName(offset: number): string {
   return String(offset).padStart(20, '0');
 }
 
-/** Names of first segments: one string for all partitions. */
+/** Interns the file names for base offset 0, which most partitions share. */
 const firstNames = new Map<string, string>();
 
 export function segmentFileName(baseOffset: number, ending: string): string {
@@ -34,7 +34,7 @@ export function joinPath(directory: string, name: string): string {
   return `${directory}/${name}`;
 }
 
-/** The offset in front of a file's name; null where the name does not start with 20 digits and a dot. */
+/** Parses the offset at the start of a file name. Returns null unless the name starts with 20 digits and a dot. */
 export function offsetInName(name: string): Offset | null {
   if (name[20] !== '.') return null;
   const digits = /^(\d{20})\./.exec(name)?.[1];

@@ -1,4 +1,4 @@
-// Reads one segment through after an unclean stop: makes its indexes anew from the batches and cuts it after the last good one.
+// Recovers one segment: rebuilds its indexes from its batches and truncates it after the last valid batch.
 
 import { corruptRecord, RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -7,21 +7,21 @@ import { forEachHeader, forEachStoredBatch, readRange } from './log-file.ts';
 import type { Segment } from './segment.ts';
 import type { TimestampOffset } from './time-index.ts';
 
-/** At the end of what a killed process has written, checksums are looked at all the same. */
+/** Checksums in this many bytes at the end of a segment are verified even if the machine has not lost power. */
 const checkedTailBytes = 64 * 1024;
 
 export type SegmentRecovery = {
-  /** The machine has run on: all that was written is there, but for a last write that was cut short. */
+  /** True if the machine has not lost power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
-  /** Appends go on here: its index files are left alone until then. */
+  /** True for the active segment, whose index files are not rewritten until they are next needed. */
   readonly isActive: boolean;
-  /** What it throws as RecordsError ends the log before the batch. */
+  /** Called for each valid batch. If it throws RecordsError, the segment is truncated before that batch. */
   readonly onBatch: (batch: RecordBatch) => void;
 };
 
 /**
- * For a rolled segment on a machine that has run on: whether it ends with a whole batch of the epoch that the checkpoint names
- * there. The checkpoint is written whole, so it then names all earlier epochs too.
+ * Whether a rolled segment ends with a complete batch whose epoch matches the checkpoint. Without a power loss the
+ * checkpoint is always complete, so it then has all earlier epochs too.
  */
 export function endsAsCheckpointed(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;
@@ -32,7 +32,7 @@ export function endsAsCheckpointed(segment: Segment, nextBaseOffset: number, che
   return isNamed && end === segment.sizeBytes;
 }
 
-/** Returns how many bytes were cut. */
+/** Recovers the segment and returns the number of bytes truncated. */
 export function recoverSegment(segment: Segment, recovery: SegmentRecovery): number {
   if (recovery.isActive) segment.forgetIndexes();
   else segment.resetIndexes();
@@ -46,7 +46,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecovery): num
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
       throw corruptRecord(`a batch ends at offset ${lastOffset} where ${nextOffset} or more is due`);
     }
-    // After a power loss, what was cut away can stand again behind what replaced it: epochs tell the two apart.
+    // A power loss can restore truncated batches after the ones that replaced them. Their lower epoch identifies them.
     const epoch = batch.partitionLeaderEpoch;
     if (epoch >= 0 && epoch < leaderEpoch)
       throw corruptRecord(`a batch of epoch ${epoch} follows epoch ${leaderEpoch}`);
@@ -69,7 +69,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecovery): num
       visit(batch, position);
     });
   } catch (error) {
-    // Bytes that are no batch end the log; anything else is the disk's or our own failure.
+    // An invalid batch ends the log. Any other error is a disk failure or a bug.
     if (!(error instanceof RecordsError)) throw error;
   }
   const cut = segment.sizeBytes - validBytes;
@@ -78,13 +78,16 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecovery): num
   return cut;
 }
 
-/** Visits the batches that begin below `end` by their headers; returns where it stopped. */
+/**
+ * Visits the batches that start before position `end`, reading only their headers. Returns the position at which it
+ * stopped.
+ */
 function passWritten(segment: Segment, end: number, visit: (batch: RecordBatch, position: number) => void): number {
   if (end <= 0) return 0;
   const { log, sizeBytes } = segment;
   return forEachHeader(log, 0, sizeBytes, (header, position) => {
     if (position >= end) return false;
-    // Of a marker, what it says counts as well.
+    // Read a control batch in full, because its record says whether the transaction committed or aborted.
     visit(header.isControl ? new RecordBatch(readRange(log.get(), position, header.sizeInBytes)) : header, position);
     return true;
   });

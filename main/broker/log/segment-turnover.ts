@@ -1,5 +1,6 @@
-// Creates, rolls, replaces and deletes the segments of a log, with everything that belongs to them: files after their
-// delay, producer snapshots at once. PartitionLog decides when.
+// Creates, rolls, truncates, replaces and deletes the segments of a log, together with their producer snapshots.
+// PartitionLog decides when. Each operation orders its file changes so that recovery can handle a crash between any two
+// of them.
 
 import type { Offset } from '../../core/ids.ts';
 import type { Durability } from './durability.ts';
@@ -29,7 +30,7 @@ export class SegmentTurnover {
     this.#options = options;
   }
 
-  /** Its files are made with the first record, or by whoever wants them earlier. */
+  /** Adds an empty active segment. Its files are created on first use. */
   begin(baseOffset: Offset): Segment {
     const { segments, directory } = this.#options;
     const segment = new Segment({ ...this.#settings(baseOffset), names: new Set() });
@@ -38,12 +39,15 @@ export class SegmentTurnover {
     return segment;
   }
 
-  /** Ends the active segment and begins the next. */
+  /**
+   * Seals the active segment, snapshots the producer state, starts a new segment and syncs the old one in the
+   * background.
+   */
   roll(baseOffset: Offset): Segment {
     const { segments, producers, durability, marks } = this.#options;
     const { active } = segments;
     if (active.baseOffset === baseOffset && active.sizeBytes === 0) {
-      // Nothing in it yet, only its settings were those of another day.
+      // The active segment is empty and has the same base offset. Replace it, so that the current settings apply.
       segments.removeFrom(segments.all.length - 1);
       active.remove();
     } else active.seal();
@@ -56,14 +60,15 @@ export class SegmentTurnover {
     return segment;
   }
 
-  /** Drops the batch that holds `offset` and all behind it. */
+  /** Removes the batch that contains `offset` and all later batches. */
   cutAt(offset: number): void {
     const { segments, directory, durability, marks } = this.#options;
     durability.noteRemoval();
     const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
     this.drop(behind.toReversed());
     marks.removeEnds(segments.active.baseOffset);
-    // Their removal is synced before the cut. Otherwise a power loss could keep the cut and bring them back, behind a hole.
+    // Sync the removal of the later segments first. Otherwise a power loss could keep the truncation but restore those
+    // segments, leaving a hole.
     if (behind.length > 0) directory.syncNow();
     marks.noteCut();
     segments.active.truncateTo(offset);
@@ -74,7 +79,7 @@ export class SegmentTurnover {
     this.#options.marks.clear();
   }
 
-  /** Of segments that are off the list. */
+  /** Schedules the deletion of segments that were already removed from the list. */
   drop(segments: readonly Segment[]): void {
     if (segments.length === 0) return;
     const { directory, producers, durability } = this.#options;
@@ -91,8 +96,9 @@ export class SegmentTurnover {
   }
 
   /**
-   * The order is Kafka's: after a stop at any point, recovery finishes it or undoes it. Done when the new names outlive a
-   * power loss.
+   * Swaps a compacted segment in for its sources, in Kafka's order: rename `.cleaned` to `.swap`, delete the sources,
+   * then drop the suffix. Recovery undoes the swap after a crash before the first rename, and completes it after a
+   * later one. Resolves once the renames are synced.
    */
   replace(cleaned: Segment, sources: readonly Segment[]): Promise<void> {
     const { segments, directory, producers, marks } = this.#options;

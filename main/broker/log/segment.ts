@@ -1,5 +1,9 @@
-// One segment: a run of batches from a base offset on, with its indexes. It knows nothing of producers, epochs or
-// the high watermark; PartitionLog and recovery do.
+// One segment: a `.log` file of batches from a base offset on, with its offset, time and transaction indexes.
+// Producers, epochs and the high watermark are handled by PartitionLog and recovery.
+//
+// The `.log` file is the source of truth. The offset and time indexes have no checksums, so an entry is checked against
+// the batch that it points to, and both indexes are rebuilt on a mismatch. An unchecked entry could make a read skip
+// records, or retention delete a segment too early.
 
 import { toOffset, type Offset } from '../../core/ids.ts';
 import { assert } from '../../core/assert.ts';
@@ -35,9 +39,9 @@ const relativeOffsetMax = 0x7fff_ffff;
 export type SegmentEnvironment = {
   readonly pool: FilePool;
   readonly clock: Clock;
-  /** Uniform in [0, 1): spreads the rolls of partitions that were made together. */
+  /** Returns a uniform random number in [0, 1), which staggers the rolls of partitions that were created together. */
   readonly jitter: () => number;
-  /** Off in the simulation, where room kept ahead costs memory. */
+  /** False in simulations, where preallocated files use real memory. */
   readonly preallocateIndexes: boolean;
 };
 
@@ -46,14 +50,14 @@ export type SegmentOptions = {
   readonly directory: string;
   readonly baseOffset: Offset;
   readonly config: LogConfig;
-  /** `.swap` or `.cleaned`, behind each file's name. */
+  /** `.swap` or `.cleaned`, appended to each file name. */
   readonly suffix?: string;
-  /** What the directory holds, when that is known: saves asking the disk for each file. */
+  /** The directory listing, if known, which saves an existence check per file. */
   readonly names?: ReadonlySet<string> | undefined;
 };
 
 export class Segment {
-  /** An empty segment under `.cleaned` names; what an interrupted cleaning left there goes. */
+  /** Creates an empty segment with `.cleaned` file names, replacing any leftovers of an interrupted compaction. */
   static createCleaned(options: SegmentOptions): Segment {
     const settings = { ...options, suffix: cleanedSuffix };
     new Segment(settings).remove();
@@ -73,15 +77,15 @@ export class Segment {
   #sizeBytes: number;
   #createdMs: number;
   #bytesSinceLastIndexEntry = 0;
-  /** Largest timestamp and the last offset of the batch that holds it; null until looked up. */
+  /** The largest timestamp and the last offset of its batch. Null until first needed. */
   #maxTimestamp: TimestampOffset | null = null;
-  /** Timestamp of the first batch, which time-based rolling counts from; null until known. */
+  /** The first batch's timestamp, from which time-based rolling is measured. Null until known. */
   #firstBatchTimestamp: number | null = null;
-  /** Its indexes have room kept ahead, or lack the last time entry. */
+  /** True if the indexes may have preallocated space or lack the final time entry, so `seal` has work to do. */
   #isUnsealed = false;
   #hasRoom = false;
   #lacksIndexFiles = false;
-  /** Something in its files may not survive a power loss. */
+  /** The segment has unsynced changes while these two counters differ. */
   #changeCount = 0;
   #syncedChangeCount = 0;
 
@@ -117,7 +121,7 @@ export class Segment {
     return this.#changeCount !== this.#syncedChangeCount;
   }
 
-  /** An earlier process wrote it, and may not have synced it. */
+  /** Marks the segment as unsynced, because an earlier process may not have synced it. */
   noteUnsynced(): void {
     this.#changeCount++;
   }
@@ -134,7 +138,7 @@ export class Segment {
     return this.offsetIndex.isFull || this.timeIndex.isFull;
   }
 
-  /** Whole batches with their final offsets; one write. */
+  /** Appends whole batches, which already have their final offsets, with a single write. */
   append(records: Buffer, lastOffset: number): void {
     assert(this.canHold(lastOffset), `${this.log.path} cannot hold offset ${lastOffset}`);
     this.#isUnsealed = true;
@@ -164,7 +168,10 @@ export class Segment {
     return (this.#maxTimestamp ??= this.#checkedLastTime());
   }
 
-  /** The last time entry, if its batch says the same: retention goes by it, and it has no checksum. */
+  /**
+   * Returns the last time index entry after checking it against its batch, and rebuilds the indexes on a mismatch.
+   * Retention depends on this entry, which has no checksum.
+   */
   #checkedLastTime(): TimestampOffset {
     const last = this.timeIndex.lastEntry;
     if (last.timestamp < 0 && this.timeIndex.entries.count === 0) return last;
@@ -179,26 +186,26 @@ export class Segment {
     return this.#maxTimestamp ?? this.timeIndex.lastEntry;
   }
 
-  /** The file's own time where no record has one. */
+  /** The largest record timestamp, or the file's modification time if no record has a timestamp. */
   get largestTimestamp(): number {
     const { timestamp } = this.maxTimestamp;
     return timestamp >= 0 ? timestamp : Math.floor(this.#environment.pool.disk.modifiedMs(this.log.path));
   }
 
-  /** Timestamp of the first batch; infinity when there is none. Compaction lag counts from it. */
+  /** The first batch's timestamp, from which compaction lag is measured. Infinity if there is none. */
   get firstBatchTimestamp(): number {
     const timestamp = this.#loadFirstBatchTimestamp();
     return timestamp !== null && timestamp >= 0 ? timestamp : Number.POSITIVE_INFINITY;
   }
 
-  /** Where the first batch starts that ends at `offset` or later, and its size; null when none does. */
+  /** Locates the first batch that ends at or after `offset`. Returns null if there is none. */
   findBatch(
     offset: number,
   ): { readonly position: number; readonly sizeBytes: number; readonly baseOffset: number } | null {
     let found: { position: number; sizeBytes: number; baseOffset: number } | null = null;
     this.#walk(offset, (header, position) => {
       if (header.lastOffset < offset) return true;
-      // The base offset as stored: in old formats the last, which is all that a header tells.
+      // For old message formats this is the last offset, the only one that the header holds.
       found = { position, sizeBytes: header.sizeInBytes, baseOffset: header.lastOffset - header.lastOffsetDelta };
       return false;
     });
@@ -206,8 +213,9 @@ export class Segment {
   }
 
   /**
-   * Whole batches from the one that holds `startOffset` on, below `limitOffset`, together at most `maxBytes` (the
-   * first even if larger, with `minOneBatch`). Null when the segment ends before `startOffset`.
+   * Reads whole batches below `limitOffset`, starting with the one that contains `startOffset`, up to `maxBytes` in
+   * total. With `minOneBatch`, the first batch is returned even if it is larger. Returns null if the segment ends
+   * before `startOffset`.
    */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean): Buffer | null {
     const from = this.positionBefore(startOffset);
@@ -215,7 +223,7 @@ export class Segment {
     let chunk = readRange(this.log.get(), from, wanted);
     let start = positionOf(chunk, startOffset);
     if (start === null) {
-      // The batch wanted lies behind larger ones, or is itself larger than what was read.
+      // The requested batch is not fully inside the chunk that was read, so locate it by its header.
       const found = this.findBatch(startOffset);
       if (found === null) {
         this.#requireWhole(startOffset);
@@ -228,10 +236,10 @@ export class Segment {
     return chunk.subarray(start, endOfBatches(chunk, start, limitOffset, maxBytes, minOneBatch));
   }
 
-  /** The offset after the last whole batch. */
+  /** The offset after the last complete batch. */
   nextOffset(): Offset {
     let { nextOffset } = this.#tail();
-    // An entry for what the log does not hold: the next append would find offsets that do not rise.
+    // The index points past the end of the log. Rebuild it, or the next append would add an entry out of order.
     if (this.offsetIndex.entries.count > 0 && this.offsetIndex.lastOffset >= nextOffset) {
       this.#rebuildIndexes();
       ({ nextOffset } = this.#tail());
@@ -239,7 +247,7 @@ export class Segment {
     return toOffset(nextOffset);
   }
 
-  /** Batches back to back up to the last byte, as far as headers tell. */
+  /** Whether the headers after the last index entry show complete batches up to the end of the file. */
   get endsWhole(): boolean {
     return this.#tail().endPosition === this.#sizeBytes;
   }
@@ -253,8 +261,8 @@ export class Segment {
   }
 
   /**
-   * Where to begin looking for `offset`. An index has no checksum: what it says counts only if a batch stands there that
-   * does not end behind `offset`; else the indexes are made anew from the batches.
+   * The file position at which to start scanning for `offset`. The index has no checksum, so its entry is used only if
+   * it points to a batch that ends at or before `offset`. Otherwise the indexes are rebuilt.
    */
   positionBefore(offset: number): number {
     const position = this.offsetIndex.positionBefore(offset);
@@ -264,7 +272,10 @@ export class Segment {
     return this.offsetIndex.positionBefore(offset);
   }
 
-  /** Headers from the one at or before `offset` on; ends early where offsets are not this segment's or do not rise. */
+  /**
+   * Visits the headers from the index entry at or before `offset` on. Stops early at an offset that is out of order or
+   * outside this segment.
+   */
   #walk(offset: number, visit: (header: RecordBatch, position: number) => boolean | void): number {
     let least: number = this.baseOffset;
     return forEachHeader(this.log, this.positionBefore(offset), this.#sizeBytes, (header, position) => {
@@ -275,7 +286,10 @@ export class Segment {
     });
   }
 
-  /** Throws LogError CORRUPT_MESSAGE when what is looked for in vain may have stood behind bytes that are no batch. */
+  /**
+   * Throws LogError CORRUPT_MESSAGE if the search for `offset` stopped at malformed bytes. Otherwise the read would
+   * silently skip the rest of the segment.
+   */
   #requireWhole(offset: number): void {
     const { endPosition } = this.#tail();
     const position = endPosition === this.#sizeBytes ? this.#walk(offset, () => true) : endPosition;
@@ -287,7 +301,7 @@ export class Segment {
     );
   }
 
-  /** From the headers of the batches. */
+  /** Rebuilds the offset and time indexes from the batch headers. */
   #rebuildIndexes(): void {
     const isActive = this.#isUnsealed;
     this.offsetIndex.entries.reset();
@@ -308,9 +322,9 @@ export class Segment {
     if (!isActive) this.seal();
   }
 
-  /** Drops the batch that holds `offset` and all behind it; returns how many bytes went. */
+  /** Removes the batch that contains `offset` and all later ones. Returns the number of bytes removed. */
   truncateTo(offset: number): number {
-    // Where nothing is found because bytes before it are damaged, those go too: appends must not land behind them.
+    // If malformed bytes precede the offset, truncate there instead. Batches appended after them would be unreadable.
     const position = this.findBatch(offset)?.position ?? this.#walk(offset, () => true);
     this.#isUnsealed = true;
     this.#changeCount++;
@@ -324,7 +338,7 @@ export class Segment {
       this.#firstBatchTimestamp = null;
     }
     this.#bytesSinceLastIndexEntry = 0;
-    // Entries that do not rise survive a search by halves.
+    // The binary search above can miss entries if the index is corrupted and out of order.
     if (this.#hasEntryFrom(offset)) this.#rebuildIndexes();
     this.#maxTimestamp = this.#readMaxTimestamp();
     return dropped;
@@ -345,7 +359,7 @@ export class Segment {
     this.#changeCount++;
   }
 
-  /** Recovery found this while it rebuilt the indexes. */
+  /** Applies the result of recovery: truncates the file to its valid size and sets the largest timestamp. */
   setRecovered(sizeBytes: number, maxTimestamp: TimestampOffset): void {
     this.truncateToPosition(sizeBytes);
     this.#maxTimestamp = maxTimestamp;
@@ -357,7 +371,7 @@ export class Segment {
     return this.transactionIndex.collect(from, to, into);
   }
 
-  /** Adds the last time entry and cuts the indexes to their entries. */
+  /** Adds the final time index entry and trims the preallocated space from the indexes. */
   seal(): void {
     if (!this.#isUnsealed) return this.completeFiles();
     const { timestamp, offset } = this.maxTimestamp;
@@ -377,7 +391,7 @@ export class Segment {
     this.#syncedChangeCount = this.#changeCount;
   }
 
-  /** Only the batches: the indexes of the active segment are rebuilt after a crash anyway. */
+  /** Syncs only the `.log` file. The active segment's indexes are rebuilt after a crash anyway. */
   syncLogNow(): void {
     this.log.syncNow();
     this.#syncedChangeCount = this.#changeCount;
@@ -386,13 +400,16 @@ export class Segment {
   async sync(): Promise<void> {
     this.offsetIndex.entries.writePending();
     this.timeIndex.entries.writePending();
-    // What is written while the device works is not covered.
+    // Writes made during the sync are not covered by it.
     const covered = this.#changeCount;
     await Promise.all(this.#files().map((file) => file.sync()));
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
   }
 
-  /** The first segment of a new log: `completeFiles` follows. Of thousands of new logs each record needs only this file. */
+  /**
+   * Creates only the `.log` file of a new log's first segment, which is all that an append needs. `completeFiles`
+   * creates the index files later.
+   */
   createLogFile(): void {
     this.log.get();
     this.offsetIndex.entries.beginEmpty();
@@ -400,12 +417,15 @@ export class Segment {
     this.#lacksIndexFiles = true;
   }
 
-  /** It was written to, and its indexes are not yet as Kafka has them: `completeFiles` is due. */
+  /** True if the index files are not yet preallocated, so `completeFiles` must follow an append. */
   get isIncomplete(): boolean {
     return !this.#hasRoom;
   }
 
-  /** Makes the files of its indexes, with room for all entries once there is a record. Batches need neither. */
+  /**
+   * Creates any missing index files, and preallocates them once the segment has been written to. Appends do not depend
+   * on either step.
+   */
   completeFiles(): void {
     if (this.#lacksIndexFiles) {
       this.offsetIndex.entries.file.get();
@@ -419,14 +439,14 @@ export class Segment {
     this.timeIndex.entries.preallocate();
   }
 
-  /** All files at once; a rolled segment gets those of its indexes with its first batch. */
+  /** Creates the `.log` file and both index files immediately. */
   createFiles(): void {
     this.log.get();
     this.offsetIndex.entries.file.get();
     this.timeIndex.entries.file.get();
   }
 
-  /** Rebuilds the indexes empty. */
+  /** Empties all three indexes. */
   resetIndexes(): void {
     this.offsetIndex.entries.reset();
     this.timeIndex.entries.reset();
@@ -435,7 +455,7 @@ export class Segment {
     this.#changeCount++;
   }
 
-  /** The same, but the files are changed only once the segment is written to or closed. */
+  /** Like `resetIndexes`, but the offset and time index files are truncated only when they are next written. */
   forgetIndexes(): void {
     this.offsetIndex.entries.forget();
     this.timeIndex.entries.forget();
@@ -452,7 +472,10 @@ export class Segment {
     return this.#environment.pool.disk.modifiedMs(this.log.path);
   }
 
-  /** A compacted segment keeps the time of the last of its sources, which retention may go by. */
+  /**
+   * Sets the files' modification time. A compacted segment inherits that of its last source, because retention may
+   * depend on it.
+   */
   setModifiedMs(ms: number): void {
     const { disk } = this.#environment.pool;
     for (const file of [this.log, this.offsetIndex.entries.file, this.timeIndex.entries.file]) {
@@ -460,7 +483,7 @@ export class Segment {
     }
   }
 
-  /** Lets go of descriptors and buffers; the next use takes them again. */
+  /** Writes pending index entries and releases the file descriptors and buffers. The segment remains usable. */
   release(): void {
     this.offsetIndex.entries.releaseMemory();
     this.timeIndex.entries.releaseMemory();
@@ -468,7 +491,7 @@ export class Segment {
     for (const file of this.#files()) file.close();
   }
 
-  /** Without writing anything more. */
+  /** Closes the files without writing pending index entries. */
   closeFiles(): void {
     for (const file of this.#files()) file.close();
   }
@@ -480,7 +503,7 @@ export class Segment {
     }
   }
 
-  /** Renames the files so that the next open takes them for rubbish; returns the paths to remove later. */
+  /** Renames the files to `.deleted`, which recovery discards, and returns the paths to remove later. */
   markDeleted(): string[] {
     this.offsetIndex.entries.releaseMemory();
     this.timeIndex.entries.releaseMemory();
@@ -512,7 +535,7 @@ export class Segment {
     return this.#firstBatchTimestamp;
   }
 
-  /** The last time entry, or a younger batch behind it. */
+  /** Finds the largest timestamp from the last time index entry and the batches after it. */
   #readMaxTimestamp(): TimestampOffset {
     let largest = this.timeIndex.lastEntry;
     this.#walk(largest.offset, (header) => {
@@ -523,7 +546,10 @@ export class Segment {
   }
 }
 
-/** Where in `chunk` the first whole header stands whose batch ends at `offset` or later; null when not in it. */
+/**
+ * The position in `chunk` of the first batch that ends at or after `offset`. Null if that batch is not completely in
+ * the chunk.
+ */
 function positionOf(chunk: Buffer, offset: number): number | null {
   const header = new RecordBatch(chunk);
   let at = 0;
@@ -539,7 +565,10 @@ function positionOf(chunk: Buffer, offset: number): number | null {
   return null;
 }
 
-/** End of the last whole batch that begins below `limitOffset` and fits; before bytes that can't be one. */
+/**
+ * The end position of the last complete batch that ends below `limitOffset` and fits into `maxBytes`. Stops at
+ * malformed bytes.
+ */
 function endOfBatches(
   chunk: Buffer,
   start: number,
@@ -562,7 +591,7 @@ function endOfBatches(
   return end;
 }
 
-/** Whether a batch begins at `position` of `file`, of this segment, and ends at `offset` or before. */
+/** Whether `position` is the start of a batch that belongs to this segment and ends at or before `offset`. */
 function isIndexedBatch(
   file: ReadableFile,
   position: number,

@@ -6,8 +6,8 @@ function batch(baseOffset: number): Buffer {
   return buildBatch({ baseOffset }, [{ key: null, value: Buffer.from(`value ${baseOffset}`), timestamp: 1 }]);
 }
 
-describe('the tail of a log in memory', () => {
-  test('a cut inside what was appended at once leaves no hole in what is held', () => {
+describe('TailCache', () => {
+  test('truncating inside a cached append clears the tail, so it has no gap', () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(Buffer.concat([batch(1), batch(2), batch(3)]), 1, 4);
@@ -19,7 +19,7 @@ describe('the tail of a log in memory', () => {
     expect(Buffer.concat(held)).toEqual(batch(3));
   });
 
-  test('a cut between appends keeps what lies before it', () => {
+  test('truncating between appends keeps the earlier entries', () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2);
@@ -29,7 +29,7 @@ describe('the tail of a log in memory', () => {
     expect(Buffer.concat(held)).toEqual(batch(0));
   });
 
-  test('what a leader sent is not kept, and leaves no hole in what is', () => {
+  test('a follower append is not cached and clears the tail, so it has no gap', () => {
     const tail = new TailCache(1024 * 1024).newTail();
     tail.append(batch(0), 0, 1);
     tail.append(batch(1), 1, 2, true);
@@ -40,7 +40,7 @@ describe('the tail of a log in memory', () => {
     expect(Buffer.concat(held)).toEqual(batch(2));
   });
 
-  test('batches that came in one frame are kept in it, and it counts once', () => {
+  test('batches from one request frame are cached without copying, and the frame is counted once', () => {
     const budget = 1024 * 1024;
     const cache = new TailCache(budget);
     const tails = [cache.newTail(), cache.newTail(), cache.newTail(), cache.newTail()];
@@ -62,12 +62,12 @@ describe('the tail of a log in memory', () => {
     expect(kept.size * tails.length * partBytes).toBeLessThanOrEqual(budget + tails.length * partBytes);
   });
 
-  test('small batches of large frames keep hardly more memory alive than they are counted for', () => {
+  test('small batches from large frames retain little more memory than the budget', () => {
     const budget = 1024 * 1024;
     const tail = new TailCache(budget).newTail();
     const count = 20_000;
     for (let offset = 0; offset < count; offset++) {
-      // As they come: a slice of a frame that holds other partitions too, or of the pool that everything shares.
+      // Real batches are slices of a frame shared with other partitions, or of Node's buffer pool.
       const small = batch(offset);
       const frame = Buffer.alloc(offset % 2 === 0 ? 12_000 : 4000);
       small.copy(frame, 100);

@@ -1,23 +1,28 @@
-// The newest batches of each log, kept in memory as they came in, so that followers and consumers at the tail are
-// served slices without touching the disk. One budget per node: the oldest entries of all logs go first.
+// Keeps the newest batches of each log in memory, so that caught-up followers and consumers are served without a disk
+// read. All logs of a node share one budget, and the oldest entries are evicted first.
+//
+// A log's cached entries must be a contiguous suffix of the log. Reads concatenate entries without checking their
+// offsets, so a gap would make readers skip records. Any operation that would leave a gap clears that log's entries
+// instead.
 
 import { assert } from '../../core/assert.ts';
 import { RecordBatch } from '../../wire/records/record-batch.ts';
 
 /**
- * Per node. Every byte kept is also in the system's page cache, so this only saves copies and calls. What stays for long
- * counts as old to V8, which then collects everything: 16 times in 800 MB with a cache of 16 MB, once with this one.
+ * The budget per node. The same bytes are in the page cache, so this cache only saves copies and system calls. It is
+ * small because long-lived buffers are promoted to V8's old generation and trigger full collections: 16 per 800 MB
+ * written with a 16 MB cache, and one with this size.
  */
 export const tailCacheBytesMaxDefault = 4 * 1024 * 1024;
-/** Rough cost of an entry besides its bytes. */
+/** The approximate memory per entry, excluding its records. */
 const entryOverheadBytes = 160;
-/** A slice that is less than this part of the memory it keeps alive is copied, unless the rest may be kept, too. */
+/** A slice is always kept without copying if its underlying buffer is at most this many times its size. */
 const retentionRatioMax = 2;
-/** Copies are packed into slabs of this size. A slice of more than a quarter of it is worth keeping where it lies. */
+/** Slices of up to a quarter of this size are copied into shared slabs of this size. */
 const slabBytes = 64 * 1024;
-/** Frames of up to this part of the budget are kept whole for the sake of such a slice. */
+/** A larger slice is kept without copying if its frame is at most this fraction of the budget. */
 const framePartMax = 1 / 4;
-/** Above this many the queue is swept of entries that truncation left dead in its middle. */
+/** Above this length, the queue is compacted to remove entries that were dropped out of order. */
 const queueEntriesMax = 65_536;
 const nothing = Buffer.alloc(0);
 
@@ -26,7 +31,7 @@ type TailEntry = {
   records: Buffer;
   readonly firstOffset: number;
   readonly nextOffset: number;
-  /** What it adds to the memory that the cache keeps alive. */
+  /** The memory that this entry adds to the total retained by the cache. */
   readonly heldBytes: number;
   isDropped: boolean;
 };
@@ -34,7 +39,7 @@ type TailEntry = {
 export class TailCache {
   readonly #bytesMax: number;
   #bytes = 0;
-  /** Oldest first, from `#head` on. */
+  /** All entries, oldest first, starting at `#head`. */
   #queue: TailEntry[] = [];
   #head = 0;
   #slab = nothing;
@@ -48,12 +53,12 @@ export class TailCache {
     return this.#bytes;
   }
 
-  /** `isReadWhileFollowing`: what a leader sent is read here, too. */
+  /** Creates the cache of one log. With `isReadWhileFollowing`, follower appends are cached too. */
   newTail(isReadWhileFollowing = false): LogTail {
     return new LogTail(this, isReadWhileFollowing);
   }
 
-  /** Only for LogTail. */
+  /** Called by LogTail to queue an entry. Evicts the oldest entries if the budget is exceeded. */
   add(entry: TailEntry): void {
     this.#queue.push(entry);
     this.#bytes += entry.heldBytes + entryOverheadBytes;
@@ -64,7 +69,7 @@ export class TailCache {
     while (this.#queue.length - this.#head > queueEntriesMax / 2) this.#dropOldest();
   }
 
-  /** Only for LogTail: the entry is no longer its owner's; the queue skips it when it comes to it. */
+  /** Called by LogTail to release an entry. It stays in the queue until eviction reaches and skips it. */
   forget(entry: TailEntry): void {
     entry.isDropped = true;
     this.#bytes -= entry.heldBytes + entryOverheadBytes;
@@ -72,12 +77,13 @@ export class TailCache {
   }
 
   /**
-   * The bytes themselves, or a copy where they would keep a much larger frame alive. Entries go in the order in which
-   * they came, so a slab that only they share is given back whole: Node's own pool is shared with everything else, and
-   * a cache of small batches kept eight times its budget alive.
+   * Returns the buffer to cache and the memory to charge for it. The records are copied if they would keep a much
+   * larger frame alive. Copies go into private slabs, which are freed whole because entries are evicted in order. With
+   * Node's shared buffer pool, a cache of small batches retained eight times its budget.
    *
-   * A request brings batches for several partitions in one frame. They come here one after another and go in the same
-   * order, so the first counts the frame and the others nothing: copying them was a tenth of the CPU of a produce load.
+   * A request carries the batches of several partitions in one frame. They are added and evicted consecutively, so the
+   * first is charged for the frame and the rest for nothing. Copying them cost a tenth of the CPU time under produce
+   * load.
    */
   own(records: Buffer): Pick<TailEntry, 'records' | 'heldBytes'> {
     const { length } = records;
@@ -113,7 +119,7 @@ export class TailCache {
   }
 }
 
-/** One log's part of the cache: its last batches without a gap, or nothing. */
+/** One log's share of the cache: a contiguous suffix of its batches, possibly empty. */
 export class LogTail {
   readonly #cache: TailCache;
   readonly #isReadWhileFollowing: boolean;
@@ -126,8 +132,9 @@ export class LogTail {
   }
 
   /**
-   * Keeps batches that were just written at the end of the log. Not what came from a leader, unless somebody reads it here:
-   * two thirds of all that a broker writes would be copied for nobody, and take the room of what its followers want.
+   * Caches batches that were just appended. Follower appends are skipped unless this log is read while following. At
+   * replication factor 3 they are two thirds of a broker's writes, are rarely read, and would evict the batches that
+   * its own followers need.
    */
   append(records: Buffer, firstOffset: number, nextOffset: number, isFollowing = false): void {
     const isWanted = !isFollowing || this.#isReadWhileFollowing;
@@ -137,15 +144,15 @@ export class LogTail {
     }
     const { records: kept, heldBytes } = this.#cache.own(records);
     const entry = { owner: this, records: kept, firstOffset, nextOffset, heldBytes, isDropped: false };
-    // An array that grows takes room for sixteen more, and thousands of logs have one batch.
+    // `push` on an empty array reserves 16 extra slots, which adds up over thousands of logs with one batch each.
     if (this.#entries.length === 0) this.#entries = [entry];
     else this.#entries.push(entry);
     this.#cache.add(entry);
   }
 
   /**
-   * Adds slices with the batches from `startOffset` on to `into`, under the same limits as Segment.read. Returns the
-   * bytes added, or −1 when the start is not held.
+   * Adds slices of the batches from `startOffset` on to `into`, with the same limits as Segment.read. Returns the bytes
+   * added, or -1 if `startOffset` is not cached.
    */
   read(startOffset: number, limitOffset: number, maxBytes: number, minOneBatch: boolean, into: Buffer[]): number {
     const first = this.#entries[this.#head];
@@ -168,19 +175,19 @@ export class LogTail {
     return bytes;
   }
 
-  /** The log was cut at `offset`. */
+  /** Drops the cached batches at or after `offset` when the log is truncated. */
   truncateTo(offset: number): void {
     let entry = this.#entries.at(-1);
     while (this.#entries.length > this.#head && entry !== undefined && entry.nextOffset > offset) {
       this.#entries.pop();
       this.#cache.forget(entry);
-      // The part of it before the cut stays in the log: what is held must not have a hole there.
+      // Part of this entry remains in the log, so dropping it leaves a gap. Drop the earlier entries too.
       if (entry.firstOffset < offset) return this.clear();
       entry = this.#entries.at(-1);
     }
   }
 
-  /** The log was cleaned below `offset`: what is held of that says what is no longer there. */
+  /** Drops the entries that start before `offset`, which compaction has made stale. */
   dropBefore(offset: number): void {
     while ((this.#entries[this.#head]?.firstOffset ?? offset) < offset) this.dropOldest();
   }
@@ -229,7 +236,10 @@ function positionOfBatch(records: Buffer, offset: number): number {
   return position;
 }
 
-/** End of the last batch of `[start, …)` that ends below `limitOffset` and within `maxBytes` (the first even if larger, with `minOneBatch`). */
+/**
+ * The end position of the last batch from `start` on that ends below `limitOffset` and fits into `maxBytes`. With
+ * `minOneBatch`, the first batch may be larger.
+ */
 function endOfBatches(
   records: Buffer,
   start: number,

@@ -1,5 +1,5 @@
-// `.timeindex`: the largest timestamp so far and the last offset of the batch that holds it. Timestamps rise from
-// entry to entry, so the records behind an entry's offset are the only ones that may be younger.
+// The `.timeindex` file. Each entry holds the largest timestamp so far and the last offset of the batch that contains
+// it. Timestamps increase from entry to entry, so only records after an entry's offset can have a later timestamp.
 
 import { int64At, putInt32, putInt64 } from '../../core/big-endian.ts';
 import type { PooledFile } from './file-pool.ts';
@@ -18,7 +18,7 @@ export class TimeIndex {
     this.#baseOffset = baseOffset;
   }
 
-  /** One entry is kept free for the one that rolling or closing adds. */
+  /** One slot is reserved for the final entry that a roll or close adds. */
   get isFull(): boolean {
     return this.entries.count >= this.entries.maxEntries - 1;
   }
@@ -29,7 +29,7 @@ export class TimeIndex {
     return { timestamp: this.#timestampAt(count - 1), offset: this.#offsetAt(count - 1) };
   }
 
-  /** Adds an entry if the timestamp has risen. */
+  /** Adds an entry if the timestamp is greater than that of the last entry. */
   maybeAppend(timestamp: number, offset: number): void {
     const count = this.entries.count;
     if (timestamp <= (count === 0 ? -1 : this.#timestampAt(count - 1))) return;
@@ -39,7 +39,7 @@ export class TimeIndex {
     putInt32(buffer, at + 8, offset - this.#baseOffset);
   }
 
-  /** Offset of the youngest entry not younger than `timestamp`; the base offset when none is. */
+  /** The offset of the last entry whose timestamp is at most `timestamp`, or the base offset if there is none. */
   offsetBefore(timestamp: number): number {
     const index = partitionPoint(this.entries.count, (entry) => this.#timestampAt(entry) <= timestamp) - 1;
     return index < 0 ? this.#baseOffset : this.#offsetAt(index);

@@ -1,4 +1,5 @@
-// Finds the first record that is not older than a timestamp, or the youngest record, by the time indexes.
+// Resolves ListOffsets queries, using the time indexes to find the first record at or after a timestamp, or the record
+// with the largest timestamp.
 
 import { toLeaderEpoch, toOffset, type Offset } from '../../core/ids.ts';
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
@@ -8,7 +9,7 @@ import type { LeaderEpochs } from './leader-epochs.ts';
 import type { TimestampAndOffset, TimestampQuery } from './log-types.ts';
 import type { Segment } from './segment.ts';
 
-/** Null: no such record. Compressed batches are unpacked; zstd must have been prepared. */
+/** Returns null if no record matches. Batches are decompressed as needed, so the zstd codec must already be loaded. */
 export function findOffset(
   query: TimestampQuery,
   segments: readonly Segment[],

@@ -14,7 +14,7 @@ function begin(): SimulatedWorld {
   return world;
 }
 
-test('what was secured outlives a power loss, the rest does not', () => {
+test('only the ids added before a sync survive a power loss', () => {
   const world = begin();
   const notes = new TopicIdNotes(world.runtimeFor(1).disk, '/node');
   notes.note('orders-0', first);
@@ -27,7 +27,7 @@ test('what was secured outlives a power loss, the rest does not', () => {
   expect(['orders-0', 'orders-1', 'payments-0'].map((name) => after.find(name))).toEqual([first, first, null]);
 });
 
-test('the newest topic of a name counts, and a line that was cut is none', () => {
+test('the last id for a name wins, and a partially written line is ignored', () => {
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdNotes(disk, '/node');
   for (const id of [first, second]) {
@@ -44,7 +44,7 @@ test('the newest topic of a name counts, and a line that was cut is none', () =>
   expect(new TopicIdNotes(disk, '/node').find('orders-1')).toBe(third);
 });
 
-test('logs that are gone are forgotten when there are many', () => {
+test('trim removes the lines of deleted logs once there are many', () => {
   const { disk } = begin().runtimeFor(1);
   const notes = new TopicIdNotes(disk, '/node');
   for (let index = 0; index < 10_002; index++) notes.note(`orders-${index}`, first);
@@ -53,7 +53,7 @@ test('logs that are gone are forgotten when there are many', () => {
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });
 
-test('lines of earlier topics of the same name go too', () => {
+test('trim also removes the lines of earlier topics with the same name', () => {
   const { disk } = begin().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
   new TopicIdNotes(disk, '/node').trim(() => true);

@@ -1,30 +1,32 @@
-// Which topic each new log belongs to, for all logs of a directory in one file. A log's id must survive a power loss before its
-// first record does, or the next topic of that name would take the records for its own. To sync a thousand new
-// `partition.metadata` one by one would hold up the broker for seconds; here one sync covers them all. Read only where a power
-// loss took that file.
+// Stores the topic ids of all new logs in a directory in one append-only file.
+//
+// A log's topic id must be durable before its first record. Otherwise, after a power loss, a later topic of the same
+// name would adopt the records. Syncing a thousand new `partition.metadata` files one by one would block the broker for
+// seconds, whereas one sync of this file covers them all. An id is taken from here only if `partition.metadata` is
+// missing or torn.
 
 import { toTopicId, type TopicId } from '../../core/ids.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 const fileName = '.highwater-topic-ids';
-/** So many lines of logs that are gone are not worth writing the file anew. */
+/** The file is rewritten only when it has more obsolete lines than this. */
 const staleLinesMax = 10_000;
 
 export class TopicIdNotes {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** Safe on the device, by `topic-3`. */
+  /** The synced ids, keyed by partition name. */
   readonly #safe = new Map<string, TopicId>();
   readonly #waiting = new Map<string, TopicId>();
-  /** In the file; a name has one for each topic that it ever had. */
+  /** The number of lines in the file. A name has one line for each topic that has used it. */
   #lineCount = 0;
 
   constructor(disk: Disk, directory: string) {
     this.#disk = disk;
     this.#directory = directory;
     if (!disk.exists(this.#path)) return;
-    // A last line that was cut has no end.
+    // The pattern requires a newline, so a partially written last line is ignored.
     for (const [, name = '', id = ''] of Buffer.from(disk.readFile(this.#path)).toString('latin1').matchAll(line)) {
       this.#safe.set(name, toTopicId(id));
       this.#lineCount++;
@@ -35,18 +37,18 @@ export class TopicIdNotes {
     return this.#waiting.get(name) ?? this.#safe.get(name) ?? null;
   }
 
-  /** Written with the next `secure`. */
+  /** Queues an id, which the next `secure` writes. */
   note(name: string, id: TopicId): void {
     if (this.#safe.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }
 
-  /** Returns once the id of `name` survives a power loss, and with it all that was noted. */
+  /** If the id of `name` is queued, writes all queued ids and blocks until they are synced. */
   secure(name: string): void {
     if (!this.#waiting.has(name)) return;
     const isNew = !this.#disk.exists(this.#path);
     const file = this.#disk.open(this.#path, 'create');
     try {
-      // Ends a line that a crash has cut.
+      // The leading newline ends any partial line left by a crash.
       file.write(Buffer.from(`\n${textOf(this.#waiting)}`), file.size());
       file.syncNow();
     } finally {
@@ -58,7 +60,10 @@ export class TopicIdNotes {
     this.#waiting.clear();
   }
 
-  /** Forgets logs that are gone, when there are many. To be called now and then: names may be new with every topic. */
+  /**
+   * Rewrites the file without obsolete lines once there are many. Call it periodically, or the file grows with every
+   * topic ever created.
+   */
   trim(isThere: (name: string) => boolean): void {
     if (this.#lineCount <= staleLinesMax) return;
     const gone = [...this.#safe.keys()].filter((name) => !isThere(name));

@@ -1,5 +1,5 @@
-// `.txnindex`: the aborted transactions that end in a segment, for consumers that read committed records only.
-// Made when the first is written; most segments have none.
+// The `.txnindex` file: the aborted transactions whose marker is in this segment. read_committed consumers use them to
+// filter out aborted records. The file is created with its first entry, so most segments have none.
 
 import { int64At, putInt64 } from '../../core/big-endian.ts';
 import type { PooledFile } from './file-pool.ts';
@@ -11,9 +11,9 @@ const currentVersion = 0;
 export class TransactionIndex {
   readonly file: PooledFile;
   readonly #baseOffset: number;
-  /** All entries; null until read, and again when idle. */
+  /** All entries, or null if they are not loaded. */
   #entries: AbortedTransaction[] | null = null;
-  /** Known to be missing: saves asking the disk on each fetch. */
+  /** True if the file is known not to exist, which saves an existence check on every fetch. */
   #isMissing = false;
 
   constructor(file: PooledFile, baseOffset: number) {
@@ -34,7 +34,7 @@ export class TransactionIndex {
     entries.push(aborted);
   }
 
-  /** The directory was looked at: there is no such file. */
+  /** Records that the directory listing had no such file. */
   setMissing(): void {
     this.#isMissing = true;
   }
@@ -45,8 +45,8 @@ export class TransactionIndex {
   }
 
   /**
-   * Adds the aborted transactions that touch [from, to). Returns true when no later segment can hold more: an
-   * entry whose last stable offset reaches `to` was written after all transactions open before `to` had ended.
+   * Adds the aborted transactions that overlap the offset range [from, to). Returns true if later segments need not be
+   * searched: once an entry's last stable offset reaches `to`, every transaction that began before `to` has ended.
    */
   collect(from: number, to: number, into: AbortedTransaction[]): boolean {
     if (this.#isMissing) return false;
@@ -57,7 +57,7 @@ export class TransactionIndex {
     return false;
   }
 
-  /** False when the file's entries cannot be of this segment. */
+  /** False if the file has a partial entry or an entry that ends before this segment. */
   isSane(): boolean {
     if (this.#isMissing || !this.file.exists()) return true;
     if (this.file.sizeBytes() % entryBytes !== 0) return false;
@@ -72,7 +72,7 @@ export class TransactionIndex {
     this.#entries = kept;
   }
 
-  /** Empties the file where there is one. */
+  /** Truncates the file, if it exists. */
   reset(): void {
     this.#entries = [];
     if (!this.#isMissing && this.file.exists()) this.file.getToChange().truncate(0);

@@ -1,12 +1,13 @@
-// Empty files in a partition's directory that stand from a roll or a cut until its sync, and tell the next process what the
-// batches can't. Apache Kafka passes over them.
+// Empty marker files in a partition directory, which exist from a roll or a truncation until it is synced. They give
+// the next process information that the batches cannot. Apache Kafka ignores them.
 
 import type { Disk } from '../../runtime/runtime.ts';
 import { joinPath } from './segment-names.ts';
 
 /**
- * The name goes on with the offset at which a rolled segment ends. Without this mark, a segment that lost its last batches looks
- * like a compacted one. The mark is made before the next segment: a journalling file system keeps that order in a power loss.
+ * The prefix of a roll marker, followed by the rolled segment's end offset. Without the marker, a segment that lost its
+ * last batches looks like a compacted one. The marker is created before the next segment, and a journaling file system
+ * preserves that order in a power loss.
  */
 const rollPrefix = '.highwater-unsynced-to-';
 const cutName = '.highwater-unsynced-cut';
@@ -19,7 +20,7 @@ export class UnsyncedMarks {
   #ends = none;
   #hasCut: boolean;
 
-  /** `names`: what the directory holds. */
+  /** `names` is the directory listing. */
   constructor(disk: Disk, directory: string, names: readonly string[]) {
     this.#disk = disk;
     this.#directory = directory;
@@ -30,12 +31,12 @@ export class UnsyncedMarks {
     }
   }
 
-  /** The log was cut, and the device may not know. */
+  /** True if the log has a truncation that is not yet synced. */
   get hasCut(): boolean {
     return this.#hasCut;
   }
 
-  /** Whether an unsynced segment ended above `from`, and at `to` or below. */
+  /** Whether an unsynced rolled segment has its end offset in (from, to]. */
   hasEndWithin(from: number, to: number): boolean {
     return this.#ends.some((end) => end > from && end <= to);
   }
@@ -51,7 +52,7 @@ export class UnsyncedMarks {
     this.#hasCut = true;
   }
 
-  /** The segments that ended above `from`, and at `to` or below, are synced or gone. */
+  /** Removes the roll markers in (from, to], whose segments are now synced or deleted. */
   removeEnds(from: number, to: number = Number.POSITIVE_INFINITY): void {
     for (const end of this.#ends) {
       if (end <= from || end > to) continue;
@@ -60,7 +61,10 @@ export class UnsyncedMarks {
     }
   }
 
-  /** The whole log was synced when it ended at `endOffset`, and was not cut since. */
+  /**
+   * Removes the truncation marker and the roll markers up to `endOffset`. Call it only if the log was synced up to
+   * there and not truncated since.
+   */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);
     if (this.#hasCut) this.#disk.remove(joinPath(this.#directory, cutName));
