@@ -1,5 +1,5 @@
-// The clients of a campaign: idempotent producers with Kafka's retry rules, tail readers of both isolations, and a
-// group whose members come and go. What they are told goes into one history.
+// The clients of a campaign: idempotent producers with Kafka's retry rules, tail readers at both isolation levels, and
+// a consumer group with changing members. All their responses are recorded in one history.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
@@ -50,7 +50,7 @@ export class CampaignClients {
     const { history } = this.#options;
     const replicationFactor = Math.min(3, this.#options.brokerIds.length);
     for (const name of topics) {
-      // Small segments, so that rolling, indexes and snapshots of producers take part.
+      // Use small segments to exercise segment rolls, indexes and producer snapshots.
       const configs = [{ name: 'segment.bytes', value: String(1024 * 1024) }];
       await this.#create({ name, numPartitions: partitionCount, replicationFactor, assignments: [], configs });
     }
@@ -61,7 +61,7 @@ export class CampaignClients {
       this.#readerClients.push(client);
       void new TailReader(client, { topic, isolation, pauseMs: 20 }, history).run();
     }
-    // Gives up soon, so that records of unknown fate and raised epochs take part.
+    // A producer with a short delivery timeout, to exercise unknown outcomes and epoch bumps.
     this.#startProducer('hasty', topics[0], 2500);
     this.#startMember();
     this.#startMember();
@@ -123,7 +123,7 @@ export class CampaignClients {
     return count;
   }
 
-  /** Resolves once every broker sees all replicas in sync; false when that does not come true in time. */
+  /** Waits until every broker reports all replicas in sync. Returns false on timeout. */
   async becomeWhole(timeoutMs: number): Promise<boolean> {
     const { world } = this.#options;
     const deadlineMs = world.nowMs + timeoutMs;
@@ -149,7 +149,7 @@ export class CampaignClients {
     );
   }
 
-  /** Each producer has something acknowledged and the group commits, after now; false when not in time. */
+  /** Waits until every producer gets a new acknowledgement and the group commits again. Returns false on timeout. */
   async serveAgain(timeoutMs: number): Promise<boolean> {
     const { history, world } = this.#options;
     const begin = history.events.length;
@@ -165,7 +165,7 @@ export class CampaignClients {
     }
   }
 
-  /** No new records, the fate of all is told, everybody leaves. */
+  /** Stops producing, waits for the outcome of every record, and then stops all clients. */
   async end(): Promise<void> {
     for (const client of this.#producerClients) client.stop();
     while (!this.#producers.every((producer) => producer.isDone)) await this.#watcher.sleep(lookMs);
@@ -175,7 +175,7 @@ export class CampaignClients {
     await Promise.all(this.#members.map((each) => each.done));
   }
 
-  /** Every partition, from its start to its high watermark, as its leader hands it out. */
+  /** Reads every partition from its leader, from the start to the high watermark. */
   async readBack(): Promise<FinalLog[]> {
     const logs: FinalLog[] = [];
     for (const topic of topics) {

@@ -1,5 +1,5 @@
-// One campaign: a real cluster, clients that write, read and commit, and trouble of every kind for some time; then
-// peace, and the check of all that clients were told against what the logs hold.
+// Runs one campaign: clients produce, consume and commit on a real cluster while random faults are injected. After the
+// faults stop and the cluster recovers, everything the clients observed is checked against the logs.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ export type CampaignOptions = {
   readonly durationMs: number;
   readonly brokers?: number;
   readonly note: (text: string) => void;
-  /** Keeps the directory when something is wrong. */
+  /** Keeps the data directory if there are violations. */
   readonly keepDirectory?: boolean;
 };
 
@@ -30,18 +30,18 @@ export type CampaignOutcome = {
   readonly counts: HistoryCounts;
   readonly troubles: ReadonlyMap<TroubleKind, number>;
   /**
-   * Batches that were in the log and refused all the same when they were sent again: as in Kafka, a log that was
-   * recovered remembers one batch per producer, not five.
+   * The number of retried batches that were rejected although they were already in the log. As in Kafka, a recovered
+   * log remembers only one batch per producer instead of five.
    */
   readonly refusedSequences: number;
   readonly violations: readonly string[];
   readonly directory: string;
 };
 
-/** When peace comes, everything must be whole within this time, on a busy machine too. */
+/** The cluster must recover within this time after the faults stop, even on a busy machine. */
 const peaceTimeoutMs = 60_000;
 const hands = 2;
-/** From the project's directory, where npm runs both the script and the tests. */
+/** Relative to the project root, where npm runs both the script and the tests. */
 const brokerScript = resolve('dist/broker/process.js');
 
 export async function runCampaign(options: CampaignOptions): Promise<CampaignOutcome> {
@@ -108,7 +108,7 @@ class Campaign {
     });
   }
 
-  /** Notes processes that ended by themselves; the view forgets old events. */
+  /** Records unexpected process exits as they happen, because the view discards old events. */
   watch(): void {
     const events = this.#supervisor.view.eventsSoFar;
     for (let index = events.length - 1; index >= 0; index--) {
@@ -139,7 +139,7 @@ class Campaign {
 
   async #peace(): Promise<void> {
     await this.#supervisor.clearFaults();
-    // A hand may have failed in the middle of what it did.
+    // A fault injector may have failed midway and left a broker paused or stopped.
     for (const { id, state } of this.#supervisor.brokers()) {
       if (state === 'paused') await this.#supervisor.resume(id);
       else if (state !== 'running' && state !== 'starting') await this.#supervisor.start(id);

@@ -1,4 +1,5 @@
-// The real machine as the clients of a campaign see it: the clients are those of the simulation, on real sockets.
+// Adapts the real machine to the interface of the simulation's clients, so that a campaign can run them on real
+// sockets.
 
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import type { ClientWorld } from '../simulation/clients/simulated-client.ts';

@@ -1,10 +1,10 @@
-// After a clean stop: all replicas of a partition hold the same bytes, whatever befell them.
+// Checks that all replicas of a partition hold identical bytes after a clean stop, whatever faults they suffered.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 
-/** One line for each partition whose replicas differ. */
+/** Returns a message for each replica that differs from the first replica of its partition. */
 export function differingReplicas(logDirs: readonly string[], topics: ReadonlySet<string>): string[] {
   const byPartition = new Map<string, { logDir: string; batches: Map<number, string> }[]>();
   for (const logDir of logDirs) {
@@ -26,7 +26,7 @@ export function differingReplicas(logDirs: readonly string[], topics: ReadonlySe
   return lines;
 }
 
-/** Bytes of each batch by its base offset. */
+/** Returns the bytes of each batch by base offset. */
 function readBatches(directory: string): Map<number, string> {
   const batches = new Map<number, string>();
   const names = readdirSync(directory).filter((name) => name.endsWith('.log'));

@@ -1,5 +1,5 @@
-// The random schedule: what befalls which broker, and when. Drawn from a seed; when each thing ends depends on the
-// machine, so a seed repeats the plan, not the run.
+// The random fault schedule of a campaign. It is drawn from a seed, but timing depends on the machine, so a seed does
+// not reproduce a run exactly.
 
 import type { FaultDirection, FaultPeer } from '../../main/core/faults.ts';
 import type { ClusterControl } from '../../main/cluster/supervisor/cluster-control.ts';
@@ -23,17 +23,17 @@ export type TroubleOptions = {
   readonly brokerIds: readonly number[];
   readonly random: Random;
   readonly sleep: (ms: number) => Promise<void>;
-  /** The process of a broker, null while it has none. */
+  /** Returns a broker's process id, or null if it is not running. */
   readonly pidOf: (brokerId: number) => number | null;
-  /** All replicas are in sync again. */
+  /** Waits until all replicas are in sync. Resolves to false on timeout. */
   readonly whole: () => Promise<boolean>;
   readonly note: (text: string) => void;
 };
 
-/** A broker whose disk failed is gone within this time. */
+/** A broker whose disk has failed exits within this time. */
 const dyingMs = 1500;
 
-/** Kinds as often as they stand here. */
+/** Faults are drawn uniformly from this list, so repeating a kind raises its weight. */
 const deck: readonly TroubleKind[] = [
   'kill',
   'kill',
@@ -60,14 +60,15 @@ const deck: readonly TroubleKind[] = [
 export class Trouble {
   readonly counts = new Map<TroubleKind, number>();
   readonly failures: string[] = [];
-  /** Processes that may have ended by themselves: Kafka's broker stops when its last log directory fails. */
+  /** Processes that are allowed to exit on their own. As in Kafka, a broker stops when its last log directory fails. */
   readonly doomedPids = new Set<number>();
   readonly #options: TroubleOptions;
-  /** Brokers that somebody is at work on. */
+  /** Brokers that are currently subject to a fault. */
   readonly #busy = new Set<number>();
   /**
-   * From before a power loss until all replicas are in sync again. Kafka takes a killed broker's log for damaged too
-   * (KIP-966), and promises to stand min.insync.replicas − 1 of those at a time: here one.
+   * True from just before a power loss until all replicas are in sync again. No other unclean shutdown may start in
+   * that time. Kafka treats a killed broker's log as possibly damaged too (KIP-966), and tolerates only
+   * min.insync.replicas − 1 such brokers at once, which is one here.
    */
   #isPowerWindow = false;
   #killing = 0;
@@ -81,7 +82,7 @@ export class Trouble {
     this.#isOver = true;
   }
 
-  /** One hand that makes trouble until the end; several may be at work. */
+  /** Injects faults one after another until `end` is called. Several of these loops may run concurrently. */
   async run(): Promise<void> {
     const { random, sleep, note } = this.#options;
     while (!this.#isOver) {
@@ -103,7 +104,7 @@ export class Trouble {
     }
   }
 
-  /** Null: not now. */
+  /** Picks the brokers for a fault, or returns null if it cannot be injected now. */
   #choose(kind: TroubleKind): number[] | null {
     const { brokerIds, random } = this.#options;
     const isUnclean = kind === 'kill' || kind === 'kill-two' || kind === 'bad-disk' || kind === 'power-loss';
@@ -191,7 +192,8 @@ export class Trouble {
       );
       await sleep(durationMs);
       await control.clearFault(fault.id);
-      // What failed once stays failed (Kafka's rule): it may still be dying.
+      // As in Kafka, a failed log directory stays failed after the fault is cleared, so the broker may still be
+      // exiting.
       await sleep(dyingMs);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {

@@ -1,4 +1,4 @@
-// Wire and partitioning vectors as part of the unit tests; records and log have theirs in their own folders.
+// Runs the wire and partitioning vectors as unit tests. The record and log vectors have tests in their own folders.
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -18,19 +18,19 @@ function outcome(suite: Suite): { passed: number; failures: string[] } {
   return { passed, failures };
 }
 
-test('every message body, record frame and whole frame of Kafka decodes and encodes to the same bytes', () => {
+test('every message body, stored record and frame written by Kafka round-trips to the same bytes', () => {
   const { passed, failures } = outcome(wireSuite);
   expect(failures).toEqual([]);
   expect(passed).toBe(7230);
 });
 
-test('hashes, checksums, varints, uuids and primitive types are those of Kafka', () => {
+test('hashes, checksums, varints, uuids and primitive types match Kafka’s', () => {
   const { passed, failures } = outcome(partitioningSuite);
   expect(failures).toEqual([]);
   expect(passed).toBeGreaterThan(600);
 });
 
-test('whole numbers beyond a double survive the JSON parser, and digits in strings stay strings', () => {
+test('parseJson reads large integers as bigint and leaves digits in strings unchanged', () => {
   const json = parseJson('{"a":9223372036854775807,"b":"9223372036854775807","c":[-1.5e3,9007199254740991]}');
   expect(json).toEqual({ a: 9223372036854775807n, b: '9223372036854775807', c: [-1500, 9007199254740991] });
 });

@@ -1,5 +1,5 @@
-// What a conformance suite is: it reads one part of a vector directory and reports each case. Lines of
-// JSON come through `readLines`, which keeps whole numbers beyond ±(2^53−1) as bigint.
+// A conformance suite reads one part of a vector directory and reports each case. `readLines` parses the JSON lines,
+// keeping integers beyond ±(2^53−1) as bigint.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -8,13 +8,13 @@ export type Report = (ok: boolean, name: string, detail?: string) => void;
 
 export type Suite = { readonly name: string; run(directory: string, report: Report): void };
 
-/** Any JSON value, whole numbers beyond a double's reach as bigint. */
+/** A JSON value in which integers beyond ±(2^53−1) are bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;
 export type JsonObject = { readonly [name: string]: Json };
 
 const bigMark = '\u0000big:';
 
-/** `JSON.parse` that rounds no whole number. */
+/** Like `JSON.parse`, but returns large integers as bigint instead of rounding them. */
 export function parseJson(text: string): Json {
   const marked = text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (token) => {
     const isBig = !token.startsWith('"') && /^-?\d{16,}$/.test(token) && !Number.isSafeInteger(Number(token));
@@ -25,7 +25,7 @@ export function parseJson(text: string): Json {
   ) as Json;
 }
 
-/** One parsed object per line of a gzipped file; none when the file is missing. */
+/** Parses a gzipped JSON Lines file. Returns an empty list if the file is missing. */
 export function readLines(path: string): readonly JsonObject[] {
   if (!existsSync(path)) return [];
   const text = gunzipSync(readFileSync(path)).toString('utf8');
@@ -53,7 +53,7 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   );
 }
 
-/** For messages about what differs. */
+/** Formats a value for a failure message. */
 export function show(value: Json | undefined, charactersMax = 400): string {
   const text =
     JSON.stringify(value, (_name, part: unknown) => (typeof part === 'bigint' ? `${part}n` : part)) ?? 'nothing';

@@ -1,4 +1,4 @@
-// All conformance suites, in the order they run. The owner of a folder with vectors adds his suite here.
+// All conformance suites, in the order in which they run. Add the suite for a new vector folder here.
 
 import { datadirSuite } from './log/datadir-suite.ts';
 import { logSuites } from './log/suite.ts';

@@ -1,5 +1,5 @@
-// All clients of a simulated run, drawn from its seed: producers of both kinds, tail readers of both isolations, a
-// group whose members come and go, an administrator, and a watcher who asks whether the cluster is whole.
+// The clients of a simulated run, chosen by its seed: idempotent and plain producers, tail readers at both isolation
+// levels, groups with changing members, admin clients, and a watcher that checks whether the cluster has recovered.
 
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
 import { describeLogDirsApi } from '../../main/wire/protocol/messages/describe-log-dirs.ts';
@@ -35,48 +35,48 @@ export type ClientFleetOptions = {
   readonly brokerIds: readonly number[];
   readonly random: Random;
   readonly history: HistoryRecorder;
-  /** Between which replicas are moved; none when each broker has but one. */
+  /** The log directories that replicas can move between. Empty if each broker has only one. */
   readonly directories: readonly string[];
   readonly voters: VotersPlan;
   readonly isVoterAdminPatient: boolean;
-  /** Side topics that are wanted in any case. */
+  /** Side topics to include regardless of the seed. */
   readonly sideTopics: readonly string[];
-  /** The highest that any node of the metadata quorum has told. */
+  /** Returns the highest epoch that any node of the metadata quorum has reported. */
   readonly quorumEpoch: () => number;
-  /** The leader of the metadata quorum is asked to take out a voter. */
+  /** Called when the quorum leader is asked to remove a voter. */
   readonly onVoterLeaving: (leader: number) => void;
   readonly note: (actor: string, text: string) => void;
 };
 
-/** What can't be waited for: its topics may have given up what they had promised. */
+/** Workloads that must not be waited for, because their topics may have lost acknowledged records. */
 type Lost = { readonly isCopyingLost: boolean; readonly isReadingLost: boolean; readonly isSharingLost: boolean };
 type Progress = {
   readonly acknowledged: ReadonlyMap<string, number>;
   readonly eventCount: number;
   readonly trimCount: number;
   readonly voterChangeCount: number;
-  /** How far the copies reached, by partition. */
+  /** The highest high watermark seen so far in each partition of the copies topic. */
   readonly copiesEnds: ReadonlyMap<number, number>;
 };
 
 const topics = ['orders', 'events'] as const;
-/** Where copies of orders go, in transactions. */
+/** The topic to which orders are copied in transactions. */
 const copiesTopic = 'copies';
 export const copiersGroupName = 'copiers';
-/** What exactly-once stands on. */
+/** The topics that exactly-once copying depends on. */
 export const copyingTopics: readonly string[] = [topics[0], copiesTopic, '__consumer_offsets', '__transaction_state'];
-/** What the group of the consumer protocol stands on. */
+/** The topics that the KIP-848 consumer group depends on. */
 export const readingTopics: readonly string[] = [topics[1], '__consumer_offsets'];
-/** Records that a share group divides between its members. */
+/** The topic that the share group consumes. */
 const jobsTopic = 'jobs';
-/** What the share group stands on. */
+/** The topics that the share group depends on. */
 export const sharingTopics: readonly string[] = [jobsTopic, '__share_group_state', '__consumer_offsets'];
 const internalTopics: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 export const groupName = 'readers';
 export const modernGroupName = 'modern-readers';
 export const firstClientNodeId = 100;
 const clientCountMax = 60;
-/** Half of the producers send as it is. */
+/** Half of the producers send uncompressed batches. */
 const compressionTypes: readonly CompressionType[] = ['none', 'none', 'none', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const lookMs = 50;
 const memberCount = 2;
@@ -95,7 +95,7 @@ export class ClientFleet {
   readonly #copierClients: SimulatedClient[] = [];
   readonly #copiers: Copier[] = [];
   #copierLoops: Promise<void>[] = [];
-  /** Of its own: what a seed did before anybody compressed, it does still. */
+  /** A separate random stream, so that choosing a compression type does not change the other draws of a seed. */
   readonly #ofCompression: Random;
   #isEnding = false;
   #sideTopics: readonly SideTopic[] = [];
@@ -114,7 +114,7 @@ export class ClientFleet {
   #shareGroup: ShareGroup | null = null;
   #voterAdmin: VoterAdmin | null = null;
   #voterLoop: Promise<void> = Promise.resolve();
-  /** For the message when a wait was in vain. */
+  /** Describes the current wait, for the error message if it times out. */
   waitingFor = '';
 
   constructor(options: ClientFleetOptions) {
@@ -136,7 +136,7 @@ export class ClientFleet {
     return new SimulatedClient(this.#options.world, this.#nextNodeId++, name, this.#options.brokerIds);
   }
 
-  /** Makes the topics and starts everybody. */
+  /** Creates the topics and starts all clients. */
   async begin(): Promise<void> {
     const { random, brokerIds } = this.#options;
     const replicationFactor = Math.min(3, brokerIds.length);
@@ -192,7 +192,7 @@ export class ClientFleet {
     const world = { epochNow: quorumEpoch, onLeaving: onVoterLeaving, isPatient };
     this.#voterAdmin = new VoterAdmin(client, world, (text) => note(client.name, text));
     this.waitingFor = 'kraft.version 1';
-    // Else in the midst of trouble, which keeps it from being raised for long.
+    // Usually upgrade kraft.version now. Otherwise it happens during the faults, which can delay it for a long time.
     const isFirst = voters === 'joining' || seededRandom(this.#options.world.seed, 'kraft').below(3) > 0;
     if (isFirst) await this.#voterAdmin.makeDynamic();
     if (voters === 'changing') this.#voterLoop = this.#voterAdmin.run(250);
@@ -248,7 +248,7 @@ export class ClientFleet {
     this.#memberLoops.push(new GroupMember(client, options, history).run());
   }
 
-  /** A group of the consumer protocol; a member comes or goes now and then. */
+  /** Starts a KIP-848 consumer group whose members occasionally join and leave. */
   #startModernGroup(): void {
     const { random, history } = this.#options;
     const start = (): void => {
@@ -265,7 +265,7 @@ export class ClientFleet {
       for (let count = 0; count < 3; count++) {
         await this.#watcher.sleep(1000 + random.below(4000));
         if (this.#isEnding) return;
-        // The first stays: somebody has to read to the end.
+        // Never stop the first member, which must read to the end.
         if (random.below(2) === 0) this.#modernClients.at(1 + random.below(this.#modernClients.length - 1))?.stop();
         start();
       }
@@ -327,12 +327,12 @@ export class ClientFleet {
       void reader.run();
     }
     if (random.below(2) === 0) return;
-    // A second life under the same transactional id: from then on one of the two is a zombie.
+    // Start a second instance with the same transactional id. From then on, one of the two is a zombie.
     const afterMs = 500 + random.below(4000);
     void this.#watcher.sleep(afterMs).then(() => this.#isEnding || start('copier-1'));
   }
 
-  /** Now and then a member leaves or another joins, as long as there is room. */
+  /** Adds three more members at random times, sometimes stopping an existing one first. */
   async #comeAndGo(): Promise<void> {
     const { random } = this.#options;
     for (let count = memberCount; !this.#watcher.isStopped && count < memberCount + 3; count++) {
@@ -343,9 +343,7 @@ export class ClientFleet {
     }
   }
 
-  // ── is everybody served? ──
-
-  /** While the cluster recovers nobody sends replicas on their way; once it is whole everybody goes on. */
+  /** Pauses the replica mover while the cluster recovers. Passing false resumes both it and the voter admin. */
   rest(isResting: boolean): void {
     if (this.#mover !== null) this.#mover.isResting = isResting;
     if (this.#voterAdmin !== null && !isResting) this.#voterAdmin.isResting = false;
@@ -364,8 +362,8 @@ export class ClientFleet {
   }
 
   /**
-   * Each producer that still makes records had some acknowledged, the group committed, and no transaction of before is
-   * open any more: its markers are written, or its timeout is over.
+   * Whether every workload has advanced since `before`. Each active producer must have a new acknowledgement, the group
+   * must have committed, and every earlier transaction must have ended through its markers or its timeout.
    */
   hasProgressedSince(before: Progress, isCopyingLost: boolean): boolean {
     const since = this.#options.history.events.slice(before.eventCount);
@@ -392,7 +390,7 @@ export class ClientFleet {
     while (!condition()) await this.#watcher.sleep(lookMs);
   }
 
-  /** All replicas of all topics are in sync, and every broker knows. */
+  /** Waits until every broker reports all replicas in sync and all its log directories online. */
   async becomeWhole(): Promise<void> {
     for (const broker of this.#options.brokerIds) {
       const sides = this.#sideTopics.map(({ name }) => name);
@@ -408,7 +406,7 @@ export class ClientFleet {
     this.#voterAdmin?.takeStock();
   }
 
-  /** Each with the disk that it has now. */
+  /** Whether every broker is a voter under the directory id of its current disk. */
   async #areAllVoting(): Promise<boolean> {
     const { world, brokerIds } = this.#options;
     const voting = (await this.#voterAdmin?.voterDirectories()) ?? [];
@@ -416,8 +414,9 @@ export class ClientFleet {
   }
 
   /**
-   * What relies on a replica in the failed directory of a broker, as one of them tells: as the leader, or as one of those in
-   * sync, unless it was the last of them. Null: nothing; undefined: nobody told.
+   * Asks a random broker (`by`) for a partition that still depends on a replica in the failed directory of `broker`: as
+   * its leader, or as an ISR member other than the last one. `told` is that partition, null if there is none, or
+   * undefined if the request failed.
    */
   async reliedOn(
     broker: number,
@@ -427,7 +426,7 @@ export class ClientFleet {
     const by = this.#watcher.anyBroker();
     const answer = await this.#watcher.ask(by, metadataApi, { topics: null });
     for (const { name, partitions } of answer?.topics ?? []) {
-      // Of a topic of that name what lies in the failed directory is mostly an earlier one.
+      // Skip the recreated topic, because its files in the failed directory usually belong to an earlier incarnation.
       if (name === recreatedTopic) continue;
       const relied = partitions.find(
         ({ partitionIndex, leaderId, isrNodes }) =>
@@ -439,7 +438,7 @@ export class ClientFleet {
     return { told: answer === null ? undefined : null, by };
   }
 
-  /** No replica is on its way to another directory, and none is offline. */
+  /** Whether all of a broker's log directories are online and no replica is moving between them. */
   async #areDirectoriesWhole(broker: number): Promise<boolean> {
     const answer = await this.#watcher.ask(broker, describeLogDirsApi, { topics: null });
     if (answer === null) return false;
@@ -452,7 +451,7 @@ export class ClientFleet {
   async #isWhole(broker: number, topic: string): Promise<boolean> {
     const found = await this.#watcher.describe(broker, topic);
     if (found === null) return false;
-    // Made when they are first needed.
+    // These topics are created on demand and may not exist.
     if (found.errorCode !== ErrorCode.NONE) return topic === copiesTopic || internalTopics.includes(topic);
     return found.partitions.every(
       (each) =>
@@ -460,7 +459,9 @@ export class ClientFleet {
     );
   }
 
-  /** No new records, the fate of all is told, the group has read all, nobody changes anything any more. */
+  /**
+   * Stops producing, waits for the outcome of every record and for the consumers to catch up, and stops all clients.
+   */
   async end({ isCopyingLost, isReadingLost, isSharingLost }: Lost): Promise<void> {
     this.#isEnding = true;
     this.#adminClient.stop();
@@ -469,7 +470,7 @@ export class ClientFleet {
     await this.until(() => [...this.#producers.values()].every((producer) => producer.isDone));
     await this.#endSharing(isSharingLost);
     this.waitingFor = 'all orders to be copied';
-    // One life is left, or they would go on fencing each other.
+    // Keep only one instance, or the copiers would keep fencing each other.
     for (const client of this.#copierClients.slice(1)) client.stop();
     for (const client of this.#modernClients.slice(1)) client.stop();
     const [copier] = this.#copiers;
@@ -515,12 +516,12 @@ export class ClientFleet {
     await group.stop();
   }
 
-  /** What members of the share group were given though they had been told that it is done with. */
+  /** Describes the records that were delivered to the share group again after their acknowledgement was confirmed. */
   sharedAgain(inSync: readonly InSyncFact[]): string[] {
     return this.#shareGroup?.ledger.givenAgain(jobsTopic, inSync) ?? [];
   }
 
-  /** What the metadata of each broker lacks of what the administrator was promised. */
+  /** Describes the confirmed admin changes that are missing from any broker's metadata. */
   async checkAdmin(): Promise<string[]> {
     const wrong: string[] = [];
     for (const broker of this.#options.brokerIds) wrong.push(...(await this.#admin.check(broker)));
@@ -529,7 +530,7 @@ export class ClientFleet {
     return wrong;
   }
 
-  /** Every partition, from its start to its high watermark, as its leader hands it out. */
+  /** Reads every partition from its leader, from the start to the high watermark. */
   async readBack(isCopyingLost: boolean): Promise<FinalLog[]> {
     const readAll = (topic: string, isolation: Isolation): Promise<FinalLog[]> => {
       this.waitingFor = `${topic} to be read back (${isolation})`;
@@ -542,7 +543,7 @@ export class ClientFleet {
       logs.push(...found.map((log) => ({ ...log, isCompacted })));
     }
     if (this.#copiers.length === 0) return logs;
-    // A transaction whose state is gone may stay open for ever: nothing behind it is shown then.
+    // A transaction whose state was lost may stay open forever, which would block a read_committed reader.
     if (isCopyingLost) return [...logs, ...(await readAll(copiesTopic, 'read_uncommitted'))];
     const committed = await readAll(copiesTopic, 'read_committed');
     for (const log of await readAll(copiesTopic, 'read_uncommitted')) {
@@ -555,7 +556,7 @@ export class ClientFleet {
   }
 }
 
-/** The highest high watermark that any reader was told, by partition. */
+/** The highest high watermark returned to any reader, by partition. */
 function endsRead(events: readonly HistoryEvent[], topic: string): Map<number, number> {
   const ends = new Map<number, number>();
   for (const event of events) {

@@ -1,5 +1,5 @@
-// Data directories of a live Kafka cluster, crashed and cleanly stopped: each opens, and every partition holds what
-// Kafka's own log class found in it.
+// Opens data directories from a real Kafka cluster, both crashed and cleanly stopped, and checks that every partition
+// contains what Kafka's own log class found in it.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { standingClock, type DiskForTest } from './partition-files.ts';
 import { simulatedDisk } from './suite.ts';
 import { readTarGz } from './tar.ts';
 
-/** Soon after the vectors were made: no producer has expired. */
+/** A time shortly after the vectors were generated, so that no producer state has expired. */
 const nowMs = 1_795_360_000_000;
 const config = logConfigFrom({ 'segment.index.bytes': '65536' });
 
@@ -107,7 +107,7 @@ function factsOf(disk: Disk, log: PartitionLog): JsonObject {
   log.updateHighWatermark(log.logEndOffset);
   const hash = createHash('sha256');
   const counts = { batches: 0, controlBatches: 0, records: 0, readable: 0 };
-  // The vectors count whole segments, from before the log start on: the files, not what a reader may see.
+  // The vectors count whole segment files, including batches before the log start offset, so read the files directly.
   for (const { baseOffset } of log.segments) {
     const bytes = Buffer.from(disk.readFile(`${log.directory}/${String(baseOffset).padStart(20, '0')}.log`));
     hash.update(bytes);
@@ -145,7 +145,7 @@ function factsOf(disk: Disk, log: PartitionLog): JsonObject {
   } as unknown as JsonObject;
 }
 
-/** Reads through the door from the log start to the end; returns where it got to. */
+/** Reads the log from start to end through `PartitionLog.read`, and returns the offset reached. */
 function readAll(log: PartitionLog): number {
   let offset: number = log.logStartOffset;
   while (offset < log.logEndOffset) {
@@ -160,7 +160,7 @@ function readAll(log: PartitionLog): number {
   return offset;
 }
 
-/** An empty segment's timestamp is its file's, of which the archive keeps the seconds only. */
+/** An empty segment's timestamp is its file's modification time, which the archive stores in whole seconds. */
 function wholeSeconds(facts: Json | undefined): Json | undefined {
   if (!Array.isArray(facts)) return facts;
   return (facts as readonly JsonObject[]).map((fact) =>

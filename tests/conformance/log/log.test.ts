@@ -1,4 +1,4 @@
-// The log vectors as part of the unit tests, on the real and on the simulated disk.
+// Runs the log vectors as unit tests, on both the real and the simulated disk.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,7 +31,7 @@ function outcome(suite: Suite): { passed: number; failures: string[] } {
 describe.each([
   { name: 'the real disk', makeDisk: realDisk },
   { name: 'the simulated disk', makeDisk: simulatedDisk },
-])('on $name', ({ makeDisk }) => {
+])('log vectors on $name', ({ makeDisk }) => {
   test.each([
     { suite: segmentsSuite(makeDisk), count: 15, fact: 'every file of a partition is the one that Kafka leaves' },
     { suite: recoverySuite(makeDisk), count: 22, fact: 'a damaged directory is mended as Kafka mends it' },

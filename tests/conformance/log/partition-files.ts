@@ -1,4 +1,4 @@
-// A partition directory on any disk, for the log's vectors: files in and out as hex, a clock that stands still.
+// Helpers for the log vectors: a partition directory on any disk, its files as hex, and a fixed clock.
 
 import { toOffset, toPartitionId, toTopicId } from '../../../main/core/ids.ts';
 import { FilePool } from '../../../main/broker/log/file-pool.ts';
@@ -10,7 +10,7 @@ import { TailCache } from '../../../main/broker/log/tail-cache.ts';
 import type { Clock, Disk } from '../../../main/runtime/runtime.ts';
 import type { JsonObject } from '../suite.ts';
 
-/** Made anew for each case. `root` exists and is empty. */
+/** A fresh disk for one case. `root` exists and is empty. */
 export type DiskForTest = { readonly disk: Disk; readonly root: string; dispose(): void };
 
 export function standingClock(nowMs: number): Clock {
@@ -18,7 +18,7 @@ export function standingClock(nowMs: number): Clock {
   return { wallMs: () => nowMs, monotonicMs: () => nowMs, at: () => never, soon: () => never };
 }
 
-/** What `later` is given the log would write a moment later. */
+/** Deferred writes are collected in `later` instead of being scheduled, so that the test decides when they run. */
 export function environmentFor(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
   const clock = standingClock(nowMs);
   const never = clock.at(0, () => undefined);
@@ -43,7 +43,7 @@ export type OpenForTest = {
   readonly later?: (() => void)[];
 };
 
-/** Partition `t-0`, with the topic id that the vectors' log has. */
+/** Opens partition `t-0` with the topic id used in the vectors. */
 export function openLog(options: OpenForTest): PartitionLog {
   return PartitionLog.open({
     environment: environmentFor(options.disk, options.nowMs, options.later),
@@ -73,7 +73,7 @@ export function writeFiles(disk: Disk, directory: string, files: JsonObject): vo
   }
 }
 
-/** Null when equal; else the first few names that differ, with both contents. */
+/** Returns null if the files are equal, and otherwise describes the first few that differ. */
 export function compareFiles(actual: Readonly<Record<string, string>>, expected: JsonObject): string | null {
   const names = [...new Set([...Object.keys(actual), ...Object.keys(expected)])].sort();
   const differing = names.filter((name) => actual[name] !== expected[name]);

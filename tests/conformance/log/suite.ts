@@ -1,5 +1,5 @@
-// What a log leaves on disk and answers, against what Kafka's own log left and answered: segments byte for byte,
-// recovery of damaged directories, sequences of producers.
+// Compares the log's files and results with those of Kafka's log: segments byte for byte, recovery of damaged
+// directories, producer sequence checks and compaction.
 
 import { join } from 'node:path';
 import { toLeaderEpoch } from '../../../main/core/ids.ts';
@@ -52,7 +52,7 @@ export const sequencesSuite = (makeDisk = simulatedDisk): Suite =>
 export const compactionSuite = (makeDisk = simulatedDisk): Suite =>
   suiteOf('compaction', 'compaction.jsonl.gz', checkCompaction, makeDisk);
 
-/** For the runner. */
+/** The log suites on the simulated disk, for `npm run conformance`. */
 export const logSuites: readonly Suite[] = [segmentsSuite(), recoverySuite(), sequencesSuite(), compactionSuite()];
 
 function topicConfigOf(line: JsonObject): Record<string, string> {
@@ -75,7 +75,7 @@ function checkSegments(line: JsonObject, { disk, root }: DiskForTest): string | 
   for (const [name, size] of Object.entries(open)) {
     const path = `${root}/t-0/${name}`;
     const ours = disk.exists(path) ? disk.readFile(path).length : -1;
-    // A log that was never written to gets its room with the first batch: ten thousand idle partitions need none.
+    // Unlike Kafka, the log preallocates its indexes only at the first append, so that idle partitions use no space.
     const isUnwritten = log.logEndOffset === startOffset && ours === 0;
     if (ours !== size && !isUnwritten) return `${name} has ${ours} bytes while open, not ${show(size)}`;
   }
@@ -101,7 +101,9 @@ function segmentStep(log: PartitionLog, step: JsonObject): string | null {
     : `first offset ${result.firstOffset}, not ${show(expected)}`;
 }
 
-/** The vectors' segments come from a log that does not verify transactions. */
+/**
+ * The segment vectors come from a log without transaction verification, so treat every transactional batch as verified.
+ */
 function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog['startVerification']> {
   if (step['do'] === 'marker') return null;
   const batch = new RecordBatch(Buffer.from(step['hex'] as string, 'hex'));
@@ -177,7 +179,8 @@ function trySequenceStep(log: PartitionLog, step: JsonObject): AppendResult | Lo
       leaderEpoch: toLeaderEpoch(1),
       origin: isMarker ? 'coordinator' : 'client',
       transactionVersion: (step['transactionVersion'] as number | undefined) ?? 0,
-      // The harness kept the guard of its first verification: one that was used up no longer opens anything.
+      // The harness that generated the vectors reused its first verification guard, which is no longer valid after one
+      // use.
       verificationGuard: step['sequence'] === 0 ? guard : null,
     });
   } catch (error) {
@@ -201,7 +204,9 @@ function compareResult(result: AppendResult | LogError, expected: JsonObject): s
   return null;
 }
 
-/** The harness decided by offset which records survive: those that the result holds. */
+/**
+ * The harness that generated the vectors chose the surviving records by offset, so keep those in the expected result.
+ */
 function checkCompaction(line: JsonObject): string | null {
   const batches = line['batches'] as readonly JsonObject[];
   const survivors = new Set(
@@ -227,7 +232,7 @@ function checkCompaction(line: JsonObject): string | null {
   }
   const isCompressed = batches.some((batch) => batch['compression'] !== 'none' && batch['count'] !== 0);
   const expected = { ...(line['result'] as JsonObject) };
-  // Compressors differ: there the contents are compared, not the bytes.
+  // Compressors produce different bytes, so compare the contents of compressed batches instead.
   if (isCompressed) expected['bytesRetained'] = result.bytesRetained;
   if (!sameJson(result, expected)) return `${show(result)}, not ${show(expected)}`;
   const ours = Buffer.concat(output);

@@ -1,4 +1,4 @@
-// Reads the tar archives of the data directory vectors: plain files and directories, long names included.
+// Reads the tar archives of the data directory vectors. It supports plain files, directories and long names.
 
 import { gunzipSync } from 'node:zlib';
 

@@ -1,4 +1,4 @@
-// The metadata log and snapshots of a data directory vector, decoded.
+// Decodes the metadata log and snapshots in a data directory vector.
 
 import { readFileSync } from 'node:fs';
 import { decodeMetadataRecord, type MetadataRecord } from '../../../main/wire/protocol/metadata-record-frame.ts';

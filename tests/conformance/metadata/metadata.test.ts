@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { metadataSuite } from './suite.ts';
 
-it('Kafka’s metadata logs and snapshots mean the same here', () => {
+it('Kafka’s metadata logs re-encode to the same bytes and replay to the contents of its snapshots', () => {
   const failures: string[] = [];
   let count = 0;
   metadataSuite.run('tests/conformance/vectors', (ok, name, detail) => {

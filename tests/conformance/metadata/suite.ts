@@ -1,5 +1,7 @@
-// Kafka's own metadata logs: every record encodes to its bytes again; replaying the log up to a snapshot gives the
-// image that the snapshot holds; and the image written as a snapshot holds the snapshot's records.
+// Checks metadata logs written by Kafka:
+// - Every record encodes back to its original bytes.
+// - Replaying the log up to a snapshot produces the same records as that snapshot, in the same order of types.
+// - Loading the snapshot produces the same image.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +52,7 @@ function hex(records: DecodedSnapshot['records']): string[] {
   return records.map(({ frame }) => frame.toString('hex'));
 }
 
-/** A record as text, features by name: Kafka writes them in no order. */
+/** Serializes a record with its features sorted by name, because Kafka writes them in no fixed order. */
 function canonical(record: MetadataRecord): string {
   const sorts = record.name === 'RegisterBrokerRecord' || record.name === 'RegisterControllerRecord';
   if (!sorts) return JSON.stringify(record);

@@ -1,4 +1,4 @@
-// Hashes, checksums, varints, uuids and primitive types against Kafka's own (partitioning.json).
+// Compares hashes, checksums, varints, uuids and primitive types with Kafka's results in partitioning.json.
 
 import { crc32 } from '@node-rs/crc32';
 import { existsSync, readFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import { WireWriter } from '../../../main/wire/protocol/wire-writer.ts';
 import { crc32c, crc32cPortable } from '../../../main/wire/records/crc32c.ts';
 import { parseJson, sameJson, show, type Json, type JsonObject, type Suite } from '../suite.ts';
 
-/** What we compute for one entry, to be equal to the fields of the same name in it. */
+/** Computes the results for one entry. Each must equal the entry's field of the same name. */
 type Check = (entry: JsonObject) => JsonObject;
 
 const coordinatorPartitions = 50;
@@ -42,7 +42,7 @@ function checkCoordinator(entry: JsonObject): JsonObject {
   return { hashCode: javaStringHash(id), partitionOf50: coordinatorPartition(id, coordinatorPartitions) };
 }
 
-/** Kafka's IllegalArgumentException and BufferUnderflowException are both a ProtocolError here. */
+/** Kafka's IllegalArgumentException and BufferUnderflowException both correspond to ProtocolError. */
 function refusal(action: () => unknown): Json {
   try {
     return `${String(action())} was read`;

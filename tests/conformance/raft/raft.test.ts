@@ -1,5 +1,5 @@
-// Raft on what Apache Kafka 4.3.1 left behind: its metadata logs, snapshots and quorum-state files are continued by
-// our nodes, and what we write of the same kind is the same bytes.
+// Runs raft on the metadata logs, snapshots and quorum-state files of Apache Kafka 4.3.1. Highwater's nodes must be
+// able to continue from them, and must write such files with the same bytes.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -34,11 +34,11 @@ function first(batches: Iterable<RecordBatch>): RecordBatch {
   throw new Error('no batch');
 }
 
-describe.each(['crashed', 'clean'])("the directories of Kafka's %s cluster", (kind) => {
+describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka cluster', (kind) => {
   const files = new Map(nodeIds.map((id) => [id, metadataFiles(`${kind}-node-${id}`)]));
   const elections = nodeIds.map((id) => parseElection(String(files.get(id)?.get('quorum-state'))));
 
-  it('are continued by our quorum, at a later epoch and with every record', async () => {
+  it('continues the log at a later epoch without losing a record', async () => {
     const group = new RaftGroup({
       seed: kind,
       voterCount: 3,
@@ -54,7 +54,7 @@ describe.each(['crashed', 'clean'])("the directories of Kafka's %s cluster", (ki
     const ends = nodeIds.map((id) => group.member(id).node.logEndOffset);
     const offset = await group.appendAndCommit('one of ours');
     await group.converge();
-    // Between Kafka's last record and ours stand only leader changes.
+    // Only leader-change records lie between Kafka's last record and the new one.
     expect(offset).toBeGreaterThan(Math.max(...ends));
     expect(offset).toBeLessThan(Math.max(...ends) + 5);
     const { epoch } = (await group.waitForLeader()).node.report();
@@ -65,14 +65,14 @@ describe.each(['crashed', 'clean'])("the directories of Kafka's %s cluster", (ki
     await group.converge();
   });
 
-  it('hold quorum-state files that we would write in the same bytes', () => {
+  it('writes quorum-state files with the same bytes as Kafka', () => {
     for (const id of nodeIds) {
       const text = String(files.get(id)?.get('quorum-state'));
       expect(formatElection(parseElection(text), 0, nodeIds)).toBe(text);
     }
   });
 
-  it('hold leader changes that we would write in the same bytes', () => {
+  it('writes leader-change batches with the same bytes as Kafka', () => {
     const log = files.get(1)?.get('00000000000000000000.log') ?? Buffer.alloc(0);
     const batch = first(batchesIn(log));
     const place = { baseOffset: 0, epoch: batch.partitionLeaderEpoch, timestampMs: batch.baseTimestamp };
@@ -81,7 +81,7 @@ describe.each(['crashed', 'clean'])("the directories of Kafka's %s cluster", (ki
     ).toBe(true);
   });
 
-  it('hold snapshots that we would write in the same bytes, but for the times of their batches', () => {
+  it('writes snapshots with the same header, footer and batch layout as Kafka', () => {
     for (const id of nodeIds) {
       for (const [name, bytes] of files.get(id) ?? []) {
         if (!name.endsWith('.checkpoint')) continue;

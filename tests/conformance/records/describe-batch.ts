@@ -1,4 +1,5 @@
-// A batch in the form in which the vectors write it down: header fields and records, exact even beyond 2^53.
+// Describes a batch in the JSON form of the vectors: its header fields and records, with exact offsets and ids beyond
+// 2^53.
 
 import { createHash } from 'node:crypto';
 import { controlRecordTypeOf, readControlRecord } from '../../../main/wire/records/control-records.ts';
@@ -102,7 +103,7 @@ function describeControl(record: StoredRecord): JsonObject {
   }
 }
 
-/** A field that the body's version lacks decodes to its default; Kafka's JSON leaves it out. */
+/** Kafka's JSON omits fields that the body's version lacks, whereas the decoder fills in their defaults. */
 function withoutAbsentIds(value: Json): Json {
   if (Array.isArray(value)) return value.map((part: Json) => withoutAbsentIds(part));
   if (value === null || typeof value !== 'object') return value;

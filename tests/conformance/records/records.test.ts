@@ -1,4 +1,4 @@
-// The record vectors as part of the unit tests.
+// Runs the record vectors as unit tests.
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

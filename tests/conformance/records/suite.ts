@@ -1,5 +1,5 @@
-// Record vectors: batches of every format read and written, what a leader stores of what came in, and what is
-// refused, with which error. Kafka's own classes wrote the expectations.
+// The record vectors cover reading and writing every batch format, the bytes that a leader stores, and the error for
+// each invalid batch. Kafka's own classes generated the expected results.
 
 import { join } from 'node:path';
 import { ErrorCode, type ErrorName } from '../../../main/wire/protocol/errors.ts';
@@ -72,14 +72,14 @@ function checkBatches(line: JsonObject): string | null {
   const validBytes = (line['validBytes'] ?? buffer.length) as number;
   if (end !== validBytes) return `whole batches end at ${end}, not ${validBytes}`;
   for (const batch of batchesIn(buffer)) {
-    // Numbers that a double rounds are read and kept, never built.
+    // Batches with integers beyond 2^53 can be read and stored, but not rebuilt.
     const problem = batch.isLegacy || line['big'] === true ? null : checkRewrite(batch);
     if (problem !== null) return problem;
   }
   return null;
 }
 
-/** Builds the batch anew: the same bytes without compression, the same contents with it. */
+/** Rebuilds the batch. It must have the same bytes if uncompressed, and the same contents if compressed. */
 function checkRewrite(batch: RecordBatch): string | null {
   const options: BatchOptions = {
     baseOffset: batch.baseOffset,
@@ -115,7 +115,7 @@ function checkRewrite(batch: RecordBatch): string | null {
   return null;
 }
 
-/** Without what depends on the compressor. */
+/** Describes a batch without the fields that depend on the compressor. */
 function comparable(batch: RecordBatch): JsonObject {
   return { ...describeBatch(batch), position: 0, sizeInBytes: 0, crc: 0 };
 }
@@ -208,7 +208,10 @@ type Expected = {
   readonly validBytes?: number;
 };
 
-/** Kafka's 32-bit sum of sizes runs over here and it fails with an internal error; for us it is a cut tail. */
+/**
+ * In this case Kafka's 32-bit size calculation overflows and causes an internal error. Highwater sees a truncated
+ * batch.
+ */
 const overflows = 'batch-length-2147483647';
 
 function checkInvalid(line: JsonObject): string | null {
@@ -268,7 +271,7 @@ function compare(expected: Expected, result: AppendFailure | AppendValidation | 
     return null;
   }
   if (result === null || result.ok) return `accepted, Kafka says ${expected.message ?? expected.error ?? ''}`;
-  // Where Kafka fails with an internal error any refusal will do.
+  // Where Kafka fails with an internal error, any rejection is acceptable.
   if (expected.error === 'UNKNOWN_SERVER_ERROR') return null;
   if (result.errorCode !== expected.errorCode) return `error ${result.errorCode} (${result.message})`;
   const message = expected.innerMessage ?? expected.message;
@@ -280,7 +283,7 @@ function compare(expected: Expected, result: AppendFailure | AppendValidation | 
 
 function checkProduceError(line: JsonObject, buffer: Buffer, settings: LeaderAppendSettings): string | null {
   const expected = line['produceError'] as ErrorName;
-  // The transactional bit without a transactional id is the Produce handler's to refuse.
+  // The Produce handler, not validation, rejects a transactional batch without a transactional id.
   if (expected === 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED') {
     return new RecordBatch(buffer).isTransactional ? null : 'produceError: the transactional bit is not seen';
   }

@@ -8,14 +8,14 @@ import { readRecord, writeRecord, type RecordText } from '../../../main/registry
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { restCases, type RestCase } from './golden-cases.ts';
 
-/** Answers that differ on purpose. */
+/** Cases in which the response deliberately differs from the real registry's, by case number. */
 const explained: ReadonlyMap<number, string> = new Map([
   [1, 'no NOOP records at the start: the end of the log is asked for'],
   [12, 'the commit is ours'],
   [139, 'a schema that was found by its meaning is answered like any other, without time and deletion mark'],
 ]);
 
-/** What HTTP itself decides is tested with the server. */
+/** Cases that the HTTP layer decides, which the server's own tests cover. */
 const ofHttp = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const state = new RegistryState();
@@ -50,21 +50,21 @@ async function asked({ method, path: url, body, raw }: Asked): Promise<{ status:
   }
 }
 
-/** The reasons are texts of ours. */
+/** Removes the explanatory messages, whose wording differs from the real registry's. */
 function withoutMessages(response: unknown): unknown {
   if (typeof response !== 'object' || response === null || !('messages' in response)) return response;
   const { messages: _messages, ...rest } = response;
   return rest;
 }
 
-// One after another: each builds on those before it.
+// The cases run in order, because each depends on the state left by earlier ones.
 test.each(restCases.filter(({ about }) => !ofHttp.has(about)))('$n $group: $about', async (asking) => {
   const before = log.length;
   const { status, response } = await asked(asking);
   const written = log.slice(before).map(({ key, value }) => [key, value]);
   if (explained.has(asking.n)) return;
   expect({ status, response: withoutMessages(response) }).toEqual({ status: asking.status, response: asking.response });
-  // Compared as text: the order of fields counts.
+  // Compare as text too, because the field order must match.
   expect(JSON.stringify(withoutMessages(response))).toBe(JSON.stringify(asking.response));
   expect(written).toEqual((asking.writes ?? []).map((record) => record.map((part) => part && JSON.stringify(part))));
 });
@@ -73,11 +73,11 @@ test.each([
   ['/subjects/d-value/versions?deletedAsNegative=true', [-1, 2]],
   ['/subjects/orders-value/versions?deletedOnly=true', []],
   ['/subjects/d-value/versions/1/referencedby', []],
-])('GET %s after all that', async (path, response) => {
+])('GET %s returns the expected list after the recorded cases', async (path, response) => {
   expect(await asked({ method: 'GET', path })).toEqual({ status: 200, response });
 });
 
-test('all schemas are those of the default context, unless others are asked for', async () => {
+test('GET /schemas lists only the default context unless subjectPrefix selects others', async () => {
   const listed = async (prefix: string) => {
     const { response } = await asked({ method: 'GET', path: `/schemas?subjectPrefix=${prefix}` });
     return (response as readonly { readonly subject: string }[]).map(({ subject }) => subject);
@@ -86,7 +86,7 @@ test('all schemas are those of the default context, unless others are asked for'
   expect((await listed('')).filter((subject) => subject.startsWith(':'))).toEqual([]);
 });
 
-test('the topic that the real registry wrote makes the same registry', () => {
+test('replaying the records that the real registry wrote produces the same state', () => {
   const takenOver = new RegistryState();
   for (const [key, value] of restCases.flatMap(({ writes }) => writes ?? [])) {
     const record = readRecord({ key: JSON.stringify(key), value: value === null ? null : JSON.stringify(value) });

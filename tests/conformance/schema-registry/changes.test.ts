@@ -3,7 +3,7 @@ import type { ParsedSchema } from '../../../main/registry/formats/parsed-schema.
 import { parseSchema } from '../../../main/registry/formats/parse-schema.ts';
 import { changeCases, type ChangeCase } from './golden-cases.ts';
 
-/** Verdicts that differ on purpose. */
+/** Cases in which the verdict deliberately differs from the real registry's, by case number. */
 const ours = new Map([
   [
     399,
@@ -21,12 +21,14 @@ const ours = new Map([
   ],
 ]);
 
-/** Kinds and places, in any order: Java's come out of hash maps. */
+/**
+ * Returns the type and path of each incompatibility, sorted, because the real registry's order depends on hash maps.
+ */
 function judged(reader: ParsedSchema, writer: ParsedSchema): readonly string[] {
   return (
     reader
       .incompatibilities(writer, false)
-      // The real registry does not name the place of this one.
+      // The real registry reports no path for this type.
       .map(({ type, path }) => `${type} ${type === 'REQUIRED_FIELD_REMOVED' ? null : path}`)
       .sort()
   );

@@ -1,5 +1,5 @@
-// What a real Confluent Schema Registry answered, wrote and judged (8.5): requests in their order, pairs of schemas, bytes of
-// messages.
+// Cases recorded from a real Confluent Schema Registry 8.5: a sequence of REST requests with their responses and
+// written records, compatibility verdicts for pairs of schemas, and serialized messages.
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
@@ -13,17 +13,17 @@ export type RestCase = {
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: unknown;
-  /** A body that is no JSON. */
+  /** A request body that is not valid JSON. */
   readonly raw?: string;
   readonly status: number;
-  /** Without texts of errors; `ts` is 0. */
+  /** The response, with error messages removed and `ts` set to 0. */
   readonly response: unknown;
   readonly type?: string | null;
   /** Key and value of the records that the request appended. */
   readonly writes?: readonly (readonly [unknown, unknown])[];
 };
 
-/** `true`: compatible. */
+/** A pair of schemas and the real registry's verdicts, where `true` means compatible. */
 export type ChangeCase = {
   readonly kind: 'change';
   readonly n: number;
@@ -31,15 +31,15 @@ export type ChangeCase = {
   readonly about: string;
   readonly old: string;
   readonly new: string;
-  /** The new schema reads old data. */
+  /** Whether the new schema can read old data. */
   readonly backward: boolean;
   readonly backwardErrors?: readonly (readonly [type: string, path: string | null])[];
-  /** The old schema reads new data. An object: the registry itself failed. */
+  /** Whether the old schema can read new data. An object means that the registry failed with that status. */
   readonly forward: boolean | { readonly status: number };
   readonly forwardErrors?: readonly (readonly [type: string, path: string | null])[];
 };
 
-/** A value and what the serializers of confluent-kafka made of it. */
+/** A value and the bytes that confluent-kafka's serializers produced for it. */
 export type BytesCase = {
   readonly kind: 'bytes';
   readonly n: number;
@@ -50,9 +50,9 @@ export type BytesCase = {
   readonly hex: string;
   readonly id: number;
   readonly guid: string;
-  /** Of Protobuf, by its full name. */
+  /** The full name of the Protobuf message type. */
   readonly message?: string;
-  /** Names, and values in hex. */
+  /** Header names with their values in hex. */
   readonly headers?: readonly (readonly [name: string, hex: string])[];
 };
 

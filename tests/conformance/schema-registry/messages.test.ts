@@ -1,4 +1,4 @@
-// Messages as Confluent's own serializers wrote them, written here from the same values: byte for byte the same.
+// Checks that serializing a value produces exactly the bytes that Confluent's serializers produced.
 
 import { expect, test } from 'vitest';
 import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
@@ -6,28 +6,31 @@ import { framed, schemaHeader } from '../../../main/serde/schemas/framing.ts';
 import { messageWriter, writeJson } from '../../../main/serde/schemas/message-writer.ts';
 import { bytesCases, type BytesCase } from './golden-cases.ts';
 
-/** What the Protobuf schema refers to. */
+/** A schema that the Protobuf cases import. */
 const money = 'syntax = "proto3";\npackage ser;\nmessage Money { sint64 units = 1; string currency = 2; }\n';
 
 const textOf = ({ format, schema }: BytesCase): string => (format === 'PROTOBUF' ? `${schema}\n${money}` : schema);
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-test.each(bytesCases.map((each) => [`${each.format}, ${each.about}`, each] as const))('%s', (_name, each) => {
-  const writer = messageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
-  const payload = writeJson(writer, JSON.stringify(each.value));
-  const header = each.headers?.[0]?.[1];
-  expect(hexOf(header === undefined ? framed(each.id, writer.places, payload) : payload)).toBe(each.hex);
-  if (header !== undefined) expect(hexOf(schemaHeader(each.guid, writer.places))).toBe(header);
-});
+test.each(bytesCases.map((each) => [`${each.format}, ${each.about}`, each] as const))(
+  'writes the same bytes as Confluent: %s',
+  (_name, each) => {
+    const writer = messageWriter({ kind: each.format, text: textOf(each) }).writing(each.message ?? null);
+    const payload = writeJson(writer, JSON.stringify(each.value));
+    const header = each.headers?.[0]?.[1];
+    expect(hexOf(header === undefined ? framed(each.id, writer.places, payload) : payload)).toBe(each.hex);
+    if (header !== undefined) expect(hexOf(schemaHeader(each.guid, writer.places))).toBe(header);
+  },
+);
 
-test('they are read back as what they were made of', () => {
+test('decodes Confluent’s Avro and Protobuf bytes to the original values', () => {
   for (const each of bytesCases) {
     if (each.format === 'JSON') continue;
     const kind = each.format === 'AVRO' ? 'avro' : 'protobuf';
     const schema = { name: 's', kind, text: textOf(each), message: each.message ?? null, isMainFirst: true } as const;
     const { text, problem } = decoderNamed('schema:s', [schema]).decode(Buffer.from(each.hex, 'hex'));
     expect(problem, each.about).toBeNull();
-    // Numbers of 64 bits are texts in the cases.
+    // The cases store 64-bit integers as strings.
     const quoted = text.replace(/":(-?\d+)/g, '":"$1"');
     expect(JSON.parse(quoted), each.about).toEqual(each.value);
   }

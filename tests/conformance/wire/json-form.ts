@@ -1,5 +1,5 @@
-// Between decoded messages and the JSON that Kafka's converters write: uuids and strings as they are, bytes as
-// base64, fields the version lacks left out, tagged fields left out at their default.
+// Converts between decoded messages and the JSON that Kafka's converters write. Bytes are base64, and uuids and strings
+// are unchanged. Fields that the version lacks and tagged fields at their default are omitted.
 
 import { compileIsDefault } from '../../../main/wire/protocol/codec.ts';
 import type { Field, Fields } from '../../../main/wire/protocol/schema.ts';
@@ -38,7 +38,7 @@ function valueToJson(field: Field, version: number, value: unknown): Json {
   return Buffer.isBuffer(value) ? value.toString('base64') : (value as Json);
 }
 
-/** The value to write; what the JSON leaves out is left out. */
+/** Converts JSON to a value for encoding. Fields absent from the JSON stay absent. */
 export function fromJson(fields: Fields, json: JsonObject): Values {
   const values: Record<string, unknown> = {};
   for (const [name, part] of Object.entries(json)) {
@@ -58,7 +58,7 @@ function valueFromJson(field: Field, json: Json): unknown {
   }
   if (field.kind === 'bytes' || field.kind === 'records') return Buffer.from(json as string, 'base64');
   if (field.kind === 'int64Exact') return BigInt(json as number | bigint);
-  // 2^53−1 as a number is how the engine writes 2^63−1 where that is the default: keep them apart.
+  // The engine uses the number 2^53−1 for a default of 2^63−1, so pass a literal 2^53−1 as bigint to keep it distinct.
   if (field.kind === 'int64Saturating' && json === Number.MAX_SAFE_INTEGER) return BigInt(json);
   return json;
 }

@@ -1,5 +1,5 @@
-// Message bodies and frames against the bytes that Kafka's own classes wrote (wire/*.jsonl.gz): decode, encode
-// again, encode from JSON, frames of stored records, whole requests and responses.
+// Checks the codecs against bytes written by Kafka's classes (wire/*.jsonl.gz): decoding, re-encoding, encoding from
+// JSON, the framing of stored records, and complete request and response frames.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -43,7 +43,7 @@ function allMessages(): ReadonlyMap<string, Message<unknown>> {
   return messages;
 }
 
-/** Where the engine's own number for 2^63−1 stands in a case that must keep 2^53−1 apart from it. */
+/** Whether a case contains a literal 2^53−1 in a field where the engine uses that number for the default 2^63−1. */
 function holdsEngineDefault(line: JsonObject): boolean {
   return line['api'] === 'Fetch' && show(line['json'], Infinity).includes(`"highWatermark":${Number.MAX_SAFE_INTEGER}`);
 }
@@ -82,7 +82,7 @@ function checkUnknownTags(line: JsonObject, values: Values): string | null {
   return null;
 }
 
-/** The record as it is stored, through the doors that the engine uses. */
+/** Round-trips a stored record through the same framing functions that the engine uses. */
 function checkFrame(line: JsonObject, message: Message<unknown>): string | null {
   const expected = line['frame'] as string;
   const version = line['version'] as number;

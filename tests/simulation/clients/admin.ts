@@ -1,5 +1,5 @@
-// An administrator who makes and deletes topics, adds partitions, changes settings, asks for preferred leaders and
-// moves replicas, and remembers what was confirmed: in the end the metadata must say so, on every broker.
+// An admin client that creates and deletes topics, adds partitions, changes configs, elects preferred leaders and moves
+// replicas. It remembers the confirmed changes, which every broker's metadata must reflect at the end.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../main/wire/protocol/messages/alter-partition-reassignments.ts';
@@ -13,14 +13,14 @@ import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** Null: an answer is missing, so that nobody knows. */
+/** Null means unknown, because the change was not confirmed. */
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
 export type AdminWorld = {
-  /** Whose replicas are moved. */
+  /** The topics whose replicas are moved. */
   readonly workTopics: readonly string[];
   readonly brokerIds: readonly number[];
-  /** Log directories of every broker; none when there is but one. */
+  /** The log directories of each broker. Empty if each has only one. */
   readonly directories: readonly string[];
 };
 
@@ -50,7 +50,7 @@ export class Admin {
     }
   }
 
-  /** What the metadata of one broker lacks. */
+  /** Describes the confirmed changes that are missing from one broker's metadata. */
   async check(broker: number): Promise<string[]> {
     const wrong: string[] = [];
     for (const [topic, expected] of this.#expected) {
@@ -62,7 +62,7 @@ export class Admin {
         );
       }
       if (!exists) continue;
-      // Whoever got no answer finds the topic as it was asked for, or none.
+      // Even if its creation was not confirmed, a topic that exists must have at least the requested partitions.
       if (found.partitions.length < expected.partitionsMin) {
         wrong.push(`broker ${broker}: ${topic} has ${found.partitions.length} of ${expected.partitionsMin} partitions`);
       }
@@ -75,7 +75,7 @@ export class Admin {
     return wrong;
   }
 
-  /** Until there is an answer: the caller's patience has an end. */
+  /** Retries until there is a response. The caller enforces the timeout. */
   async #describe(broker: number, topic: string) {
     for (;;) {
       const found = await this.#client.describe(broker, topic);
@@ -146,7 +146,7 @@ export class Admin {
     const count = expected.partitionsMin + 1;
     const request = { topics: [{ name, count, assignments: null }], timeoutMs, validateOnly: false };
     const code = (await this.#ask(createPartitionsApi, request))?.results[0]?.errorCode;
-    // Without an answer it may have as many: INVALID_PARTITIONS the next time says so.
+    // INVALID_PARTITIONS means that an earlier, unconfirmed attempt already added the partition.
     if (code === ErrorCode.NONE || code === ErrorCode.INVALID_PARTITIONS) expected.partitionsMin = count;
     this.#told(`${count} partitions for ${name}`, code);
   }
@@ -169,7 +169,7 @@ export class Admin {
     this.#told('elect preferred leaders', code);
   }
 
-  /** The same replicas in another order, others, or one less for a while: data moves, leadership too. */
+  /** Reassigns a partition to two or three random brokers, which can move both its data and its leadership. */
   async #move(): Promise<void> {
     const { random } = this.#client;
     const name = this.#world.workTopics[random.below(this.#world.workTopics.length)] ?? '';
@@ -184,7 +184,7 @@ export class Admin {
     this.#told(`replicas ${turned.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
   }
 
-  /** All replicas of a topic on one broker. */
+  /** Moves all of one broker's replicas of a topic to a random log directory. */
   async #moveBetweenDirectories(): Promise<void> {
     const { random } = this.#client;
     const { workTopics, brokerIds, directories } = this.#world;

@@ -1,10 +1,10 @@
-// Quotas that slow down some of the clients (KIP-13, KIP-219): they are served later, and served all the same.
+// Sets quotas that throttle some clients (KIP-13, KIP-219). Their requests are delayed but must still be served.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../main/wire/protocol/messages/alter-client-quotas.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** About half of what each would write or read. */
+/** Each limit is about half of the client's unthrottled rate. */
 const limits = [
   { client: 'safe-0', key: 'producer_byte_rate', value: 700 },
   { client: 'tail-1', key: 'consumer_byte_rate', value: 1000 },

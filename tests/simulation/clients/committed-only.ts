@@ -1,5 +1,5 @@
-// What a consumer that reads committed records keeps of an answer: everything but the batches of transactions that the
-// broker names as aborted, each from its first offset to its marker.
+// Filters a fetch response as a read_committed consumer does. It drops the batches of each aborted transaction that the
+// broker lists, from its first offset to its abort marker.
 
 import { readEndTransactionMarker } from '../../../main/wire/records/control-records.ts';
 import type { RecordBatch } from '../../../main/wire/records/record-batch.ts';

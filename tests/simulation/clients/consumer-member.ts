@@ -1,5 +1,5 @@
-// One member of a group of the consumer protocol (KIP-848): heartbeats with its epoch, owns what it is assigned and has
-// confirmed, reads from what the group committed, commits with its epoch, and begins anew when it is fenced.
+// A member of a KIP-848 consumer group. It heartbeats and commits with its member epoch, owns the assigned partitions
+// once it has confirmed them, reads from the committed offsets, and rejoins when it is fenced.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { consumerGroupHeartbeatApi } from '../../../main/wire/protocol/messages/consumer-group-heartbeat.ts';
@@ -21,7 +21,7 @@ type Assigned = readonly number[];
 
 const rebalanceTimeoutMs = 3000;
 const retryMs = 60;
-/** OffsetCommit by topic names; OffsetFetch with a member epoch. */
+/** These versions identify topics by name, and OffsetFetch 9 carries the member epoch. */
 const commitVersion = 9;
 const offsetFetchVersion = 9;
 const leaveEpoch = -1;
@@ -38,7 +38,7 @@ export class ConsumerMember {
   #epoch = 0;
   #target: Assigned = [];
   #pollCount = 0;
-  /** What the next full heartbeat tells anew. */
+  /** If false, the next heartbeat resends the subscription and the rebalance timeout. */
   #isIntroduced = false;
 
   constructor(client: SimulatedClient, options: ConsumerMemberOptions, history: HistoryRecorder) {
@@ -50,7 +50,7 @@ export class ConsumerMember {
     this.#fetcher = new Fetcher(client, reading, history);
   }
 
-  /** Partitions of which it has committed all that it was told of. */
+  /** The partitions in which it has committed up to the last known high watermark. */
   get caughtUp(): readonly number[] {
     const { positions, highWatermarks } = this.#fetcher;
     return [...positions.keys()].filter(
@@ -76,7 +76,7 @@ export class ConsumerMember {
     }
   }
 
-  /** False: nothing may be read now. */
+  /** Returns false if the member must not read yet. */
   async #heartbeat(): Promise<boolean> {
     const { group, topic } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();
@@ -111,7 +111,7 @@ export class ConsumerMember {
     return this.#reconcile();
   }
 
-  /** Lets go of what is not assigned any more, with its commit; takes up what is new where the group stands. */
+  /** Commits and releases revoked partitions, and starts new ones at the group's committed offsets. */
   async #reconcile(): Promise<boolean> {
     const { positions } = this.#fetcher;
     const revoked = [...positions.keys()].filter((each) => !this.#target.includes(each));
@@ -163,7 +163,7 @@ export class ConsumerMember {
     if (answer === null) return this.#failed(null);
     for (const { partitionIndex: partition, errorCode } of answer.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
-      // STALE_MEMBER_EPOCH: the next heartbeat brings the new one.
+      // The next heartbeat returns the new epoch.
       if (errorCode === ErrorCode.STALE_MEMBER_EPOCH) continue;
       if (errorCode !== ErrorCode.NONE) return this.#failed(errorCode);
       this.#committed.set(partition, offset);
@@ -185,7 +185,7 @@ export class ConsumerMember {
   }
 
   #failed(errorCode: number | null): void {
-    // Whatever was on its way may be lost: tell all anew.
+    // The last heartbeat may have been lost, so send all fields again.
     this.#isIntroduced = false;
     if (
       errorCode === ErrorCode.FENCED_MEMBER_EPOCH ||

@@ -1,6 +1,6 @@
-// A read-process-write program: copies records of one topic to another, each handful with its offsets in a transaction of
-// either version, and starts over from the committed offsets whenever something is refused. Another life of it under
-// the same transactional id may come at any time: then this one is a zombie, and must get nothing done.
+// A read-process-write client. It copies records from one topic to another in small transactions (version 1 or 2) that
+// include the consumed offsets, and restarts from the committed offsets after any fatal error. Another instance with
+// the same transactional id may start at any time. This one is then a zombie and must not be able to commit.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
@@ -27,7 +27,10 @@ export type CopierOptions = {
   readonly group: string;
   readonly input: string;
   readonly output: string;
-  /** 1: adds partitions itself; 2: leaves that to the brokers, epochs rise with every end (KIP-890). */
+  /**
+   * The transaction version. In 1 the client adds partitions itself. In 2 the brokers add them, and every EndTxn bumps
+   * the epoch (KIP-890).
+   */
   readonly version: 1 | 2;
   readonly transactionTimeoutMs: number;
   readonly pauseMs: number;
@@ -58,7 +61,7 @@ const retriable: ReadonlySet<number> = new Set([
   ErrorCode.KAFKA_STORAGE_ERROR,
 ]);
 
-/** The step can't be done any more: the program starts over. */
+/** A step failed permanently, and the copier must restart. */
 class Refused extends Error {}
 
 export class Copier {
@@ -73,9 +76,9 @@ export class Copier {
   #identity = { producerId: -1, producerEpoch: -1 };
   #open: Open | null = null;
   #nextNumber = 0;
-  /** Nothing new comes any more: copies in larger handfuls. */
+  /** Set once the input has stopped growing, to copy in larger transactions without resting. */
   isInHurry = false;
-  /** How many of its transactions were committed, as it was told. */
+  /** The number of transactions whose commit was confirmed. */
   commits = 0;
 
   constructor(client: SimulatedClient, options: CopierOptions, history: HistoryRecorder) {
@@ -91,7 +94,7 @@ export class Copier {
     history.producer({ producer: client.name, acks: 'all', isIdempotent: true });
   }
 
-  /** All that the input holds is copied, as far as this program was told. */
+  /** Whether all input up to the last known high watermarks has been copied and committed. */
   get hasCaughtUp(): boolean {
     const { positions, highWatermarks } = this.#fetcher;
     if (this.#open !== null || this.#queue.length > 0 || positions.size === 0) return false;
@@ -101,7 +104,7 @@ export class Copier {
     );
   }
 
-  /** Until the client is stopped; then nothing of it is open any more. */
+  /** Copies until the client is stopped, finishing the current transaction first. */
   async run(): Promise<void> {
     const { pauseMs } = this.#options;
     while (!this.#client.isStopped) {
@@ -114,7 +117,7 @@ export class Copier {
       } catch (error) {
         if (!(error instanceof Refused)) throw error;
         this.#history.note(this.#client.name, `starts over: ${error.message}`);
-        // Long enough for another life under the same id to get something done.
+        // Wait long enough for another instance with the same id to make progress.
         await this.#client.sleep(pauseMs * (2 + this.#client.random.below(10)));
       }
     }
@@ -163,13 +166,13 @@ export class Copier {
     this.#history.epochGiven({ producer: this.#client.name, startMs, producerId, producerEpoch, isInitial });
   }
 
-  /** To what is committed. */
+  /** Rewinds to the committed offsets. */
   #goBack(): void {
     this.#queue = [];
     for (const [partition, offset] of this.#committed) this.#fetcher.positions.set(partition, offset);
   }
 
-  /** False when there was nothing to copy. */
+  /** Runs one transaction. Returns false if there was nothing to copy. */
   async #copySome(): Promise<boolean> {
     if (this.#queue.length < readAheadMax) await this.#fetcher.poll();
     const { random } = this.#client;
@@ -190,7 +193,7 @@ export class Copier {
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
       } else this.#goBack();
     } catch (error) {
-      // Whoever did not ask for a commit has none.
+      // A transaction cannot have committed unless the commit was requested.
       if (error instanceof Refused) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {
@@ -226,13 +229,13 @@ export class Copier {
     }
   }
 
-  /** With nothing open: a new life that comes now finds no transaction of this one to end. */
+  /** Sometimes pauses between transactions, so that a new instance can start while none is open. */
   async #maybeRest(): Promise<void> {
     const { random } = this.#client;
     if (random.below(4) === 0) await this.#client.sleep(random.below(400));
   }
 
-  /** Long enough for something to happen in the middle of a transaction. */
+  /** Sometimes pauses inside a transaction, so that a fault can hit while it is open. */
   async #maybeDawdle(): Promise<void> {
     const { random } = this.#client;
     if (random.below(4) === 0) await this.#client.sleep(random.below(200));
@@ -315,7 +318,7 @@ export class Copier {
     });
   }
 
-  /** Null of an attempt: no answer came. */
+  /** Retries `attempt` until it succeeds. An attempt returns an error code, or null if there was no response. */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {
@@ -333,7 +336,7 @@ export class Copier {
     if (known === null) return null;
     this.#coordinators.set(name, known);
     const answer = await this.#client.ask(known, api, request, version);
-    // Whatever is wrong, another one may have become the coordinator.
+    // After any error, look up the coordinator again in case it has moved.
     if (answer === null || !isFlawless(answer)) this.#coordinators.delete(name);
     return answer;
   }

@@ -1,5 +1,5 @@
-// Reads partitions of one topic onwards from given offsets, as a consumer does: one fetch per leader at a time, with the
-// leader epoch that it believes in.
+// Reads the partitions of one topic from given offsets, as a consumer does. It sends one fetch per leader at a time,
+// with the leader epoch from its metadata.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messages/fetch.ts';
@@ -16,7 +16,7 @@ export type FetcherOptions = {
   readonly group: string | null;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly waitMs: number;
-  /** What was read, without what aborted transactions wrote, in the order of offsets. */
+  /** Receives the records in offset order. With read_committed, aborted records are excluded. */
   readonly onRead?: (partition: number, records: readonly StoredRecord[]) => void;
 };
 
@@ -24,14 +24,17 @@ type Answer = FetchResponse['responses'][number]['partitions'][number];
 
 const partitionBytesMax = 64 * 1024;
 const backoffMs = 50;
-/** ListOffsets: where the log begins. */
+/** The ListOffsets timestamp that requests the log start offset. */
 const earliest = -2;
 
 export class Fetcher {
   readonly positions = new Map<number, number>();
-  /** Of the record before each position. A leader of an older epoch can't know where that is: it is not asked (KIP-320). */
+  /**
+   * The leader epoch of the record before each position. A leader with an older epoch is never fetched from, because it
+   * may not have that record (KIP-320).
+   */
   readonly epochs = new Map<number, number>();
-  /** The newest high watermark that was told, by partition. */
+  /** The latest high watermark received, by partition. */
   readonly highWatermarks = new Map<number, number>();
   readonly logStartOffsets = new Map<number, number>();
   readonly #client: SimulatedClient;
@@ -44,7 +47,7 @@ export class Fetcher {
     this.#history = history;
   }
 
-  /** One round over all partitions; `isStillWanted` is asked again before anything that was read counts. */
+  /** Fetches once from all partitions. A response is discarded if `isStillWanted` returns false when it arrives. */
   async poll(isStillWanted: () => boolean = () => true): Promise<void> {
     const { topic } = this.#options;
     const byLeader = new Map<number, number[]>();
@@ -125,8 +128,8 @@ export class Fetcher {
     const answer = await this.#client.ask(leader, listOffsetsApi, { replicaId: -1, isolationLevel: 0, topics });
     const start = answer?.topics[0]?.partitions[0];
     if (start?.errorCode !== ErrorCode.NONE || !this.positions.has(partition)) return false;
-    // Deleted from the front: on to what is left. Otherwise, where it stands was handed out as committed: there is no
-    // reset, the offset must come back.
+    // If the log start offset has passed the position, continue from there. Otherwise record the anomaly and do not
+    // reset: the position was served as committed, so that offset must become available again.
     if (start.offset > position) this.positions.set(partition, start.offset);
     else this.#history.outOfRange(reader, topic, partition, position);
     return false;

@@ -1,5 +1,5 @@
-// One member of a classic consumer group: joins, is given partitions (the leader spreads them), reads from what the
-// group committed, commits what it read, and joins again when told to. It never commits without a generation.
+// A member of a classic consumer group. It joins, receives partitions from the group leader, reads from the committed
+// offsets, commits its progress, and rejoins on a rebalance. Every commit carries a generation.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
@@ -18,7 +18,7 @@ export type GroupMemberOptions = {
   readonly group: string;
   readonly sessionTimeoutMs: number;
   readonly pauseMs: number;
-  /** How many polls between two commits. */
+  /** The number of polls between commits. */
   readonly pollsPerCommit: number;
 };
 
@@ -26,7 +26,7 @@ type Generation = { readonly id: number; readonly memberId: string; readonly coo
 
 const retryMs = 60;
 const joinTimeoutMs = 6000;
-/** OffsetCommit and OffsetFetch by topic names. */
+/** These versions identify topics by name. */
 const commitVersion = 9;
 const offsetFetchVersion = 7;
 
@@ -62,7 +62,7 @@ export class GroupMember {
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
-  /** Null: try again. */
+  /** Returns null if the join failed and should be retried. */
   async #join(): Promise<(Generation & { readonly partitions: readonly number[] }) | null> {
     const { group, topic, sessionTimeoutMs } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();
@@ -103,7 +103,7 @@ export class GroupMember {
   async #spread(joined: JoinGroupResponse): Promise<{ memberId: string; assignment: Buffer }[]> {
     const { topic } = this.#options;
     await this.#client.refresh(topic);
-    // As the Java client: who doesn't know the topic's partitions (the answer was lost) asks on, and assigns then.
+    // Like the Java client, keep refreshing metadata until the topic's partitions are known, and only then assign them.
     while (this.#client.partitionsOf(topic).length === 0 && !this.#client.isStopped) {
       await this.#client.sleep(retryMs);
       await this.#client.refresh(topic);
@@ -138,7 +138,7 @@ export class GroupMember {
     await watch;
   }
 
-  /** Goes on where the group stands; false when that can't be learnt. */
+  /** Seeks to the group's committed offsets. Returns false if they could not be fetched. */
   async #seek(generation: Generation & { readonly partitions: readonly number[] }, fetcher: Fetcher): Promise<boolean> {
     const { topic, group } = this.#options;
     if (generation.partitions.length === 0) return true;
@@ -207,7 +207,10 @@ export class GroupMember {
     return true;
   }
 
-  /** What an answer means for who this member is and whom it asks. Null: there was none. */
+  /**
+   * Updates the member id or forgets the coordinator, depending on the error. A null code means that there was no
+   * response.
+   */
   #note(errorCode: number | null, joined: JoinGroupResponse | null): void {
     switch (errorCode) {
       case ErrorCode.MEMBER_ID_REQUIRED:
@@ -226,12 +229,12 @@ export class GroupMember {
   }
 }
 
-/** A version 0 subscription: the topics wanted, no user data. */
+/** Encodes a version 0 subscription to the given topics, without user data. */
 function encodeNames(names: readonly string[]): Buffer {
   return Buffer.concat([Buffer.from([0, 0]), int32(names.length), ...names.map((name) => string(name)), int32(-1)]);
 }
 
-/** A version 0 assignment of partitions of one topic. */
+/** Encodes a version 0 assignment of partitions of one topic. */
 function encodeAssignment(topic: string, partitions: readonly number[]): Buffer {
   const list = partitions.map((partition) => int32(partition));
   return Buffer.concat([Buffer.from([0, 0]), int32(1), string(topic), int32(list.length), ...list, int32(-1)]);

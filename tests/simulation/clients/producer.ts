@@ -1,6 +1,8 @@
-// A producer with the retry rules of Kafka's Java client. Idempotent: up to five batches of a partition in flight, sequence
-// numbers kept over retries, a batch that was tried before goes only when all before it are settled, and after a batch
-// whose fate is unknown the epoch is raised once everything else is settled (KIP-360). Otherwise one batch at a time.
+// A producer with the retry rules of Kafka's Java client.
+//
+// An idempotent producer has up to five batches per partition in flight and keeps their sequence numbers across
+// retries. A retry is sent only when no earlier batch is in flight. After a batch with an unknown outcome, it waits for
+// all other batches to finish and then bumps its epoch (KIP-360). A non-idempotent producer sends one batch at a time.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../../main/wire/protocol/messages/init-producer-id.ts';
@@ -15,14 +17,16 @@ export type ProducerOptions = {
   readonly topic: string;
   readonly acks: 'all' | 'leader';
   readonly isIdempotent: boolean;
-  /** Between two batches of one partition. */
+  /** The average pause between two batches of a partition. */
   readonly pauseMs: number;
   readonly deliveryTimeoutMs: number;
-  /** Records after which it stops by itself; keeps long runs small. */
+  /** The producer stops after this many records, which keeps long runs small. */
   readonly recordCountMax: number;
-  /** So many keys in turn and now and then one of its own, for topics that are compacted; none when absent. */
+  /**
+   * For compacted topics: cycles through this many keys, with an occasional unique key. If absent, records have no key.
+   */
   readonly keyCount?: number;
-  /** None when absent. */
+  /** Defaults to no compression. */
   readonly compression?: CompressionType;
 };
 
@@ -32,19 +36,19 @@ type Batch = {
   sequence: number | null;
   attempts: number;
   firstSentMs: number;
-  /** No attempt can have been written: each was refused before the append. */
+  /** True while every attempt so far was rejected before the append, so that the batch cannot be in the log. */
   isSurelyUnwritten: boolean;
 };
 
 type Lane = {
   readonly partition: number;
-  /** In order of sequence: those to be tried again stand before new ones. */
+  /** The batches in sequence order, so retries come before new batches. */
   readonly queue: Batch[];
   readonly inFlight: Set<Batch>;
   nextSequence: number;
   /** One past the last sequence that was acknowledged in this epoch. */
   settledSequence: number;
-  /** A batch ran out of time: nothing new until its successors are settled. */
+  /** True after a sequenced batch was abandoned. No new batch is sent until the later ones have finished. */
   isUnresolved: boolean;
 };
 
@@ -53,10 +57,10 @@ const queuedMax = 12;
 const retryBackoffMs = 40;
 const recordsPerBatchMax = 4;
 const ownKeyOneIn = 10;
-/** Of records with a key. */
+/** One in this many keyed records is a tombstone. */
 const tombstoneOneIn = 9;
 
-/** Kafka answers these for what may work later. */
+/** Transient errors, after which a batch is retried. */
 const retriable: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,
@@ -91,12 +95,12 @@ export class Producer {
     return this.#nextNumber;
   }
 
-  /** Nothing waits any more, and nothing will be made. */
+  /** Whether the producer has stopped and every record has an outcome. */
   get isDone(): boolean {
     return this.#isDone;
   }
 
-  /** Makes records until the client is stopped, and goes on until the fate of each is told. */
+  /** Produces records until the client is stopped, and then waits for the outcome of each. */
   async run(): Promise<void> {
     const { topic, isIdempotent, pauseMs, recordCountMax } = this.#options;
     while (this.#client.partitionsOf(topic).length === 0 && !this.#client.isStopped) {
@@ -202,7 +206,7 @@ export class Producer {
   }
 
   async #failed(lane: Lane, batch: Batch, code: number, leader: number): Promise<void> {
-    // Before it is settled whether it is tried again, so that nothing overtakes it.
+    // Requeue the batch before any await, so that no later batch can overtake it.
     if (this.#isRetriable(lane, batch, code)) {
       lane.queue.push(batch);
       lane.queue.sort((a, b) => orderOf(a) - orderOf(b));
@@ -225,7 +229,7 @@ export class Producer {
 
   #isRetriable(lane: Lane, batch: Batch, code: number): boolean {
     if (retriable.has(code)) return true;
-    // One before it may still be on its way to be tried again.
+    // An out-of-order error is retriable if an earlier batch is still unacknowledged or was abandoned.
     return (
       code === ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER && (batch.sequence !== lane.settledSequence || lane.isUnresolved)
     );
@@ -248,7 +252,10 @@ export class Producer {
     if (batch.sequence !== null) lane.isUnresolved = true;
   }
 
-  /** Once nothing with a sequence is under way in a lane with a hole, a new epoch lets its numbers begin anew. */
+  /**
+   * Bumps the epoch after a sequence gap, once no sequenced batch is pending. The new epoch restarts all sequences at
+   * 0.
+   */
   #maybeRaiseEpoch(): void {
     if (this.#identity === null) return;
     for (const lane of this.#lanes.values()) {
@@ -269,7 +276,7 @@ export class Producer {
   #keyOf(number: number): string | undefined {
     const { keyCount } = this.#options;
     if (keyCount === undefined) return undefined;
-    // Some keys are written once: the only record of theirs goes through every cleaning.
+    // Some keys are written only once, so their single record must survive every compaction.
     return number % ownKeyOneIn === 0 ? `own-${number}` : `key-${number % keyCount}`;
   }
 

@@ -1,4 +1,4 @@
-// What is there in the end: whole partitions as their leaders hand them out, and where a group stands.
+// Reads the final state of a run: complete partitions from their leaders, and a group's committed offsets.
 
 import type { FinalLog } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
@@ -11,7 +11,7 @@ export type Isolation = 'read_committed' | 'read_uncommitted';
 
 const retryMs = 50;
 
-/** Every partition, from its start to its high watermark. */
+/** Reads every partition from its start to its high watermark. */
 export async function readTopic(client: SimulatedClient, topic: string, isolation: Isolation): Promise<FinalLog[]> {
   const own = new HistoryRecorder(
     () => client.nowMs,
@@ -34,7 +34,7 @@ export async function readTopic(client: SimulatedClient, topic: string, isolatio
   });
 }
 
-/** Notes in `history` what the group has committed, when all of it is stable. */
+/** Records the group's committed offsets in `history`, retrying until all of them are stable. */
 export async function readCommittedOffsets(
   client: SimulatedClient,
   group: string,
