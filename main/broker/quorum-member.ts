@@ -9,7 +9,7 @@ import { decodeMetadataRecord, encodeMetadataRecord } from '../wire/protocol/met
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
 import { parseBootstrapServers, parseVoters, raftConfig } from './broker-config.ts';
 import { QuorumController } from './controller/quorum-controller.ts';
-import { replicasMaxFor } from './controller/replica-limit.ts';
+import { replicaLimitForHeap } from './controller/replica-limit.ts';
 import type { Listeners } from './listeners/listener-config.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
 import type { RefusalReports } from './listeners/refusal-reports.ts';
@@ -92,7 +92,7 @@ export class QuorumMember {
       bootstrapRecords: () => storedBootstrapRecords(runtime.disk, directory.path),
       raft: this.raft,
       loader,
-      replicasMax: replicasMaxFor(runtime.heapBytesMax),
+      replicasMax: replicaLimitForHeap(runtime.heapBytesMax),
       fatal: (error) => runtime.fatal(error),
     });
     this.#catchUp = new MetadataCatchUp(loader, () => this.raft.highWatermark);

@@ -20,13 +20,13 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { randomUuid } from '../../wire/protocol/uuid.ts';
 import {
   ApiError,
-  attempt,
+  captureItemError,
   noError,
   recordsPerRequestMax,
-  refuseTooManyRecords,
+  checkRecordLimit,
   type ControllerView,
   type Decision,
-  type PartError,
+  type ItemError,
 } from './decision.ts';
 
 type Creation = CreateAclsRequest['creations'][number];
@@ -41,7 +41,7 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): De
   const existing = new Set([...view.image.acls.values()].map(aclKey));
   const records: MetadataRecord[] = [];
   const results = request.creations.map((creation) =>
-    attempt(() => {
+    captureItemError(() => {
       checkNewAcl(creation);
       const acl = aclOf(creation);
       const key = aclKey(acl);
@@ -51,7 +51,7 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): De
       records.push({ name: 'AccessControlEntryRecord', version: 0, value: { id: newAclId(view), ...acl } });
     }),
   );
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   const told = results.map((each) => (each.errorCode === ErrorCode.NONE ? { ...each, errorMessage: '' } : each));
   return { records, response: { throttleTimeMs: 0, results: told } };
 }
@@ -65,7 +65,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): De
   const ids = new Set<string>();
   const filterResults = request.filters.map((filter): FilterResult => {
     const matching: Acl[] = [];
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       checkFilter(filter);
       for (const acl of view.image.acls.values()) {
         if (!matchesFilter(filterOf(filter), acl)) continue;
@@ -88,7 +88,7 @@ export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): De
 }
 
 /** Returns a SECURITY_DISABLED error if no authorizer is configured, otherwise null. */
-function securityDisabled({ settings }: ControllerView): PartError | null {
+function securityDisabled({ settings }: ControllerView): ItemError | null {
   if ((settings.text('authorizer.class.name') ?? '') !== '') return null;
   return { errorCode: ErrorCode.SECURITY_DISABLED, errorMessage: 'No Authorizer is configured.' };
 }

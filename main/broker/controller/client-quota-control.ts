@@ -8,7 +8,7 @@ import type {
 } from '../../wire/protocol/messages/alter-client-quotas.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { quotaKey, type QuotaEntity } from '../metadata/settings-image.ts';
-import { ApiError, attempt, type ControllerView, type Decision, refuseTooManyRecords } from './decision.ts';
+import { ApiError, captureItemError, type ControllerView, type Decision, checkRecordLimit } from './decision.ts';
 
 type Entry = AlterClientQuotasRequest['entries'][number];
 
@@ -34,7 +34,7 @@ export function alterClientQuotas(
   const records: MetadataRecord[] = [];
   const seen = new Set<string>();
   const entries = request.entries.map((entry) => {
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       const key = quotaKey(entry.entity);
       if (seen.has(key)) throw invalid('Duplicate client quota entity in request');
       seen.add(key);
@@ -42,7 +42,7 @@ export function alterClientQuotas(
     });
     return { ...error, entity: entry.entity };
   });
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, entries } };
 }
 

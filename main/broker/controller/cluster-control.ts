@@ -23,7 +23,12 @@ import { metadataVersionName } from '../metadata/features.ts';
 import { metadataVersionFeature } from '../metadata/settings-image.ts';
 import { directoryOf, isDirectoryOnline, type PartitionRegistration } from '../metadata/topics-image.ts';
 import { ApiError, type ControllerView, type Decision } from './decision.ts';
-import { allPartitions, changeBasis, leadershipChanges, partitionsWhere } from './leadership-control.ts';
+import {
+  allPartitions,
+  basePartitionChangeOptions,
+  leadershipChanges,
+  filterPartitions,
+} from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';
 
 const fence = 1;
@@ -276,7 +281,7 @@ function directoryChanges(
       ...leadershipChanges(
         view,
         { removed: broker.id },
-        partitionsWhere(view, (partition) => isOffline(directoryOf(partition, broker.id))),
+        filterPartitions(view, (partition) => isOffline(directoryOf(partition, broker.id))),
       ),
       registrationChange(broker, { logDirs: broker.directories.filter((directory) => !offline.includes(directory)) }),
     );
@@ -307,7 +312,7 @@ export function assignReplicasToDirs(
     if (partition === undefined) return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     if (!partition.replicas.includes(request.brokerId)) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     const directories = new Map([[request.brokerId, directory]]);
-    const record = partitionChange({ ...changeBasis(view, topic, index, partition), directories });
+    const record = partitionChange({ ...basePartitionChangeOptions(view, topic, index, partition), directories });
     if (record !== null) records.push(record);
     if (!isDirectoryOnline(directory, online)) toOffline.add(partition);
     return ErrorCode.NONE;
@@ -324,7 +329,7 @@ export function assignReplicasToDirs(
   }));
   // A replica assigned to a directory that is already offline must not lead or stay in the ISR.
   if (toOffline.size > 0) {
-    const offline = partitionsWhere(view, (partition) => toOffline.has(partition));
+    const offline = filterPartitions(view, (partition) => toOffline.has(partition));
     records.push(...leadershipChanges(view, { removed: request.brokerId }, offline));
   }
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, directories } };

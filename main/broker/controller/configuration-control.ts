@@ -26,13 +26,13 @@ import { configKey, ConfigResourceType, configValues, type ConfigResource } from
 import { isElrEnabled } from './metadata-queries.ts';
 import {
   ApiError,
-  attempt,
-  refuseTooManyRecords,
+  captureItemError,
+  checkRecordLimit,
   type ControllerView,
   type Decision,
-  type PartError,
+  type ItemError,
 } from './decision.ts';
-import { keptEligible } from './partition-change.ts';
+import { restoreElrRecord } from './partition-change.ts';
 import { topicNameError } from './topic-names.ts';
 
 const minInSync = 'min.insync.replicas';
@@ -99,14 +99,14 @@ function changeRecords(
 
 /**
  * Clears the ELR of one topic, or of all topics if `topicName` is empty. Kafka also clears it where no other replica
- * can lead; here `keptEligible` restores it for those partitions.
+ * can lead; here `restoreElrRecord` restores it for those partitions.
  */
 function clearedElr({ image }: ControllerView, topicName: string): MetadataRecord[] {
   const records: MetadataRecord[] = [{ name: 'ClearElrRecord', version: 0, value: { topicName } }];
   for (const topic of image.topics.byName.values()) {
     if (topicName !== '' && topic.name !== topicName) continue;
     for (const [partitionId, partition] of topic.partitions) {
-      const kept = keptEligible({ topicId: topic.id, partitionId }, partition);
+      const kept = restoreElrRecord({ topicId: topic.id, partitionId }, partition);
       if (kept !== null) records.push(kept);
     }
   }
@@ -355,7 +355,7 @@ function checkExistence(view: ControllerView, resource: ConfigResource): void {
   }
 }
 
-type ResourceError = PartError & { readonly resourceType: number; readonly resourceName: string };
+type ResourceError = ItemError & { readonly resourceType: number; readonly resourceName: string };
 
 type ChangedResource = {
   readonly resourceType: number;
@@ -377,14 +377,14 @@ function changeResources<Resource extends ChangedResource>(
   for (const resource of resources) counts.set(keyOf(resource), (counts.get(keyOf(resource)) ?? 0) + 1);
   const records: MetadataRecord[] = [];
   const responses = resources.map((resource) => {
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       if (counts.get(keyOf(resource)) !== 1) throw invalidRequest('Each resource must appear at most once.');
       refuseMalformed(resource);
       records.push(...change(resource));
     });
     return { ...error, resourceType: resource.resourceType, resourceName: resource.resourceName };
   });
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   return { records, responses };
 }
 
@@ -396,7 +396,7 @@ export function incrementalAlterConfigs(
     const resource = { type: resourceType, name: resourceName };
     const changes = new Map<string, string | null>();
     for (const { name, configOperation, value } of configs) {
-      changes.set(name, operated(view, resource, name, configOperation, value ?? ''));
+      changes.set(name, applyOperation(view, resource, name, configOperation, value ?? ''));
     }
     return changeRecords(view, resource, changes, false);
   });
@@ -417,7 +417,7 @@ function refuseMalformed({ resourceType, configs }: ChangedResource): void {
   if (configTable(resourceType) === null) throw invalidRequest(`Unknown resource type ${resourceType}`);
 }
 
-function operated(
+function applyOperation(
   view: ControllerView,
   resource: ConfigResource,
   name: string,

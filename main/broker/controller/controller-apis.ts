@@ -34,7 +34,7 @@ import { createAcls, deleteAcls } from './acl-control.ts';
 import { alterClientQuotas } from './client-quota-control.ts';
 import { assignReplicasToDirs, registerController, unregisterBroker } from './cluster-control.ts';
 import { alterConfigs, incrementalAlterConfigs } from './configuration-control.ts';
-import type { ControllerView, Decision, PartError } from './decision.ts';
+import type { ControllerView, Decision, ItemError } from './decision.ts';
 import { updateFeatures } from './feature-control.ts';
 import { alterPartition } from './isr-control.ts';
 import { electLeaders } from './leadership-control.ts';
@@ -44,7 +44,7 @@ import { alterPartitionReassignments, listPartitionReassignments } from './reass
 import {
   createDelegationToken,
   expireDelegationToken,
-  noToken,
+  emptyTokenResponse,
   noTokenTimestamp,
   renewDelegationToken,
 } from './delegation-token-control.ts';
@@ -66,16 +66,16 @@ export type ControllerApi<Request = unknown, Response = unknown> = {
     client: ControllerClient,
   ): Promise<Response>;
   /** Builds the response for a request that failed as a whole. */
-  failed(request: Request, error: PartError, apiVersion: number): Writable<Response>;
+  failed(request: Request, error: ItemError, apiVersion: number): Writable<Response>;
 };
 
-function decided<Q, P>(
+function decisionApi<Q, P>(
   api: Api<Q, P>,
   isForwarded: boolean,
   decide: (view: ControllerView, request: Q, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: PartError, apiVersion: number) => Writable<P>,
+  failed: (request: Q, error: ItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
-  return served({
+  return defineApi({
     api,
     isForwarded,
     serve: (controller, request, apiVersion) =>
@@ -88,13 +88,13 @@ function decided<Q, P>(
  * Defines an API whose partition mutations count against the client's quota. From version `strictFrom` on, requests
  * over the quota are rejected (KIP-599).
  */
-function mutating<Q, P extends { readonly throttleTimeMs: number }>(
+function mutationQuotaApi<Q, P extends { readonly throttleTimeMs: number }>(
   api: Api<Q, P>,
   strictFrom: number,
   decide: (view: ControllerView, request: Q, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: PartError, apiVersion: number) => Writable<P>,
+  failed: (request: Q, error: ItemError, apiVersion: number) => Writable<P>,
 ): ControllerApi {
-  return served({
+  return defineApi({
     api,
     isForwarded: true,
     serve: (controller, request, apiVersion, quota) =>
@@ -107,25 +107,25 @@ function mutating<Q, P extends { readonly throttleTimeMs: number }>(
 
 function resources(
   requested: readonly { readonly resourceType: number; readonly resourceName: string }[],
-  error: PartError,
-): (PartError & { resourceType: ConfigResource['type']; resourceName: string })[] {
+  error: ItemError,
+): (ItemError & { resourceType: ConfigResource['type']; resourceName: string })[] {
   return requested.map(({ resourceType, resourceName }) => ({ ...error, resourceType, resourceName }));
 }
 
 const forTopics: readonly ControllerApi[] = [
-  mutating(createTopicsApi, 6, createTopics, (request, error) => ({
+  mutationQuotaApi(createTopicsApi, 6, createTopics, (request, error) => ({
     topics: request.topics.map(({ name }) => ({ name, topicId: zeroUuid, ...error })),
   })),
-  mutating(deleteTopicsApi, 5, deleteTopics, (request, error) => ({
+  mutationQuotaApi(deleteTopicsApi, 5, deleteTopics, (request, error) => ({
     responses: [
       ...request.topics.map(({ name, topicId }) => ({ name, topicId, ...error })),
       ...request.topicNames.map((name) => ({ name, ...error })),
     ],
   })),
-  mutating(createPartitionsApi, 3, createPartitions, (request, error) => ({
+  mutationQuotaApi(createPartitionsApi, 3, createPartitions, (request, error) => ({
     results: request.topics.map(({ name }) => ({ name, ...error })),
   })),
-  decided(electLeadersApi, true, electLeaders, (request, error, apiVersion) => ({
+  decisionApi(electLeadersApi, true, electLeaders, (request, error, apiVersion) => ({
     // Version 0 has no top-level error code.
     ...(apiVersion >= 1 ? { errorCode: error.errorCode } : {}),
     replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
@@ -133,49 +133,49 @@ const forTopics: readonly ControllerApi[] = [
       partitionResult: partitions.map((partitionId) => ({ partitionId, ...error })),
     })),
   })),
-  decided(alterPartitionReassignmentsApi, true, alterPartitionReassignments, (request, error) => ({
+  decisionApi(alterPartitionReassignmentsApi, true, alterPartitionReassignments, (request, error) => ({
     ...error,
     responses: request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...error })),
     })),
   })),
-  decided(listPartitionReassignmentsApi, true, listPartitionReassignments, (_request, error) => error),
+  decisionApi(listPartitionReassignmentsApi, true, listPartitionReassignments, (_request, error) => error),
 ];
 
 const forSettings: readonly ControllerApi[] = [
-  decided(incrementalAlterConfigsApi, true, incrementalAlterConfigs, (request, error) => ({
+  decisionApi(incrementalAlterConfigsApi, true, incrementalAlterConfigs, (request, error) => ({
     responses: resources(request.resources, error),
   })),
-  decided(alterConfigsApi, true, alterConfigs, (request, error) => ({
+  decisionApi(alterConfigsApi, true, alterConfigs, (request, error) => ({
     responses: resources(request.resources, error),
   })),
-  decided(alterClientQuotasApi, true, alterClientQuotas, (request, error) => ({
+  decisionApi(alterClientQuotasApi, true, alterClientQuotas, (request, error) => ({
     entries: request.entries.map(({ entity }) => ({ ...error, entity })),
   })),
-  decided(updateFeaturesApi, true, updateFeatures, (request, error) => ({
+  decisionApi(updateFeaturesApi, true, updateFeatures, (request, error) => ({
     ...error,
     results: request.featureUpdates.map(({ feature }) => ({ feature, ...error })),
   })),
 ];
 
 const forAccess: readonly ControllerApi[] = [
-  decided(createAclsApi, true, createAcls, (request, error) => ({ results: request.creations.map(() => error) })),
-  decided(deleteAclsApi, true, deleteAcls, (request, error) => ({
+  decisionApi(createAclsApi, true, createAcls, (request, error) => ({ results: request.creations.map(() => error) })),
+  decisionApi(deleteAclsApi, true, deleteAcls, (request, error) => ({
     filterResults: request.filters.map(() => ({ ...error, matchingAcls: [] })),
   })),
-  decided(alterUserScramCredentialsApi, true, alterUserScramCredentials, ({ deletions, upsertions }, error) => ({
+  decisionApi(alterUserScramCredentialsApi, true, alterUserScramCredentials, ({ deletions, upsertions }, error) => ({
     results: [...new Set([...deletions, ...upsertions].map(({ name }) => name))].map((user) => ({ user, ...error })),
   })),
 ];
 
 /** Defines an API whose decision depends on the requester, as the delegation token APIs do. */
-function forClient<Q, P>(
+function requesterApi<Q, P>(
   api: Api<Q, P>,
   decide: (view: ControllerView, request: Q, client: Requester, apiVersion: number) => Decision<P>,
-  failed: (request: Q, error: PartError) => Writable<P>,
+  failed: (request: Q, error: ItemError) => Writable<P>,
 ): ControllerApi {
-  return served({
+  return defineApi({
     api,
     isForwarded: true,
     serve: (controller, request, apiVersion, client) =>
@@ -185,46 +185,49 @@ function forClient<Q, P>(
 }
 
 const forTokens: readonly ControllerApi[] = [
-  forClient(createDelegationTokenApi, createDelegationToken, (_request, { errorCode }) => ({ ...noToken, errorCode })),
-  forClient(renewDelegationTokenApi, renewDelegationToken, (_request, { errorCode }) => ({
+  requesterApi(createDelegationTokenApi, createDelegationToken, (_request, { errorCode }) => ({
+    ...emptyTokenResponse,
+    errorCode,
+  })),
+  requesterApi(renewDelegationTokenApi, renewDelegationToken, (_request, { errorCode }) => ({
     errorCode,
     expiryTimestampMs: noTokenTimestamp,
   })),
-  forClient(expireDelegationTokenApi, expireDelegationToken, (_request, { errorCode }) => ({
+  requesterApi(expireDelegationTokenApi, expireDelegationToken, (_request, { errorCode }) => ({
     errorCode,
     expiryTimestampMs: noTokenTimestamp,
   })),
 ];
 
 /** Erases the request and response types so that all APIs fit in one table. */
-function served<Q, P>(described: ControllerApi<Q, P>): ControllerApi {
+function defineApi<Q, P>(described: ControllerApi<Q, P>): ControllerApi {
   // The cast is safe because each entry only receives requests decoded by its own API.
   return described as unknown as ControllerApi;
 }
 
 const forNodes: readonly ControllerApi[] = [
-  served({
+  defineApi({
     api: brokerRegistrationApi,
     isForwarded: false,
     serve: (controller, request) => controller.registerBroker(request),
     failed: (_request, { errorCode }) => ({ errorCode }),
   }),
-  served({
+  defineApi({
     api: brokerHeartbeatApi,
     isForwarded: false,
     serve: (controller, request) => controller.brokerHeartbeat(request),
     failed: (_request, { errorCode }) => ({ errorCode }),
   }),
-  decided(controllerRegistrationApi, false, registerController, (_request, error) => error),
-  decided(
+  decisionApi(controllerRegistrationApi, false, registerController, (_request, error) => error),
+  decisionApi(
     unregisterBrokerApi,
     true,
     (view, request) => unregisterBroker(view, request.brokerId),
     (_request, error) => error,
   ),
-  decided(alterPartitionApi, false, alterPartition, (_request, { errorCode }) => ({ errorCode })),
-  decided(allocateProducerIdsApi, false, allocateProducerIds, (_request, { errorCode }) => ({ errorCode })),
-  decided(assignReplicasToDirsApi, false, assignReplicasToDirs, (_request, { errorCode }) => ({ errorCode })),
+  decisionApi(alterPartitionApi, false, alterPartition, (_request, { errorCode }) => ({ errorCode })),
+  decisionApi(allocateProducerIdsApi, false, allocateProducerIds, (_request, { errorCode }) => ({ errorCode })),
+  decisionApi(assignReplicasToDirsApi, false, assignReplicasToDirs, (_request, { errorCode }) => ({ errorCode })),
 ];
 
 export const controllerApis: readonly ControllerApi[] = [

@@ -65,8 +65,8 @@ function journalConfigs(journal: Journal, { delta, after, cause }: CommittedChan
       const value = now.get(name) ?? null;
       if (value === (before.get(name) ?? null)) continue;
       // Hide secrets, because journals are displayed and included in reports that users share.
-      const told = value !== null && isSecretSetting(name) ? hiddenValue : value;
-      journal.record({ kind: 'config.changed', resource: resourceName(resource), name, value: told }, cause);
+      const displayed = value !== null && isSecretSetting(name) ? hiddenValue : value;
+      journal.record({ kind: 'config.changed', resource: resourceName(resource), name, value: displayed }, cause);
     }
   }
 }

@@ -17,7 +17,7 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { includesVersion } from '../../wire/protocol/versions.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from './controller-apis.ts';
-import { ApiError, partError, type PartError } from './decision.ts';
+import { ApiError, toItemError, type ItemError } from './decision.ts';
 import type { QuorumController } from './quorum-controller.ts';
 
 const principalVersionBytes = 2;
@@ -33,7 +33,7 @@ export function controllerRoutes(
 ): Route[] {
   const routes = controllerApis.map((served) =>
     route(served.api, { listeners: ['controller'] }, (context, request) =>
-      answer(controller, served, request, context),
+      serveRequest(controller, served, request, context),
     ),
   );
   const envelope = route(envelopeApi, { listeners: ['controller'] }, (context: RequestContext, request) =>
@@ -46,12 +46,12 @@ export function controllerRoutes(
  * Converts an exception to the error that the client receives. Anything other than an ApiError is a bug. It is reported
  * as UNKNOWN_SERVER_ERROR, and may also be fatal to the process.
  */
-function errorOf(error: unknown): PartError {
-  if (error instanceof ApiError) return partError(error);
+function errorOf(error: unknown): ItemError {
+  if (error instanceof ApiError) return toItemError(error);
   return { errorCode: ErrorCode.UNKNOWN_SERVER_ERROR, errorMessage: errorMessage(error) };
 }
 
-async function answer(
+async function serveRequest(
   controller: QuorumController,
   served: ControllerApi,
   request: unknown,
@@ -68,7 +68,7 @@ function envelopeError(errorCode: number): Writable<EnvelopeResponse> {
   return { responseData: null, errorCode };
 }
 
-type Opened = {
+type EnvelopedRequest = {
   readonly api: Api;
   readonly apiVersion: number;
   readonly correlationId: number;
@@ -77,7 +77,7 @@ type Opened = {
 };
 
 /** Decodes the request inside an Envelope. Returns null if it is malformed or its API or version is unsupported. */
-function open(envelope: EnvelopeRequest): Opened | null {
+function open(envelope: EnvelopeRequest): EnvelopedRequest | null {
   const reader = new WireReader(envelope.requestData);
   try {
     const { api, apiVersion, correlationId, clientId } = readRequestHeader(reader);
@@ -102,7 +102,7 @@ function requesterOf({ requestPrincipal }: EnvelopeRequest): Pick<Requester, 'pr
   }
 }
 
-type Surroundings = {
+type EnvelopeOptions = {
   readonly controller: QuorumController;
   readonly access: Access | null;
   readonly alsoForwarded: readonly Route[];
@@ -113,7 +113,7 @@ type Surroundings = {
  * Envelope's own error, so that the broker finds the active controller and retries.
  */
 async function unwrap(
-  { controller, access, alsoForwarded }: Surroundings,
+  { controller, access, alsoForwarded }: EnvelopeOptions,
   context: RequestContext,
   envelope: EnvelopeRequest,
 ): Promise<Writable<EnvelopeResponse>> {

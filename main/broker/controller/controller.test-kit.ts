@@ -20,11 +20,11 @@ import { QuorumController } from './quorum-controller.ts';
 
 const clusterId = 'simulated-cluster-id-1';
 
-export type Recorded = { readonly entry: JournalEntry; readonly cause: string | null; readonly id: string };
+export type RecordedEvent = { readonly entry: JournalEntry; readonly cause: string | null; readonly id: string };
 
 export class ControllerWorld {
   readonly world: SimulatedWorld;
-  readonly events: Recorded[] = [];
+  readonly events: RecordedEvent[] = [];
   readonly loader = new MetadataLoader();
   readonly controller: QuorumController;
   readonly raft: RaftNode<MetadataRecord>;

@@ -60,19 +60,19 @@ export type Decision<Response> = {
 };
 
 /** The error code and message for one item of a response, such as a topic or a partition. */
-export type PartError = { readonly errorCode: number; readonly errorMessage: string | null };
+export type ItemError = { readonly errorCode: number; readonly errorMessage: string | null };
 
-export const noError: PartError = { errorCode: ErrorCode.NONE, errorMessage: null };
+export const noError: ItemError = { errorCode: ErrorCode.NONE, errorMessage: null };
 
-export const partError = ({ code, errorMessage }: ApiError): PartError => ({ errorCode: code, errorMessage });
+export const toItemError = ({ code, errorMessage }: ApiError): ItemError => ({ errorCode: code, errorMessage });
 
 /** Runs the action for one item of a request, and returns a thrown ApiError as that item's error. */
-export function attempt(action: () => void): PartError {
+export function captureItemError(action: () => void): ItemError {
   try {
     action();
     return noError;
   } catch (error) {
-    if (error instanceof ApiError) return partError(error);
+    if (error instanceof ApiError) return toItemError(error);
     throw error;
   }
 }
@@ -83,7 +83,7 @@ export const recordsPerRequestMax = 10_000;
 /** The maximum number of records that one run of a periodic task writes, as in Kafka. The next run writes the rest. */
 export const recordsPerRunMax = 1000;
 
-export function refuseTooManyRecords(count: number): void {
+export function checkRecordLimit(count: number): void {
   if (count > recordsPerRequestMax) {
     throw new ApiError(ErrorCode.POLICY_VIOLATION, 'Unable to perform excessively large batch operation.');
   }

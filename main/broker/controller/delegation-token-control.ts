@@ -35,7 +35,7 @@ const requesterVersionMin = 3;
 export const noTokenTimestamp = -1;
 
 /** The response fields for a request that created no token. */
-export const noToken: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
+export const emptyTokenResponse: Omit<CreateDelegationTokenResponse, 'errorCode'> = {
   principalType: '',
   principalName: '',
   tokenRequesterPrincipalType: '',
@@ -55,9 +55,9 @@ export function createDelegationToken(
   apiVersion: number,
 ): Decision<CreateDelegationTokenResponse> {
   const { settings, wallMs, random } = view;
-  const owner = ownerOf(request, client);
+  const owner = requestedTokenOwner(request, client);
   const named = {
-    ...noToken,
+    ...emptyTokenResponse,
     principalType: principalType(owner),
     principalName: principalName(owner),
     ...(apiVersion >= requesterVersionMin
@@ -99,7 +99,7 @@ export function createDelegationToken(
 }
 
 /** Returns the owner of the requested token: the principal named in the request, or else the requester. */
-export function ownerOf(request: CreateDelegationTokenRequest, { principal }: Requester): string {
+export function requestedTokenOwner(request: CreateDelegationTokenRequest, { principal }: Requester): string {
   const { ownerPrincipalType, ownerPrincipalName } = request;
   return ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : principal;
 }

@@ -10,12 +10,12 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { fenceBroker } from './cluster-control.ts';
 import type { ControllerView } from './decision.ts';
-import { leadershipChanges, type PlacedPartition } from './leadership-control.ts';
+import { leadershipChanges, type TopicPartitionEntry } from './leadership-control.ts';
 
 const partitionsPerRun = 1000;
 
-type Place = { readonly topicId: string; readonly index: number };
-type Places = { readonly led: Place[]; readonly followed: Place[] };
+type PartitionRef = { readonly topicId: string; readonly index: number };
+type BrokerPartitions = { readonly led: PartitionRef[]; readonly followed: PartitionRef[] };
 
 export type DepartingBrokersOptions = {
   readonly clock: Clock;
@@ -33,7 +33,7 @@ export type DepartingBrokersOptions = {
   ) => Promise<void>;
   readonly onFenced: (brokerId: number) => void;
   /** Called when processing of a broker ends: it was fenced, resumed heartbeating, or could not be fenced. */
-  readonly onOver: (brokerId: number) => void;
+  readonly onFinished: (brokerId: number) => void;
 };
 
 export class DepartingBrokers {
@@ -43,7 +43,7 @@ export class DepartingBrokers {
    * previous one.
    */
   readonly #brokers: number[] = [];
-  #left: Places | null = null;
+  #remaining: BrokerPartitions | null = null;
 
   constructor(options: DepartingBrokersOptions) {
     this.#options = options;
@@ -59,12 +59,14 @@ export class DepartingBrokers {
     const [brokerId] = this.#brokers;
     const now = image();
     if (brokerId === undefined || now === null) return;
-    const { led, followed } = (this.#left ??= placesOf(now, brokerId));
+    const { led, followed } = (this.#remaining ??= partitionsOfBroker(now, brokerId));
     if (hasSession(brokerId)) this.#next(brokerId);
     else if (led.length + followed.length > partitionsPerRun) {
       const isLastOfLed = led.length > 0 && led.length <= partitionsPerRun;
-      const places = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
-      const committed = decide((view) => leadershipChanges(view, { removed: brokerId }, found(view, places)));
+      const partitions = (led.length > 0 ? led : followed).splice(0, partitionsPerRun);
+      const committed = decide((view) =>
+        leadershipChanges(view, { removed: brokerId }, lookUpPartitions(view, partitions)),
+      );
       if (isLastOfLed) return void committed.then(() => clock.soon(() => this.#step()));
     } else {
       const fence = (view: ControllerView): readonly MetadataRecord[] => {
@@ -79,14 +81,14 @@ export class DepartingBrokers {
 
   #next(brokerId: number): void {
     this.#brokers.shift();
-    this.#left = null;
-    this.#options.onOver(brokerId);
+    this.#remaining = null;
+    this.#options.onFinished(brokerId);
   }
 }
 
-function placesOf(image: MetadataImage, brokerId: number): Places {
-  const led: Place[] = [];
-  const followed: Place[] = [];
+function partitionsOfBroker(image: MetadataImage, brokerId: number): BrokerPartitions {
+  const led: PartitionRef[] = [];
+  const followed: PartitionRef[] = [];
   for (const topic of image.topics.byId.values()) {
     for (const [index, { leader, inSyncReplicas }] of topic.partitions) {
       if (leader === brokerId) led.push({ topicId: topic.id, index });
@@ -97,8 +99,8 @@ function placesOf(image: MetadataImage, brokerId: number): Places {
 }
 
 /** Looks up the current state of the given partitions, skipping any that have been deleted. */
-function* found(view: ControllerView, places: readonly Place[]): Generator<PlacedPartition> {
-  for (const { topicId, index } of places) {
+function* lookUpPartitions(view: ControllerView, partitions: readonly PartitionRef[]): Generator<TopicPartitionEntry> {
+  for (const { topicId, index } of partitions) {
     const topic = view.image.topics.byId.get(topicId);
     const partition = topic?.partitions.get(index);
     if (topic !== undefined && partition !== undefined) yield [topic, index, partition];

@@ -8,7 +8,7 @@ import { supportedFeatures } from '../metadata/features.ts';
 import { elrFeature, featureLevel, featureRecord, metadataVersionFeature } from '../metadata/settings-image.ts';
 import { parseQuorumVoters } from '../raft/voter-set.ts';
 import { elrSafetyRecords } from './configuration-control.ts';
-import { ApiError, attempt, type ControllerView, type Decision } from './decision.ts';
+import { ApiError, captureItemError, type ControllerView, type Decision } from './decision.ts';
 
 type FeatureUpdate = UpdateFeaturesRequest['featureUpdates'][number];
 
@@ -24,7 +24,7 @@ export function updateFeatures(
   let kraftVersion: number | null = null;
   const results = request.featureUpdates.map((update) => ({
     feature: update.feature,
-    ...attempt(() => {
+    ...captureItemError(() => {
       const upgradeType =
         apiVersion === 0
           ? update.allowDowngrade

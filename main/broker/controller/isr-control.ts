@@ -12,7 +12,7 @@ import {
 } from '../metadata/topics-image.ts';
 import { checkBrokerEpoch } from './cluster-control.ts';
 import type { ControllerView, Decision } from './decision.ts';
-import { changeBasis, rulesOf, type TopicRules } from './leadership-control.ts';
+import { basePartitionChangeOptions, topicElectionConfig, type TopicElectionConfig } from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';
 
 type RequestedPartition = AlterPartitionRequest['topics'][number]['partitions'][number];
@@ -27,7 +27,7 @@ export function alterPartition(
   const records: MetadataRecord[] = [];
   const topics = request.topics.map(({ topicId, partitions }) => {
     const topic = view.image.topics.byId.get(topicId);
-    const rules = topic === undefined ? null : rulesOf(view, topic);
+    const rules = topic === undefined ? null : topicElectionConfig(view, topic);
     const results = partitions.map((requested) => {
       if (topic === undefined || rules === null) return failed(requested.partitionIndex, ErrorCode.UNKNOWN_TOPIC_ID);
       const withEpochs =
@@ -50,19 +50,19 @@ function failed(partitionIndex: number, errorCode: number): PartitionResult {
 function alterOne(
   view: ControllerView,
   brokerId: number,
-  { topic, rules }: { readonly topic: TopicImage; readonly rules: TopicRules },
+  { topic, rules }: { readonly topic: TopicImage; readonly rules: TopicElectionConfig },
   requested: RequestedPartition,
   records: MetadataRecord[],
 ): PartitionResult {
   const { partitionIndex } = requested;
   const partition = topic.partitions.get(partitionIndex);
   if (partition === undefined) return failed(partitionIndex, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-  const error = refusedBecause(view, brokerId, partition, requested);
+  const error = validateIsrChange(view, brokerId, partition, requested);
   if (error !== ErrorCode.NONE) return failed(partitionIndex, error);
   // Object.assign avoids a spread: V8 takes 3 µs for each property added to a spread copy, and a request can have a
   // thousand partitions.
   const record = partitionChange(
-    Object.assign(changeBasis(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
+    Object.assign(basePartitionChangeOptions(view, topic, partitionIndex, partition, rules.minInSyncReplicas), {
       election: rules.election,
       inSyncReplicas: requested.newIsrWithEpochs.map((member) => member.brokerId),
       recoveryState: requested.leaderRecoveryState === 1 ? 1 : 0,
@@ -88,7 +88,7 @@ function alterOne(
   };
 }
 
-function refusedBecause(
+function validateIsrChange(
   view: ControllerView,
   brokerId: number,
   partition: PartitionRegistration,

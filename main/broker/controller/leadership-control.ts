@@ -13,7 +13,7 @@ import {
   isUncleanElectionEnabled,
   leaderAcceptor,
 } from './metadata-queries.ts';
-import { ApiError, noError, recordsPerRunMax, type ControllerView, type Decision, type PartError } from './decision.ts';
+import { ApiError, noError, recordsPerRunMax, type ControllerView, type Decision, type ItemError } from './decision.ts';
 import { partitionChange, type Election, type PartitionChangeOptions } from './partition-change.ts';
 
 /** A change in broker availability. Each field is a broker id. */
@@ -30,9 +30,9 @@ export type BrokerEvent = {
  * The topic configs that affect elections. Each config lookup walks all config layers, so a decision about many
  * partitions resolves them once per topic.
  */
-export type TopicRules = { readonly minInSyncReplicas: number; readonly election: Election };
+export type TopicElectionConfig = { readonly minInSyncReplicas: number; readonly election: Election };
 
-export function rulesOf(view: ControllerView, topic: TopicImage): TopicRules {
+export function topicElectionConfig(view: ControllerView, topic: TopicImage): TopicElectionConfig {
   return {
     minInSyncReplicas: effectiveMinInSyncReplicas(view, topic),
     election: isUncleanElectionEnabled(view, topic.name) ? 'unclean' : 'online',
@@ -40,7 +40,7 @@ export function rulesOf(view: ControllerView, topic: TopicImage): TopicRules {
 }
 
 /** Returns the options common to every partition change. Callers add the target state. */
-export function changeBasis(
+export function basePartitionChangeOptions(
   view: ControllerView,
   topic: TopicImage,
   partitionId: number,
@@ -58,10 +58,10 @@ export function changeBasis(
   };
 }
 
-export type PlacedPartition = readonly [TopicImage, number, PartitionRegistration];
+export type TopicPartitionEntry = readonly [TopicImage, number, PartitionRegistration];
 
 /** Iterates over all partitions of the cluster, topic by topic. */
-export function* allPartitions(view: ControllerView): Generator<PlacedPartition> {
+export function* allPartitions(view: ControllerView): Generator<TopicPartitionEntry> {
   for (const topic of view.image.topics.byId.values()) {
     for (const [index, partition] of topic.partitions) yield [topic, index, partition];
   }
@@ -77,10 +77,10 @@ function isAffected(partition: PartitionRegistration, event: BrokerEvent): boole
   );
 }
 
-export function* partitionsWhere(
+export function* filterPartitions(
   view: ControllerView,
   isWanted: (partition: PartitionRegistration) => boolean,
-): Generator<PlacedPartition> {
+): Generator<TopicPartitionEntry> {
   for (const placed of allPartitions(view)) if (isWanted(placed[2])) yield placed;
 }
 
@@ -88,19 +88,19 @@ export function* partitionsWhere(
 export function leadershipChanges(
   view: ControllerView,
   event: BrokerEvent,
-  among: Iterable<PlacedPartition> = allPartitions(view),
+  among: Iterable<TopicPartitionEntry> = allPartitions(view),
 ): MetadataRecord[] {
   const { removed, added, uncleanShutdown } = event;
   const isAlive = (brokerId: number): boolean =>
     brokerId !== removed && brokerId !== uncleanShutdown && (brokerId === added || isActiveBroker(view, brokerId));
   const records: MetadataRecord[] = [];
-  const known = new Map<TopicImage, TopicRules>();
+  const known = new Map<TopicImage, TopicElectionConfig>();
   const uncleanShutdownReplicas = uncleanShutdown === undefined ? [] : [uncleanShutdown];
   const hasElr = isElrEnabled(view);
   const directoryFor = (brokerId: number): string => defaultDirectory(view, brokerId);
   for (const [topic, partitionId, partition] of among) {
     if (!isAffected(partition, event)) continue;
-    const rules = known.get(topic) ?? rulesOf(view, topic);
+    const rules = known.get(topic) ?? topicElectionConfig(view, topic);
     known.set(topic, rules);
     // The options are listed explicitly because a spread is slower, and in a large cluster this runs ten thousand times
     // in a row.
@@ -134,12 +134,12 @@ export function electLeaders(view: ControllerView, request: ElectLeadersRequest)
     throw new ApiError(ErrorCode.INVALID_REQUEST, `Unknown election type ${electionType}`);
   }
   const records: MetadataRecord[] = [];
-  const elect = (topic: string, partition: number): PartError => {
+  const elect = (topic: string, partition: number): ItemError => {
     const outcome = electLeader(view, topic, partition, electionType === uncleanElection);
     if (outcome.record !== null) records.push(outcome.record);
     return outcome.error;
   };
-  const results: { topic: string; partitionResult: ({ partitionId: number } & PartError)[] }[] = [];
+  const results: { topic: string; partitionResult: ({ partitionId: number } & ItemError)[] }[] = [];
   if (topicPartitions === null) {
     for (const topic of view.image.topics.byName.values()) {
       const partitionResult = [...topic.partitions.keys()]
@@ -157,7 +157,7 @@ export function electLeaders(view: ControllerView, request: ElectLeadersRequest)
   return { records, response: { throttleTimeMs: 0, errorCode: ErrorCode.NONE, replicaElectionResults: results } };
 }
 
-type ElectionOutcome = { readonly record: MetadataRecord | null; readonly error: PartError };
+type ElectionOutcome = { readonly record: MetadataRecord | null; readonly error: ItemError };
 
 function refusal(errorCode: number, errorMessage: string): ElectionOutcome {
   return { record: null, error: { errorCode, errorMessage } };
@@ -175,7 +175,7 @@ function electLeader(view: ControllerView, name: string, index: number, isUnclea
     return refusal(ErrorCode.ELECTION_NOT_NEEDED, 'Leader election not needed for topic partition.');
   }
   const election = isUnclean ? 'unclean' : 'preferred';
-  const record = partitionChange({ ...changeBasis(view, topic, index, partition), election });
+  const record = partitionChange({ ...basePartitionChangeOptions(view, topic, index, partition), election });
   if (record !== null) return { record, error: noError };
   return isUnclean
     ? refusal(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, 'Eligible topic partition leaders are not available.')
@@ -188,7 +188,10 @@ export function balanceLeaders(view: ControllerView): MetadataRecord[] {
   for (const [topic, index, partition] of allPartitions(view)) {
     if (records.length >= recordsPerRunMax) break;
     if (hasPreferredLeader(partition)) continue;
-    const record = partitionChange({ ...changeBasis(view, topic, index, partition), election: 'preferred' });
+    const record = partitionChange({
+      ...basePartitionChangeOptions(view, topic, index, partition),
+      election: 'preferred',
+    });
     if (record !== null) records.push(record);
   }
   return records;

@@ -92,7 +92,7 @@ export function partitionChange(options: PartitionChangeOptions): MetadataRecord
 }
 
 /** Returns a record that restores the ELR after a ClearElrRecord, or null if the partition does not need it. */
-export function keptEligible(
+export function restoreElrRecord(
   place: { readonly topicId: string; readonly partitionId: number },
   { inSyncReplicas, eligibleLeaderReplicas, lastKnownEligibleLeaders: lastKnownElr }: PartitionRegistration,
 ): MetadataRecord | null {

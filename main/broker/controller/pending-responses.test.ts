@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { notControllerError, type ApiError } from './decision.ts';
-import { PendingAnswers } from './pending-responses.ts';
+import { PendingResponses } from './pending-responses.ts';
 
 const notController = (): ApiError => notControllerError(2);
 
 function setUp() {
-  const answers = new PendingAnswers();
+  const responses = new PendingResponses();
   const told: string[] = [];
   const wait = (lastOffset: number, epoch: number): void =>
-    answers.add({
+    responses.add({
       lastOffset,
       epoch: toLeaderEpoch(epoch),
       change: null,
@@ -19,13 +19,13 @@ function setUp() {
         void told.push(`${lastOffset} ${code === ErrorCode.NOT_CONTROLLER ? 'not done' : 'unknown'}`),
     });
   const commit = (lastOffset: number, epoch: number): void =>
-    answers.committed({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
-  return { answers, told, wait, commit };
+    responses.committed({ lastOffset, epoch: toLeaderEpoch(epoch) }, () => undefined, notController);
+  return { answers: responses, told, wait, commit };
 }
 
 describe('pending controller responses', () => {
   it('resolve when their records are committed, including read-only requests that saw those records', () => {
-    const { answers, told, wait, commit } = setUp();
+    const { answers: responses, told, wait, commit } = setUp();
     wait(10, 3);
     wait(10, 3);
     wait(14, 3);
@@ -33,7 +33,7 @@ describe('pending controller responses', () => {
     expect(told).toEqual(['10 done', '10 done']);
     commit(14, 3);
     expect(told).toEqual(['10 done', '10 done', '14 done']);
-    expect(answers.count).toBe(0);
+    expect(responses.count).toBe(0);
   });
 
   it('fail with NOT_CONTROLLER only if the next leader wrote different records at their offset', () => {
@@ -46,11 +46,11 @@ describe('pending controller responses', () => {
   });
 
   it('fail with NOT_CONTROLLER if this node leads again without their records, and with an unknown outcome on shutdown', () => {
-    const { answers, told, wait } = setUp();
+    const { answers: responses, told, wait } = setUp();
     wait(10, 3);
-    answers.replaced(notController());
+    responses.replaced(notController());
     wait(11, 5);
-    answers.abandon();
+    responses.abandon();
     expect(told).toEqual(['10 not done', '11 unknown']);
   });
 });

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { CommittedChange } from './controller-journal.ts';
 import { ApiError } from './decision.ts';
 
-export type PendingAnswer = {
+export type PendingResponse = {
   /** Offset of the last record that the response depends on. */
   readonly lastOffset: number;
   readonly epoch: LeaderEpoch;
@@ -18,8 +18,8 @@ export type PendingAnswer = {
   readonly reject: (error: ApiError) => void;
 };
 
-export class PendingAnswers {
-  #waiting: PendingAnswer[] = [];
+export class PendingResponses {
+  #waiting: PendingResponse[] = [];
 
   get count(): number {
     return this.#waiting.length;
@@ -30,8 +30,8 @@ export class PendingAnswers {
     return this.#waiting.at(-1)?.lastOffset ?? -1;
   }
 
-  add(answer: PendingAnswer): void {
-    this.#waiting.push(answer);
+  add(response: PendingResponse): void {
+    this.#waiting.push(response);
   }
 
   /**

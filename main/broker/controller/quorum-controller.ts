@@ -34,7 +34,7 @@ import { DepartingBrokers } from './departing-brokers.ts';
 import { removeExpiredTokens } from './delegation-token-control.ts';
 import { balanceLeaders, electUncleanLeaders } from './leadership-control.ts';
 import { MutationQuotas } from './mutation-quotas.ts';
-import { PendingAnswers } from './pending-responses.ts';
+import { PendingResponses } from './pending-responses.ts';
 import { PeriodicTasks } from './periodic-tasks.ts';
 
 /** The maximum number of requests that may wait for a commit. Further requests are rejected. */
@@ -89,7 +89,7 @@ export class QuorumController {
   readonly #mutationQuotas: MutationQuotas;
   #active: Active | null = null;
   /** Includes responses from earlier epochs in which this node was the leader. */
-  readonly #pending = new PendingAnswers();
+  readonly #pending = new PendingResponses();
 
   constructor(options: QuorumControllerOptions) {
     this.#options = options;
@@ -157,7 +157,7 @@ export class QuorumController {
       }
       const { records, response, kraftVersion = null } = this.#decide(active, decide);
       if (kraftVersion !== null) {
-        this.#ofLeader(() => this.#options.raft.upgradeKraftVersion(active.epoch, kraftVersion));
+        this.#asLeader(() => this.#options.raft.upgradeKraftVersion(active.epoch, kraftVersion));
       }
       const change = records.length === 0 ? null : this.#append(active, records, cause);
       const lastOffset = change?.after.provenance.lastContainedOffset ?? this.#pending.lastOffset;
@@ -234,7 +234,7 @@ export class QuorumController {
       wallMs: clock.wallMs(),
       nextOffset: raft.logEndOffset,
       kraftVersion: raft.kraftVersion,
-      kraftUpgradeRefusal: (version) => this.#ofLeader(() => raft.kraftUpgradeRefusal(active.epoch, version)),
+      kraftUpgradeRefusal: (version) => this.#asLeader(() => raft.kraftUpgradeRefusal(active.epoch, version)),
     };
   }
 
@@ -263,7 +263,7 @@ export class QuorumController {
 
   #write(active: Active, records: readonly MetadataRecord[]): number {
     try {
-      return this.#ofLeader(() => this.#options.raft.append(active.epoch, records));
+      return this.#asLeader(() => this.#options.raft.append(active.epoch, records));
     } catch (error) {
       if (error instanceof BatchTooLargeError) {
         throw new ApiError(ErrorCode.POLICY_VIOLATION, 'Unable to perform excessively large batch operation.');
@@ -273,7 +273,7 @@ export class QuorumController {
   }
 
   /** Runs a leader-only Raft operation and translates NotLeaderError to NOT_CONTROLLER. */
-  #ofLeader<T>(action: () => T): T {
+  #asLeader<T>(action: () => T): T {
     try {
       return action();
     } catch (error) {
@@ -293,9 +293,9 @@ export class QuorumController {
     const tasks = new PeriodicTasks(clock, settings, {
       checkSessions: (lateMs) => this.#checkSessions(lateMs),
       writeNoOp: () => void this.#inBackground('idle', () => [{ name: 'NoOpRecord', version: 0, value: {} }]),
-      balanceLeaders: () => this.#inRuns('leader rebalance', balanceLeaders),
-      electUncleanLeaders: () => this.#inRuns('unclean leader election check', electUncleanLeaders),
-      removeExpiredTokens: () => this.#inRuns('token expiry', removeExpiredTokens),
+      balanceLeaders: () => this.#runBatchedTask('leader rebalance', balanceLeaders),
+      electUncleanLeaders: () => this.#runBatchedTask('unclean leader election check', electUncleanLeaders),
+      removeExpiredTokens: () => this.#runBatchedTask('token expiry', removeExpiredTokens),
     });
     const departing = new DepartingBrokers({
       clock,
@@ -303,7 +303,7 @@ export class QuorumController {
       hasSession: (brokerId) => heartbeats.hasSession(brokerId, clock.monotonicMs()),
       decide: (decision, onWritten) => this.#inBackground('session timeout', decision, onWritten),
       onFenced: (brokerId) => heartbeats.fence(brokerId),
-      onOver: (brokerId) => heartbeats.renewUnlessFenced(brokerId, clock.monotonicMs()),
+      onFinished: (brokerId) => heartbeats.renewUnlessFenced(brokerId, clock.monotonicMs()),
     });
     this.#active = { epoch, heartbeats, tasks, departing, image: loader.image };
     journal.record({ kind: 'controller.active', epoch });
@@ -344,7 +344,7 @@ export class QuorumController {
    * Performs one run of a batched background task. Returns true if the run reached `recordsPerRunMax`, so more work may
    * remain.
    */
-  #inRuns(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
+  #runBatchedTask(cause: string, decide: (view: ControllerView) => readonly MetadataRecord[]): boolean {
     let count = 0;
     let isWritten = false;
     const decideAndCount = (view: ControllerView): readonly MetadataRecord[] => {

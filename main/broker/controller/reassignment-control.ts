@@ -13,13 +13,13 @@ import type {
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { isReassigning, type PartitionRegistration, type TopicImage } from '../metadata/topics-image.ts';
 import { isUncleanElectionEnabled } from './metadata-queries.ts';
-import { ApiError, attempt, refuseTooManyRecords, type ControllerView, type Decision } from './decision.ts';
-import { changeBasis } from './leadership-control.ts';
+import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
+import { basePartitionChangeOptions } from './leadership-control.ts';
 import { partitionChange } from './partition-change.ts';
 import { checkAssignment } from './topic-control.ts';
 
 /** Kafka does not process a request without topics, so its response contains the schema's default values. */
-const nothingAsked: AlterPartitionReassignmentsResponse = {
+const emptyRequestResponse: AlterPartitionReassignmentsResponse = {
   throttleTimeMs: 0,
   allowReplicationFactorChange: true,
   errorCode: ErrorCode.NONE,
@@ -31,19 +31,19 @@ export function alterPartitionReassignments(
   view: ControllerView,
   request: AlterPartitionReassignmentsRequest,
 ): Decision<AlterPartitionReassignmentsResponse> {
-  if (request.topics.length === 0) return { records: [], response: nothingAsked };
+  if (request.topics.length === 0) return { records: [], response: emptyRequestResponse };
   const records: MetadataRecord[] = [];
   const responses = request.topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => ({
       partitionIndex,
-      ...attempt(() => {
+      ...captureItemError(() => {
         const record = reassign(view, name, partitionIndex, replicas, request.allowReplicationFactorChange);
         if (record !== null) records.push(record);
       }),
     })),
   }));
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   const response = {
     throttleTimeMs: 0,
     allowReplicationFactorChange: request.allowReplicationFactorChange,
@@ -82,7 +82,7 @@ function reassign(
   const removingReplicas = partition.replicas.filter((id) => !replicas.includes(id)).sort(ascending);
   const addingReplicas = replicas.filter((id) => !partition.replicas.includes(id)).sort(ascending);
   return partitionChange({
-    ...changeBasis(view, topic, index, partition),
+    ...basePartitionChangeOptions(view, topic, index, partition),
     replicas: [...replicas, ...removingReplicas],
     ...(removingReplicas.length > 0 ? { removingReplicas } : {}),
     ...(addingReplicas.length > 0 ? { addingReplicas } : {}),
@@ -112,7 +112,7 @@ function cancel(
     );
   }
   return partitionChange({
-    ...changeBasis(view, topic, index, partition),
+    ...basePartitionChangeOptions(view, topic, index, partition),
     election: allowsUnclean ? 'unclean' : 'online',
     inSyncReplicas: inSync.length > 0 ? inSync : replicas.slice(0, 1),
     replicas,

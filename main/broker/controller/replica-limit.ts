@@ -12,11 +12,11 @@ import { ApiError, type ControllerView } from './decision.ts';
  */
 const heapBytesPerReplica = 20_000;
 
-export function replicasMaxFor(heapBytesMax: number): number {
+export function replicaLimitForHeap(heapBytesMax: number): number {
   return Math.floor(heapBytesMax / heapBytesPerReplica);
 }
 
-export function replicasIn(records: readonly MetadataRecord[]): number {
+export function countNewReplicas(records: readonly MetadataRecord[]): number {
   return records.reduce(
     (sum, record) => sum + (record.name === 'PartitionRecord' ? record.value.replicas.length : 0),
     0,
@@ -27,7 +27,7 @@ export function replicasIn(records: readonly MetadataRecord[]): number {
  * Throws POLICY_VIOLATION if the new replicas would exceed the limit. All brokers run on this machine with the same
  * heap size, so the check uses the average per broker rather than the actual assignment.
  */
-export function refuseBeyondMemory(view: ControllerView, newReplicas: number): void {
+export function checkReplicaMemoryLimit(view: ControllerView, newReplicas: number): void {
   const { image, replicasMax = Infinity } = view;
   let replicas = newReplicas;
   for (const { partitions } of image.topics.byId.values()) {

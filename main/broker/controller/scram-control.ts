@@ -15,7 +15,7 @@ import type {
   AlterUserScramCredentialsResponse,
 } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
-import { ApiError, attempt, refuseTooManyRecords, type ControllerView, type Decision } from './decision.ts';
+import { ApiError, captureItemError, checkRecordLimit, type ControllerView, type Decision } from './decision.ts';
 
 type Upsertion = AlterUserScramCredentialsRequest['upsertions'][number];
 type Deletion = AlterUserScramCredentialsRequest['deletions'][number];
@@ -35,7 +35,7 @@ export function alterUserScramCredentials(
     // Report only the first error for each user.
     if (before !== undefined && before.errorCode !== ErrorCode.NONE) return;
     let record: MetadataRecord | null = null;
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       if (before !== undefined) {
         const message = 'A user credential cannot be altered twice in the same request';
         throw new ApiError(ErrorCode.DUPLICATE_RESOURCE, message);
@@ -50,7 +50,7 @@ export function alterUserScramCredentials(
   for (const deletion of request.deletions) alter(deletion.name, () => removal(deletion, image.scram));
   for (const upsertion of request.upsertions) alter(upsertion.name, () => credential(upsertion));
   const records = [...outcomes.values()].flatMap(({ record }) => (record === null ? [] : [record]));
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   const results = [...outcomes.values()].map(({ user, errorCode, errorMessage }) => ({
     user,
     errorCode,

@@ -18,13 +18,13 @@ import { defaultDirectory, isActiveBroker } from './metadata-queries.ts';
 import { newResourceConfigs } from './configuration-control.ts';
 import {
   ApiError,
-  attempt,
+  captureItemError,
   recordsPerRequestMax,
-  refuseTooManyRecords,
+  checkRecordLimit,
   type ControllerView,
   type Decision,
 } from './decision.ts';
-import { refuseBeyondMemory, replicasIn } from './replica-limit.ts';
+import { checkReplicaMemoryLimit, countNewReplicas } from './replica-limit.ts';
 import { placeReplicas, type UsableBroker } from './replica-placement.ts';
 import { collisionName, hasCollisionChars, topicNameError } from './topic-names.ts';
 
@@ -59,10 +59,10 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
       results.push(failedTopic(topic.name, ErrorCode.INVALID_REQUEST, 'Duplicate topic name.'));
       continue;
     }
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       const created = createTopic(view, topic, made);
-      const own = replicasIn(created.records);
-      refuseBeyondMemory(view, replicas + own);
+      const own = countNewReplicas(created.records);
+      checkReplicaMemoryLimit(view, replicas + own);
       replicas += own;
       records.push(...created.records);
       results.push(created.result);
@@ -70,7 +70,7 @@ export function createTopics(view: ControllerView, request: CreateTopicsRequest)
     });
     if (error.errorCode !== ErrorCode.NONE) results.push(failedTopic(topic.name, error.errorCode, error.errorMessage));
   }
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, topics: results } };
 }
 
@@ -206,7 +206,7 @@ export function checkAssignment(
   }
 }
 
-function partitionByHand(
+function manuallyAssignedPartition(
   view: ControllerView,
   replicas: readonly number[],
   replicationFactor: number | null,
@@ -248,7 +248,7 @@ function assignedPartitions(view: ControllerView, topic: CreatableTopic): Partit
         `Found multiple manual partition assignments for partition ${partitionIndex}`,
       );
     }
-    partitions.set(partitionIndex, partitionByHand(view, brokerIds, replicationFactor, partitionIndex));
+    partitions.set(partitionIndex, manuallyAssignedPartition(view, brokerIds, replicationFactor, partitionIndex));
     replicationFactor = brokerIds.length;
   }
   return Array.from({ length: partitions.size }, (_, index) => {
@@ -361,13 +361,13 @@ export function deleteTopics(
   }
   const records: MetadataRecord[] = [];
   for (const [topicId, name] of found) {
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       view.useMutations?.(view.image.topics.byId.get(topicId)?.partitions.size ?? 0);
       records.push({ name: 'RemoveTopicRecord', version: 0, value: { topicId: toTopicId(topicId) } });
     });
     responses.push({ name, topicId, ...error });
   }
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   return { records, response: { throttleTimeMs: 0, responses } };
 }
 
@@ -388,13 +388,13 @@ export function createPartitions(
   for (const topic of request.topics) {
     if (names.has(topic.name)) continue;
     names.add(topic.name);
-    const error = attempt(() => {
+    const error = captureItemError(() => {
       if (repeated.has(topic.name)) throw new ApiError(ErrorCode.INVALID_REQUEST, 'Duplicate topic name.');
       records.push(...addedPartitions(view, topic));
     });
     results.push({ name: topic.name, ...error });
   }
-  refuseTooManyRecords(records.length);
+  checkRecordLimit(records.length);
   return { records: request.validateOnly ? [] : records, response: { throttleTimeMs: 0, results } };
 }
 
@@ -422,10 +422,10 @@ function addedPartitions(view: ControllerView, request: CreatePartitionsRequest[
   refuseTooManyPartitions(additional);
   view.useMutations?.(additional);
   const factor = topic.partitions.get(0)?.replicas.length ?? 1;
-  refuseBeyondMemory(view, additional * factor);
+  checkReplicaMemoryLimit(view, additional * factor);
   const partitions =
     assignments === null
       ? placed(view, additional, factor)
-      : assignments.map(({ brokerIds }, index) => partitionByHand(view, brokerIds, factor, present + index));
+      : assignments.map(({ brokerIds }, index) => manuallyAssignedPartition(view, brokerIds, factor, present + index));
   return partitions.map((partition, index) => partitionToRecord(topic.id, present + index, partition));
 }

@@ -165,9 +165,9 @@ export class MemoryHost implements PartitionHost {
   }
 }
 
-export type Beaten = Writable<ConsumerGroupHeartbeatResponse>;
-export type Joined = Writable<JoinGroupResponse>;
-export type Synced = Writable<SyncGroupResponse>;
+export type HeartbeatResult = Writable<ConsumerGroupHeartbeatResponse>;
+export type JoinResult = Writable<JoinGroupResponse>;
+export type SyncResult = Writable<SyncGroupResponse>;
 
 /** A group coordinator with a single offsets partition, so that it owns every group. */
 export class GroupHarness {
@@ -251,19 +251,19 @@ export class GroupHarness {
     return this.events.map(({ kind }) => kind);
   }
 
-  join(request: Partial<JoinGroupRequest> = {}, apiVersion = 9): Promise<Joined> {
+  join(request: Partial<JoinGroupRequest> = {}, apiVersion = 9): Promise<JoinResult> {
     const client = { clientId: 'client', clientHost: '/127.0.0.1', apiVersion, mayDescribe: null };
     const answer = this.coordinator.joinGroup(client, joinRequest(request));
     return Promise.resolve(answer);
   }
 
   /** Obtains a member id with a first JoinGroup and then joins with it, as clients do. */
-  async joinAsNew(request: Partial<JoinGroupRequest> = {}): Promise<{ memberId: string; joined: Promise<Joined> }> {
+  async joinAsNew(request: Partial<JoinGroupRequest> = {}): Promise<{ memberId: string; joined: Promise<JoinResult> }> {
     const { memberId = '' } = await this.settle(this.join(request));
     return { memberId, joined: this.join({ ...request, memberId }) };
   }
 
-  sync(request: Partial<SyncGroupRequest>): Promise<Synced> {
+  sync(request: Partial<SyncGroupRequest>): Promise<SyncResult> {
     return Promise.resolve(
       this.coordinator.syncGroup({
         groupId: 'group',
@@ -309,7 +309,7 @@ export class GroupHarness {
   mayDescribe: ((topic: string) => boolean) | null = null;
 
   /** Sends a ConsumerGroupHeartbeat. Omitted fields mean "unchanged". */
-  beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<Beaten> {
+  beat(request: Partial<ConsumerGroupHeartbeatRequest>, clientId = 'client'): Promise<HeartbeatResult> {
     const answer = this.coordinator.consumerGroupHeartbeat(
       { clientId, clientHost: '/127.0.0.1', apiVersion: 1, mayDescribe: this.mayDescribe },
       {
@@ -330,7 +330,7 @@ export class GroupHarness {
   }
 
   /** Sends a member's first heartbeat, which joins the group. */
-  enter(memberId: string, request: Partial<ConsumerGroupHeartbeatRequest> = {}): Promise<Beaten> {
+  enter(memberId: string, request: Partial<ConsumerGroupHeartbeatRequest> = {}): Promise<HeartbeatResult> {
     const names = request.subscribedTopicRegex === undefined ? ['orders'] : null;
     const first = { memberId, rebalanceTimeoutMs: 60_000, subscribedTopicNames: names, topicPartitions: [] };
     return this.beat({ ...first, ...request });
@@ -462,7 +462,7 @@ export function subscription(...topics: string[]): Buffer {
 }
 
 /** Share groups are tested on whole clusters, so their state is not stored here. */
-const nowhere = () => Promise.resolve({ results: [] });
+const emptyResults = () => Promise.resolve({ results: [] });
 /** A stub that stores nothing and reports every initialization as successful. */
 const noShareState: ShareStateStore = {
   initialize: ({ topics }) => {
@@ -473,8 +473,8 @@ const noShareState: ShareStateStore = {
     }));
     return Promise.resolve({ results });
   },
-  read: nowhere,
-  write: nowhere,
-  delete: nowhere,
-  readSummary: nowhere,
+  read: emptyResults,
+  write: emptyResults,
+  delete: emptyResults,
+  readSummary: emptyResults,
 };

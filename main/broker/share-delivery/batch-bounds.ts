@@ -8,7 +8,7 @@ export type BatchBounds = { readonly firstOffset: number; readonly lastOffset: n
 
 type AbortedTransaction = { readonly producerId: number; readonly firstOffset: number };
 
-export function boundsOf(records: readonly Buffer[]): BatchBounds[] {
+export function batchBounds(records: readonly Buffer[]): BatchBounds[] {
   const bounds: BatchBounds[] = [];
   for (const batch of eachBatch(records)) {
     bounds.push({ firstOffset: batch.baseOffset, lastOffset: batch.lastOffset });

@@ -1,7 +1,7 @@
 // Tests how share group members acquire, acknowledge and release records.
 
 import { beforeEach, describe, expect, it } from 'vitest';
-import { InFlightRecords, type AcknowledgeType, type Change } from './in-flight-records.ts';
+import { InFlightRecords, type AcknowledgeType, type PendingChange } from './in-flight-records.ts';
 
 const limits = { deliveryCountLimit: 5, recordLocksMax: 200 };
 const terms = { deliveryCountLimit: 5, renewedUntilMs: 2000 };
@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 
 /** Acquires from `count` batches of `size` records each, starting at the next fetch offset. */
-function give(
+function acquire(
   memberId: string,
   options: { count?: number; size?: number; recordsMax?: number; isStrict?: boolean } = {},
 ) {
@@ -26,53 +26,53 @@ function give(
     firstOffset: base + index * size,
     lastOffset: base + (index + 1) * size - 1,
   }));
-  const wanted = { memberId, lockedUntilMs, fetchOffset, batches, recordsMax, rowRecords: recordsMax, isStrict };
+  const wanted = { memberId, lockedUntilMs, fetchOffset, batches, recordsMax, recordsPerRange: recordsMax, isStrict };
   return records.acquire(wanted, limits);
 }
 
-function say(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]) {
-  const change: Change = { id: Symbol(memberId) };
+function acknowledge(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]) {
+  const change: PendingChange = { id: Symbol(memberId) };
   const stored = records.acknowledge(memberId, [{ firstOffset, lastOffset, types }], change, terms);
   return { change, stored };
 }
 
 /** Acknowledges the records and completes the change, as if the share coordinator had persisted it. */
 function settle(memberId: string, firstOffset: number, lastOffset: number, ...types: AcknowledgeType[]): void {
-  const { change, stored } = say(memberId, firstOffset, lastOffset, ...types);
+  const { change, stored } = acknowledge(memberId, firstOffset, lastOffset, ...types);
   expect(stored).toBeInstanceOf(Array);
   records.complete(change, true, 0, limits.deliveryCountLimit);
 }
 
 describe('acquiring records', () => {
   it('two members get different records', () => {
-    expect(give('a')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 1 }]);
-    expect(give('b')).toEqual([{ firstOffset: 10, lastOffset: 19, deliveryCount: 1 }]);
+    expect(acquire('a')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 1 }]);
+    expect(acquire('b')).toEqual([{ firstOffset: 10, lastOffset: 19, deliveryCount: 1 }]);
   });
 
   it('exceeds the requested record count only to complete a batch', () => {
-    expect(give('a', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 0, lastOffset: 19, deliveryCount: 1 }]);
+    expect(acquire('a', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 0, lastOffset: 19, deliveryCount: 1 }]);
   });
 
   it('never exceeds the requested record count in strict mode', () => {
-    expect(give('a', { count: 3, recordsMax: 12, isStrict: true })).toEqual([
+    expect(acquire('a', { count: 3, recordsMax: 12, isStrict: true })).toEqual([
       { firstOffset: 0, lastOffset: 11, deliveryCount: 1 },
     ]);
     expect(records.nextFetchOffset).toBe(12);
   });
 
   it('redelivers released records in whole batches, except in strict mode', () => {
-    give('a', { count: 3 });
+    acquire('a', { count: 3 });
     settle('a', 0, 29, 'release');
-    expect(give('b', { count: 3, recordsMax: 4, isStrict: true })).toEqual([
+    expect(acquire('b', { count: 3, recordsMax: 4, isStrict: true })).toEqual([
       { firstOffset: 0, lastOffset: 3, deliveryCount: 2 },
     ]);
-    expect(give('c', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 4, lastOffset: 19, deliveryCount: 2 }]);
+    expect(acquire('c', { count: 3, recordsMax: 12 })).toEqual([{ firstOffset: 4, lastOffset: 19, deliveryCount: 2 }]);
   });
 
   it('repeated failures halve the batch, and the last attempt delivers records one by one', () => {
     const sizes: number[] = [];
     for (;;) {
-      const given = give('a', { size: 100, recordsMax: 500 });
+      const given = acquire('a', { size: 100, recordsMax: 500 });
       if (given.length === 0 || given[0]?.firstOffset === 100) break;
       for (const { firstOffset, lastOffset } of given) {
         sizes.push(lastOffset - firstOffset + 1);
@@ -84,9 +84,9 @@ describe('acquiring records', () => {
   });
 
   it('stops at the limit of in-flight records', () => {
-    give('a', { count: 20, recordsMax: 500 });
+    acquire('a', { count: 20, recordsMax: 500 });
     expect(records.canAcquire(limits)).toBe(false);
-    expect(give('b')).toEqual([]);
+    expect(acquire('b')).toEqual([]);
     settle('a', 0, 9, 'accept');
     expect(records.canAcquire(limits)).toBe(true);
   });
@@ -99,7 +99,7 @@ describe('acquiring records', () => {
       fetchOffset: 0,
       batches,
       recordsMax: 100,
-      rowRecords: 15,
+      recordsPerRange: 15,
       isStrict: false,
     };
     expect(records.acquire(wanted, limits)).toEqual([
@@ -116,7 +116,7 @@ describe('acquiring records', () => {
       fetchOffset: 0,
       batches,
       recordsMax: 100,
-      rowRecords: 100,
+      recordsPerRange: 100,
       isStrict: false,
     };
     expect(records.acquire(wanted, limits)).toEqual([{ firstOffset: 7, lastOffset: 9, deliveryCount: 1 }]);
@@ -127,7 +127,7 @@ describe('acquiring records', () => {
 
 describe('acknowledgements', () => {
   it('the start offset advances only over a contiguous range of finished records', () => {
-    give('a', { count: 3 });
+    acquire('a', { count: 3 });
     settle('a', 10, 19, 'accept');
     expect(records.startOffset).toBe(0);
     expect(records.deliveryCompleteCount).toBe(10);
@@ -137,32 +137,32 @@ describe('acknowledgements', () => {
   });
 
   it('a released record is redelivered with a higher delivery count', () => {
-    give('a');
+    acquire('a');
     settle('a', 3, 3, 'release');
     expect(records.nextFetchOffset).toBe(3);
-    expect(give('b')).toEqual([{ firstOffset: 3, lastOffset: 3, deliveryCount: 2 }]);
+    expect(acquire('b')).toEqual([{ firstOffset: 3, lastOffset: 3, deliveryCount: 2 }]);
   });
 
   it('offsets in one batch can have different acknowledge types', () => {
-    give('a', { size: 4 });
+    acquire('a', { size: 4 });
     settle('a', 0, 3, 'accept', 'release', 'gap', 'reject');
     expect(records.startOffset).toBe(1);
     expect(records.deliveryCompleteCount).toBe(2);
-    expect(give('b', { size: 4 })).toEqual([{ firstOffset: 1, lastOffset: 1, deliveryCount: 2 }]);
+    expect(acquire('b', { size: 4 })).toEqual([{ firstOffset: 1, lastOffset: 1, deliveryCount: 2 }]);
   });
 
   it('rejects an acknowledgement of records that the member has not acquired', () => {
-    give('a');
-    expect(say('b', 0, 9, 'accept').stored).toBe('not-owner');
+    acquire('a');
+    expect(acknowledge('b', 0, 9, 'accept').stored).toBe('not-owner');
     settle('a', 0, 4, 'accept');
-    expect(say('a', 5, 12, 'accept').stored).toBe('past-last');
-    expect(say('a', 20, 22, 'accept').stored).toBe('past-first');
+    expect(acknowledge('a', 5, 12, 'accept').stored).toBe('past-last');
+    expect(acknowledge('a', 20, 22, 'accept').stored).toBe('past-first');
     settle('a', 5, 9, 'release');
-    expect(say('a', 5, 9, 'accept').stored).toBe('not-acquired');
+    expect(acknowledge('a', 5, 9, 'accept').stored).toBe('not-acquired');
   });
 
   it('changes nothing if one of several acknowledgement batches is rejected', () => {
-    give('a');
+    acquire('a');
     const batches = [
       { firstOffset: 0, lastOffset: 4, types: ['accept'] },
       { firstOffset: 5, lastOffset: 99, types: ['accept'] },
@@ -172,9 +172,9 @@ describe('acknowledgements', () => {
   });
 
   it('blocks other changes until it is persisted, and rolls back if the write fails', () => {
-    give('a');
-    const { change } = say('a', 0, 9, 'accept');
-    expect(say('a', 0, 9, 'accept').stored).toBe('in-change');
+    acquire('a');
+    const { change } = acknowledge('a', 0, 9, 'accept');
+    expect(acknowledge('a', 0, 9, 'accept').stored).toBe('in-change');
     expect(records.startOffset).toBe(0);
     records.complete(change, false, 0, limits.deliveryCountLimit);
     settle('a', 0, 9, 'accept');
@@ -182,26 +182,26 @@ describe('acknowledgements', () => {
   });
 
   it('a rolled-back record becomes available if its lock expired in the meantime', () => {
-    give('a');
-    const { change } = say('a', 0, 9, 'accept');
+    acquire('a');
+    const { change } = acknowledge('a', 0, 9, 'accept');
     records.complete(change, false, lockedUntilMs, limits.deliveryCountLimit);
-    expect(give('b')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 2 }]);
+    expect(acquire('b')).toEqual([{ firstOffset: 0, lastOffset: 9, deliveryCount: 2 }]);
   });
 
   it('archives a record that reaches the delivery count limit', () => {
     for (let delivery = 1; delivery <= limits.deliveryCountLimit; delivery++) {
-      expect(give('a', { size: 1 })).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: delivery }]);
+      expect(acquire('a', { size: 1 })).toEqual([{ firstOffset: 0, lastOffset: 0, deliveryCount: delivery }]);
       settle('a', 0, 0, 'release');
     }
     expect(records.startOffset).toBe(1);
   });
 
   it('redelivers failing records in smaller groups, and singly on the last attempt', () => {
-    give('a', { size: 16 });
+    acquire('a', { size: 16 });
     const numbers: number[] = [];
     for (let delivery = 2; delivery <= limits.deliveryCountLimit; delivery++) {
       settle('a', 0, numbers.length === 0 ? 15 : (numbers.at(-1) ?? 0) - 1, 'release');
-      const [first] = give('a', { size: 16 });
+      const [first] = acquire('a', { size: 16 });
       numbers.push((first?.lastOffset ?? 0) + 1);
     }
     expect(numbers).toEqual([16, 16, 8, 1]);
@@ -210,7 +210,7 @@ describe('acknowledgements', () => {
 
 describe('acquisition locks', () => {
   it('records become available when their lock expires', () => {
-    give('a');
+    acquire('a');
     expect(records.nextUnlockMs).toBe(lockedUntilMs);
     expect(records.expire(lockedUntilMs - 1, 5)).toEqual([]);
     expect(records.expire(lockedUntilMs, 5)).toEqual([
@@ -221,7 +221,7 @@ describe('acquisition locks', () => {
   });
 
   it('renewing extends the lock', () => {
-    give('a');
+    acquire('a');
     settle('a', 0, 4, 'renew');
     expect(records.expire(lockedUntilMs, 5)).toEqual([
       { firstOffset: 5, lastOffset: 9, deliveryState: 0, deliveryCount: 1 },
@@ -230,9 +230,9 @@ describe('acquisition locks', () => {
   });
 
   it('releasing a member’s records makes them available to other members', () => {
-    give('a');
-    give('b');
-    const change: Change = { id: Symbol('gone') };
+    acquire('a');
+    acquire('b');
+    const change: PendingChange = { id: Symbol('gone') };
     expect(records.release('a', change, 5)).toHaveLength(1);
     records.complete(change, true, 0, 5);
     expect(records.nextFetchOffset).toBe(0);
@@ -257,7 +257,7 @@ describe('loading state and log retention', () => {
       fetchOffset: 8,
       batches,
       recordsMax: 100,
-      rowRecords: 100,
+      recordsPerRange: 100,
       isStrict: false,
     };
     expect(records.acquire(wanted, { ...limits, deliveryCountLimit: 10 })).toEqual([
@@ -269,7 +269,7 @@ describe('loading state and log retention', () => {
   });
 
   it('never delivers records below the log start offset', () => {
-    give('a', { count: 2 });
+    acquire('a', { count: 2 });
     settle('a', 0, 19, 'release');
     records.startAt(15);
     expect(records.startOffset).toBe(15);

@@ -12,7 +12,7 @@ import { assert } from '../../core/assert.ts';
 
 export type DeliveryState = 'available' | 'acquired' | 'acknowledged' | 'archived';
 
-type Condition = {
+type RangeState = {
   readonly state: DeliveryState;
   readonly deliveryCount: number;
   /** The member that acquired the range, or empty if none has. */
@@ -21,17 +21,17 @@ type Condition = {
   readonly lockedUntilMs: number;
 };
 
-type Range = Condition & {
+type Range = RangeState & {
   readonly firstOffset: number;
   readonly lastOffset: number;
   /** The size of the original range before any split. Throttled redeliveries are a fraction of it. */
-  readonly togetherCount: number;
-  readonly change: Change | null;
-  readonly before: Condition | null;
+  readonly originalCount: number;
+  readonly change: PendingChange | null;
+  readonly before: RangeState | null;
 };
 
 /** Identifies a change that is being written to the share coordinator. The affected ranges refer to this token. */
-export type Change = { readonly id: symbol };
+export type PendingChange = { readonly id: symbol };
 
 export type DeliveredRange = {
   readonly firstOffset: number;
@@ -54,7 +54,7 @@ export type AcknowledgedBatch = {
 /** The group's current limits. */
 export type DeliveryLimits = { readonly deliveryCountLimit: number; readonly recordLocksMax: number };
 
-export type Acquisition = {
+export type AcquireRequest = {
   readonly memberId: string;
   readonly lockedUntilMs: number;
   /** The offset that `batches` were read from. */
@@ -66,12 +66,13 @@ export type Acquisition = {
    * The target number of records per acquired range in the response (the request's BatchSize). Ranges are only split at
    * batch boundaries, as in Kafka.
    */
-  readonly rowRecords: number;
+  readonly recordsPerRange: number;
   /** If true, never acquire more than `recordsMax`. Otherwise the limit may be exceeded to complete a batch. */
   readonly isStrict: boolean;
 };
 
-export type Refused = 'not-acquired' | 'in-change' | 'not-owner' | 'unknown-offsets' | 'past-first' | 'past-last';
+export type AcknowledgeRejection =
+  'not-acquired' | 'in-change' | 'not-owner' | 'unknown-offsets' | 'past-first' | 'past-last';
 
 const stateCodes: Readonly<Record<DeliveryState, number>> = {
   available: 0,
@@ -79,7 +80,7 @@ const stateCodes: Readonly<Record<DeliveryState, number>> = {
   acknowledged: 2,
   archived: 4,
 };
-const nobody = '';
+const noMember = '';
 /**
  * The lowest delivery count at which throttling can start. Throttled records are redelivered in smaller groups, to
  * isolate a record that cannot be processed.
@@ -87,7 +88,7 @@ const nobody = '';
 const throttledDeliveriesMin = 2;
 
 /** Returns the last offset of the batch that contains `offset`, or `offset` itself if no batch does. */
-function endOfBatch(batches: Acquisition['batches'], offset: number): number {
+function endOfBatch(batches: AcquireRequest['batches'], offset: number): number {
   return (
     batches.find(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)?.lastOffset ?? offset
   );
@@ -151,7 +152,7 @@ export class InFlightRecords {
   // ── delivery ──
 
   /** Acquires the available records within the batches that were read. */
-  acquire(wanted: Acquisition, limits: DeliveryLimits): DeliveredRange[] {
+  acquire(wanted: AcquireRequest, limits: DeliveryLimits): DeliveredRange[] {
     const { batches, fetchOffset } = wanted;
     const firstRead = batches[0]?.firstOffset;
     const lastRead = batches.at(-1)?.lastOffset;
@@ -168,10 +169,10 @@ export class InFlightRecords {
     // Archive offsets that compaction has removed from the log, since they cannot be delivered.
     this.#archiveFree(fetchOffset, firstRead - 1);
     const given: DeliveredRange[] = [];
-    const isThrottled = this.#giveAgain(wanted, limits, { first: firstRead, last, room }, given);
+    const isThrottled = this.#acquireInFlight(wanted, limits, { first: firstRead, last, room }, given);
     const taken = countOf(given);
     if (!isThrottled && taken < room && last >= this.nextOffset) {
-      this.#giveNew(wanted, Math.max(firstRead, this.nextOffset), last, room - taken, given);
+      this.#acquireNew(wanted, Math.max(firstRead, this.nextOffset), last, room - taken, given);
     }
     return given;
   }
@@ -180,8 +181,8 @@ export class InFlightRecords {
    * Acquires available records below `nextOffset`. Returns true if delivery is throttled, in which case no further
    * records may be acquired.
    */
-  #giveAgain(
-    { memberId, lockedUntilMs, batches, isStrict }: Acquisition,
+  #acquireInFlight(
+    { memberId, lockedUntilMs, batches, isStrict }: AcquireRequest,
     { deliveryCountLimit }: DeliveryLimits,
     { first, last, room }: { readonly first: number; readonly last: number; readonly room: number },
     given: DeliveredRange[],
@@ -204,7 +205,7 @@ export class InFlightRecords {
           after.push(range);
           continue;
         }
-        to = Math.min(to, from + fewer(range, throttledFrom, deliveryCountLimit) - 1);
+        to = Math.min(to, from + throttledCount(range, throttledFrom, deliveryCountLimit) - 1);
       }
       const limit = Math.min(to, from + (room - taken) - 1);
       // As with new records, a member gets the rest of a batch that it has started.
@@ -219,8 +220,8 @@ export class InFlightRecords {
     return isThrottled;
   }
 
-  #giveNew(wanted: Acquisition, first: number, lastRead: number, room: number, given: DeliveredRange[]): void {
-    const { batches, memberId, lockedUntilMs, isStrict, rowRecords } = wanted;
+  #acquireNew(wanted: AcquireRequest, first: number, lastRead: number, room: number, given: DeliveredRange[]): void {
+    const { batches, memberId, lockedUntilMs, isStrict, recordsPerRange: rowRecords } = wanted;
     if (this.#ranges.length === 0) {
       // Skip the offsets that compaction removed before the first record.
       this.startOffset = Math.max(this.startOffset, first);
@@ -262,9 +263,9 @@ export class InFlightRecords {
   acknowledge(
     memberId: string,
     batches: readonly AcknowledgedBatch[],
-    change: Change,
+    change: PendingChange,
     { deliveryCountLimit, renewedUntilMs }: { readonly deliveryCountLimit: number; readonly renewedUntilMs: number },
-  ): Refused | StoredRange[] {
+  ): AcknowledgeRejection | StoredRange[] {
     const before = this.#ranges;
     const stored: StoredRange[] = [];
     for (const batch of batches) {
@@ -286,7 +287,7 @@ export class InFlightRecords {
     return stored;
   }
 
-  #refusal(memberId: string, { firstOffset, lastOffset }: AcknowledgedBatch): Refused | null {
+  #refusal(memberId: string, { firstOffset, lastOffset }: AcknowledgedBatch): AcknowledgeRejection | null {
     if (this.#ranges.length === 0) return 'unknown-offsets';
     if (firstOffset >= this.nextOffset) return 'past-first';
     if (lastOffset >= this.nextOffset) return 'past-last';
@@ -301,16 +302,16 @@ export class InFlightRecords {
   }
 
   /** Releases all records of a departed member. Records that have reached the delivery count limit are archived. */
-  release(memberId: string, change: Change, deliveryCountLimit: number): StoredRange[] {
-    return this.#giveBack(deliveryCountLimit, change, (range) => range.memberId === memberId);
+  release(memberId: string, change: PendingChange, deliveryCountLimit: number): StoredRange[] {
+    return this.#releaseMatching(deliveryCountLimit, change, (range) => range.memberId === memberId);
   }
 
   /** Releases the records whose lock has expired. This takes effect immediately, even if it cannot be persisted. */
   expire(nowMs: number, deliveryCountLimit: number): StoredRange[] {
-    return this.#giveBack(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
+    return this.#releaseMatching(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
   }
 
-  #giveBack(limit: number, change: Change | null, isMeant: (range: Range) => boolean): StoredRange[] {
+  #releaseMatching(limit: number, change: PendingChange | null, isMeant: (range: Range) => boolean): StoredRange[] {
     const stored: StoredRange[] = [];
     this.#ranges = this.#ranges.map((range) => {
       if (range.state !== 'acquired' || range.change !== null || !isMeant(range)) return range;
@@ -323,7 +324,7 @@ export class InFlightRecords {
   }
 
   /** Finishes a change: keeps it if the share coordinator stored it, and otherwise rolls it back. */
-  complete(change: Change, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
+  complete(change: PendingChange, isStored: boolean, nowMs: number, deliveryCountLimit: number): void {
     this.#ranges = this.#ranges.map((range) => {
       if (range.change !== change) return range;
       const { before } = range;
@@ -361,9 +362,16 @@ export class InFlightRecords {
     });
   }
 
-  #append(firstOffset: number, lastOffset: number, condition: Condition): void {
+  #append(firstOffset: number, lastOffset: number, condition: RangeState): void {
     const togetherCount = lastOffset - firstOffset + 1;
-    this.#ranges.push({ firstOffset, lastOffset, togetherCount, ...condition, change: null, before: null });
+    this.#ranges.push({
+      firstOffset,
+      lastOffset,
+      originalCount: togetherCount,
+      ...condition,
+      change: null,
+      before: null,
+    });
     this.nextOffset = lastOffset + 1;
   }
 
@@ -377,8 +385,8 @@ export class InFlightRecords {
   }
 }
 
-function fresh(state: DeliveryState, deliveryCount: number): Condition {
-  return { state, deliveryCount, memberId: nobody, lockedUntilMs: 0 };
+function fresh(state: DeliveryState, deliveryCount: number): RangeState {
+  return { state, deliveryCount, memberId: noMember, lockedUntilMs: 0 };
 }
 
 function isFree({ state, change }: Range): boolean {
@@ -389,12 +397,12 @@ function isTerminal({ state }: Range): boolean {
   return state === 'acknowledged' || state === 'archived';
 }
 
-function changed(range: Range, condition: Condition, change: Change): Range {
+function changed(range: Range, condition: RangeState, change: PendingChange): Range {
   const { state, deliveryCount, memberId, lockedUntilMs } = range;
   return { ...range, ...condition, change, before: { state, deliveryCount, memberId, lockedUntilMs } };
 }
 
-function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: Condition, limit: number): Condition {
+function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: RangeState, limit: number): RangeState {
   switch (type) {
     case 'accept':
       return fresh('acknowledged', deliveryCount);
@@ -410,7 +418,11 @@ function afterType(type: Exclude<AcknowledgeType, 'renew'>, { deliveryCount }: C
  * Returns how many records of a throttled range to deliver together. The number halves with each attempt, and is 1 on
  * the last.
  */
-function fewer({ togetherCount, deliveryCount }: Range, throttledFrom: number, limit: number): number {
+function throttledCount(
+  { originalCount: togetherCount, deliveryCount }: Range,
+  throttledFrom: number,
+  limit: number,
+): number {
   if (deliveryCount === limit - 1 && limit > throttledDeliveriesMin) return 1;
   return Math.max(1, togetherCount >> (deliveryCount - throttledFrom + 1));
 }

@@ -60,7 +60,7 @@ async function start(settings: Readonly<Record<string, string>> = {}) {
     const member = { groupId, memberId, epoch: 0, connectionId };
     leader.openSession({ ...member, added: [asked], forgotten: [], hasAcknowledgements: false });
     const got: { offsets: number[] | null } = { offsets: null };
-    const sizes = { minBytes: 1, maxBytes: 1_000_000, recordsMax: 100, rowRecords: 100, isStrict: false };
+    const sizes = { minBytes: 1, maxBytes: 1_000_000, recordsMax: 100, recordsPerRange: 100, isStrict: false };
     void leader
       .read({ groupId, memberId, partitions: [asked], maxWaitMs: 5000, ...sizes })
       .then(({ rows }) => (got.offsets = rows.flatMap(({ acquired }) => acquired.map((each) => each.firstOffset))));

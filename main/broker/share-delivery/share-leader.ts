@@ -14,7 +14,7 @@ import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { AcknowledgedBatch } from './in-flight-records.ts';
 import { isoDurationMs } from './iso-duration.ts';
 import { SharePartition, type ShareError } from './share-partition.ts';
-import { ShareReads, type SharedRow, type ShareRead } from './share-reads.ts';
+import { ShareReads, type ShareReadResult, type ShareRead } from './share-reads.ts';
 import { initialEpoch, ShareSessions, type SessionPartition, type SessionRequest } from './share-sessions.ts';
 
 export type ShareLeaderOptions = {
@@ -66,7 +66,7 @@ export class ShareLeader {
     // A member that opens a new session has lost its old connection, even if the close has not been noticed yet. Cancel
     // the fetches waiting there.
     const former = epoch === initialEpoch ? this.sessions.partitionsOf(groupId, memberId) : [];
-    for (const share of this.#sharesOf(groupId, former)) this.#reads.giveUp(share, memberId);
+    for (const share of this.#sharesOf(groupId, former)) this.#reads.cancelFetches(share, memberId);
     return this.sessions.fetch(request);
   }
 
@@ -81,7 +81,7 @@ export class ShareLeader {
   async closeSession(groupId: string, memberId: string): Promise<void> {
     const shares = this.#sharesOf(groupId, this.sessions.close(groupId, memberId) ?? []);
     // Cancel its waiting fetches first, or they would acquire the released records again.
-    for (const share of shares) this.#reads.giveUp(share, memberId);
+    for (const share of shares) this.#reads.cancelFetches(share, memberId);
     await Promise.all(shares.map((share) => share.release(memberId)));
     if (!this.sessions.hasMembers(groupId)) this.#forgetGroup(groupId);
   }
@@ -94,7 +94,9 @@ export class ShareLeader {
 
   // ── records ──
 
-  async read(read: MemberRead): Promise<{ rows: readonly SharedRow[]; unreadable: readonly UnreadablePartition[] }> {
+  async read(
+    read: MemberRead,
+  ): Promise<{ rows: readonly ShareReadResult[]; unreadable: readonly UnreadablePartition[] }> {
     const partitions: SharePartition[] = [];
     const unreadable: UnreadablePartition[] = [];
     for (const each of read.partitions) {

@@ -47,7 +47,7 @@ it('an acknowledgement fails if the share partition is fenced while it is being 
   });
   await share.load();
   const batches = [{ firstOffset: 0, lastOffset: 0 }];
-  share.acquire({ memberId: 'a', fetchOffset: 0, batches, recordsMax: 1, rowRecords: 1, isStrict: false });
+  share.acquire({ memberId: 'a', fetchOffset: 0, batches, recordsMax: 1, recordsPerRange: 1, isStrict: false });
   const told = share.acknowledge('a', [{ firstOffset: 0, lastOffset: 0, types: ['accept'] }]);
   share.fence();
   answers[0]?.({ results: [{ topicId, partitions: [fine] }] });

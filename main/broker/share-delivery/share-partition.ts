@@ -11,10 +11,10 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import {
   InFlightRecords,
   type AcknowledgedBatch,
-  type Acquisition,
-  type Change,
+  type AcquireRequest,
+  type PendingChange,
   type DeliveredRange,
-  type Refused,
+  type AcknowledgeRejection,
   type StoredRange,
 } from './in-flight-records.ts';
 
@@ -127,7 +127,7 @@ export class SharePartition {
     return { deliveryCountLimit, recordLocksMax: partitionMaxRecordLocks };
   }
 
-  acquire(wanted: Omit<Acquisition, 'lockedUntilMs'>): DeliveredRange[] {
+  acquire(wanted: Omit<AcquireRequest, 'lockedUntilMs'>): DeliveredRange[] {
     const { clock, settings } = this.#options;
     const lockedUntilMs = clock.monotonicMs() + settings().recordLockDurationMs;
     const given = this.#records.acquire({ ...wanted, lockedUntilMs }, this.#limits);
@@ -155,7 +155,7 @@ export class SharePartition {
         errorMessage: 'Renewing acquisition locks is not enabled for the group.',
       };
     }
-    const change: Change = { id: Symbol(memberId) };
+    const change: PendingChange = { id: Symbol(memberId) };
     const renewedUntilMs = clock.monotonicMs() + recordLockDurationMs;
     const stored = this.#records.acknowledge(memberId, batches, change, { deliveryCountLimit, renewedUntilMs });
     if (typeof stored === 'string') return refusals[stored];
@@ -166,11 +166,11 @@ export class SharePartition {
   /** Releases all records of a departed member. */
   async release(memberId: string): Promise<ShareError> {
     if (this.phase !== 'active') return noError;
-    const change: Change = { id: Symbol(memberId) };
+    const change: PendingChange = { id: Symbol(memberId) };
     return this.#store(change, this.#records.release(memberId, change, this.#limits.deliveryCountLimit));
   }
 
-  async #store(change: Change, stored: readonly StoredRange[]): Promise<ShareError> {
+  async #store(change: PendingChange, stored: readonly StoredRange[]): Promise<ShareError> {
     if (stored.length === 0) return noError;
     const failure = await this.#write(stored);
     const { clock, onProgress, onUnusable } = this.#options;
@@ -179,7 +179,7 @@ export class SharePartition {
     // A successor may already have loaded the state without this write, so it must not be reported as successful.
     if (this.#isFenced) return isStored ? clientError(ErrorCode.NOT_LEADER_OR_FOLLOWER, null) : failure;
     this.#armUnlock();
-    if (isUnusable(failure.errorCode)) onUnusable(this);
+    if (isFatalShareError(failure.errorCode)) onUnusable(this);
     else onProgress(this);
     return failure;
   }
@@ -260,7 +260,7 @@ function clientError(errorCode: number, errorMessage: string | null): ShareError
   }
 }
 
-export function isUnusable(errorCode: number): boolean {
+export function isFatalShareError(errorCode: number): boolean {
   switch (errorCode) {
     case ErrorCode.NOT_LEADER_OR_FOLLOWER:
     case ErrorCode.GROUP_ID_NOT_FOUND:
@@ -277,7 +277,7 @@ const invalidState = (errorMessage: string): ShareError => ({
 });
 const invalidRequest = (errorMessage: string): ShareError => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
-const refusals: Readonly<Record<Refused, ShareError>> = {
+const refusals: Readonly<Record<AcknowledgeRejection, ShareError>> = {
   'not-acquired': invalidState('The batch cannot be acknowledged. The batch is not in the acquired state.'),
   'in-change': invalidState('The record state is invalid. The acknowledgement of delivery could not be completed.'),
   'not-owner': invalidState('Member is not the owner of batch record'),

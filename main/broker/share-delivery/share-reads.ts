@@ -6,7 +6,7 @@ import { OffsetOutOfRange } from '../log/log-error.ts';
 import type { ReadLimit, ReadResult } from '../log/log-types.ts';
 import type { Partition } from '../replication/partition.ts';
 import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
-import { abortedBatches, batchesBetween, boundsOf, type BatchBounds } from './batch-bounds.ts';
+import { abortedBatches, batchesBetween, batchBounds, type BatchBounds } from './batch-bounds.ts';
 import type { DeliveredRange } from './in-flight-records.ts';
 import type { SharePartition } from './share-partition.ts';
 
@@ -18,13 +18,13 @@ export type ShareRead = {
   readonly minBytes: number;
   readonly maxBytes: number;
   readonly recordsMax: number;
-  readonly rowRecords: number;
+  readonly recordsPerRange: number;
   readonly isStrict: boolean;
   readonly isReadCommitted: boolean;
 };
 
 /** The result for one partition. A partition that cannot acquire records at the moment has no result. */
-export type SharedRow = {
+export type ShareReadResult = {
   readonly partition: SharePartition;
   readonly errorCode: number;
   readonly errorMessage: string | null;
@@ -34,7 +34,7 @@ export type SharedRow = {
 
 type Waiting = {
   readonly read: ShareRead;
-  readonly settle: (rows: readonly SharedRow[]) => void;
+  readonly settle: (rows: readonly ShareReadResult[]) => void;
   deadline: Timer | null;
 };
 
@@ -62,13 +62,13 @@ export class ShareReads {
     this.#options = options;
   }
 
-  read(read: ShareRead): Promise<readonly SharedRow[]> {
+  read(read: ShareRead): Promise<readonly ShareReadResult[]> {
     const rows = this.#attempt(read, read.maxWaitMs <= 0 || this.#waitingCount >= waitingMax);
     if (rows !== null) return Promise.resolve(rows);
     return new Promise((settle) => {
       const { clock } = this.#options;
       const waiting: Waiting = { read, settle, deadline: null };
-      waiting.deadline = clock.at(clock.monotonicMs() + read.maxWaitMs, () => this.#look(waiting, true));
+      waiting.deadline = clock.at(clock.monotonicMs() + read.maxWaitMs, () => this.#retry(waiting, true));
       this.#waitingCount++;
       for (const partition of read.partitions) {
         const known = this.#waiting.get(partition);
@@ -82,30 +82,30 @@ export class ShareReads {
   wake(partition: SharePartition): void {
     const waiting = this.#waiting.get(partition);
     if (waiting === undefined) return;
-    if (this.#woken.size === 0) void Promise.resolve().then(() => this.#lookAgain());
+    if (this.#woken.size === 0) void Promise.resolve().then(() => this.#retryWoken());
     for (const each of waiting) this.#woken.add(each);
   }
 
   /** Completes a member's waiting fetches with an empty result, so that new records go to other members. */
-  giveUp(partition: SharePartition, memberId: string): void {
+  cancelFetches(partition: SharePartition, memberId: string): void {
     for (const each of [...(this.#waiting.get(partition) ?? [])]) {
       if (each.read.memberId === memberId) this.#settle(each, []);
     }
   }
 
-  #lookAgain(): void {
+  #retryWoken(): void {
     const woken = [...this.#woken];
     this.#woken.clear();
-    for (const each of woken) this.#look(each, false);
+    for (const each of woken) this.#retry(each, false);
   }
 
-  #look(waiting: Waiting, isLastTime: boolean): void {
+  #retry(waiting: Waiting, isLastTime: boolean): void {
     if (waiting.deadline === null) return;
     const rows = this.#attempt(waiting.read, isLastTime);
     if (rows !== null) this.#settle(waiting, rows);
   }
 
-  #settle(waiting: Waiting, rows: readonly SharedRow[]): void {
+  #settle(waiting: Waiting, rows: readonly ShareReadResult[]): void {
     waiting.deadline?.cancel();
     waiting.deadline = null;
     this.#waitingCount--;
@@ -118,7 +118,7 @@ export class ShareReads {
   }
 
   /** Tries to complete a fetch. Returns null if it should keep waiting. */
-  #attempt(read: ShareRead, isLastTime: boolean): SharedRow[] | null {
+  #attempt(read: ShareRead, isLastTime: boolean): ShareReadResult[] | null {
     const failed = read.partitions.filter(({ phase }) => phase === 'failed' || phase === 'fenced');
     const free = read.partitions.filter((partition) => partition.canAcquire);
     const bytesEach = Math.max(1, Math.floor(read.maxBytes / Math.max(1, free.length)));
@@ -132,7 +132,7 @@ export class ShareReads {
     // With minBytes 0, the fetch completes as soon as any partition can be served, even without data.
     const isEnough = read.minBytes <= 0 ? free.length > 0 : bytes > 0 && bytes >= read.minBytes;
     if (!isLastTime && !isUrgent && !isEnough) return null;
-    const rows: SharedRow[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
+    const rows: ShareReadResult[] = failed.map((partition) => ({ partition, ...nothing, ...failureOf(partition) }));
     let room = read.recordsMax;
     for (const each of found) {
       if (!('result' in each)) rows.push({ ...nothing, ...each });
@@ -178,11 +178,18 @@ export class ShareReads {
     fetchOffset: number,
     { records, abortedTransactions }: ReadResult,
     recordsMax: number,
-  ): SharedRow | null {
-    const { memberId, rowRecords, isStrict } = read;
-    const batches = boundsOf(records);
+  ): ShareReadResult | null {
+    const { memberId, recordsPerRange: rowRecords, isStrict } = read;
+    const batches = batchBounds(records);
     if (batches.length === 0) return null;
-    const given = partition.acquire({ memberId, fetchOffset, batches, recordsMax, rowRecords, isStrict });
+    const given = partition.acquire({
+      memberId,
+      fetchOffset,
+      batches,
+      recordsMax,
+      recordsPerRange: rowRecords,
+      isStrict,
+    });
     let acquired: readonly DeliveredRange[] = given;
     for (const { firstOffset, lastOffset } of abortedBatches(records, abortedTransactions ?? [])) {
       partition.archiveAcquired(firstOffset, lastOffset);

@@ -137,7 +137,7 @@ export class ShareRequests {
     const put = ({ topicId, partition }: SessionPartition, row: Omit<FetchRow, 'partitionIndex'>): void => {
       const records = row.records?.length === 0 ? 'nothing' : 'records';
       const outcome = row.errorCode === ErrorCode.NONE ? records : 'failure';
-      const isTold = sessions.tells(groupId, memberId, { topicId, partition }, outcome);
+      const isTold = sessions.includesInResponse(groupId, memberId, { topicId, partition }, outcome);
       if (!isTold && shareSessionEpoch !== initialEpoch) return;
       rows.set(`${topicId}:${partition}`, { topicId, row: { partitionIndex: partition, ...row } });
     };
@@ -157,7 +157,7 @@ export class ShareRequests {
       minBytes: Math.min(minBytes, bytes),
       maxBytes: bytes,
       recordsMax: maxRecords,
-      rowRecords: batchSize,
+      recordsPerRange: batchSize,
       isStrict: shareAcquireMode === strictMode,
     });
     for (const { errorCode, errorMessage, ...each } of found.unreadable) {

@@ -15,7 +15,7 @@ type Session = {
    * Partitions that were added to the session or had an error. They are included in the next response even without
    * records.
    */
-  readonly untold: Set<string>;
+  readonly unreported: Set<string>;
 };
 
 export type SessionRequest = {
@@ -55,7 +55,14 @@ export class ShareSessions {
       if (this.#sessions.size >= this.#sessionsMax()) return ErrorCode.SHARE_SESSION_LIMIT_REACHED;
       const partitions = new Map(added.map((each) => [partitionKey(each), each]));
       const untold = new Set<string>();
-      this.#sessions.set(key, { groupId, memberId, connectionId, epoch: nextEpoch(initialEpoch), partitions, untold });
+      this.#sessions.set(key, {
+        groupId,
+        memberId,
+        connectionId,
+        epoch: nextEpoch(initialEpoch),
+        partitions,
+        unreported: untold,
+      });
       this.#byConnection.set(connectionId, key);
       return [...partitions.values()];
     }
@@ -63,12 +70,12 @@ export class ShareSessions {
     if (known.epoch !== epoch) return ErrorCode.INVALID_SHARE_SESSION_EPOCH;
     for (const each of added) {
       const name = partitionKey(each);
-      if (!known.partitions.has(name)) known.untold.add(name);
+      if (!known.partitions.has(name)) known.unreported.add(name);
       known.partitions.set(name, each);
     }
     for (const each of forgotten) {
       known.partitions.delete(partitionKey(each));
-      known.untold.delete(partitionKey(each));
+      known.unreported.delete(partitionKey(each));
     }
     known.epoch = nextEpoch(epoch);
     return [...known.partitions.values()];
@@ -89,13 +96,13 @@ export class ShareSessions {
    * Whether to include a partition in the response. Without records or an error, it is included only once: after it was
    * added, or after it recovered from an error.
    */
-  tells(
+  includesInResponse(
     groupId: string,
     memberId: string,
     partition: SessionPartition,
     outcome: 'records' | 'nothing' | 'failure',
   ): boolean {
-    const untold = this.#sessions.get(keyOf(groupId, memberId))?.untold;
+    const untold = this.#sessions.get(keyOf(groupId, memberId))?.unreported;
     const isNews = untold?.delete(partitionKey(partition)) === true;
     if (outcome === 'failure') untold?.add(partitionKey(partition));
     return isNews || outcome !== 'nothing';

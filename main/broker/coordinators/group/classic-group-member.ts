@@ -10,7 +10,7 @@ export type SyncReply = (response: Writable<SyncGroupResponse>) => void;
 /** An assignment strategy that the member supports, with its subscription encoded for that strategy. */
 export type MemberProtocol = { readonly name: string; readonly metadata: Buffer };
 
-export type MemberFacts = {
+export type ClassicMemberInfo = {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly clientId: string;
@@ -41,7 +41,7 @@ export class ClassicGroupMember {
   joinReply: JoinReply | null = null;
   syncReply: SyncReply | null = null;
 
-  constructor(facts: MemberFacts) {
+  constructor(facts: ClassicMemberInfo) {
     this.memberId = facts.memberId;
     this.groupInstanceId = facts.groupInstanceId;
     this.clientId = facts.clientId;
@@ -97,7 +97,7 @@ export class ClassicGroupMember {
  * Copies the protocols of a request. Their metadata buffers are views into the request frame, which the member
  * outlives.
  */
-export function keepProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
+export function copyProtocols(protocols: readonly { name: string; metadata: Buffer }[]): MemberProtocol[] {
   // As in Kafka, only the first entry with a given name counts.
   const byName = new Map<string, MemberProtocol>();
   for (const { name, metadata } of protocols) {

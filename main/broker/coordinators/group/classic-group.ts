@@ -169,7 +169,7 @@ export class ClassicGroup {
     // A new JoinGroup supersedes one that is still waiting. Fail the earlier one, which Kafka leaves without a
     // response.
     if (reply !== null) {
-      this.answerJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
+      this.respondToJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     }
     this.#countProtocols(member, -1);
     member.protocols = facts.protocols;
@@ -182,8 +182,8 @@ export class ClassicGroup {
   /** Gives a rejoining static member its new member id. Requests still pending under the old id are fenced. */
   replaceStaticMember(groupInstanceId: string, oldMemberId: string, newMemberId: string): ClassicGroupMember {
     const old = this.member(oldMemberId);
-    this.answerJoin(old, { memberId: oldMemberId, errorCode: ErrorCode.FENCED_INSTANCE_ID, protocolName: null });
-    this.answerSync(old, { errorCode: ErrorCode.FENCED_INSTANCE_ID });
+    this.respondToJoin(old, { memberId: oldMemberId, errorCode: ErrorCode.FENCED_INSTANCE_ID, protocolName: null });
+    this.respondToSync(old, { errorCode: ErrorCode.FENCED_INSTANCE_ID });
     const renamed = new ClassicGroupMember({ ...old, groupInstanceId, memberId: newMemberId });
     renamed.assignment = old.assignment;
     this.members.delete(oldMemberId);
@@ -194,7 +194,7 @@ export class ClassicGroup {
   }
 
   /** Sends the response to a pending JoinGroup. Returns false if none is pending. */
-  answerJoin(member: ClassicGroupMember, response: Writable<JoinGroupResponse>): boolean {
+  respondToJoin(member: ClassicGroupMember, response: Writable<JoinGroupResponse>): boolean {
     const reply = member.joinReply;
     if (reply === null) return false;
     this.#setJoinReply(member, null);
@@ -202,7 +202,7 @@ export class ClassicGroup {
     return true;
   }
 
-  answerSync(member: ClassicGroupMember, response: Writable<SyncGroupResponse>): boolean {
+  respondToSync(member: ClassicGroupMember, response: Writable<SyncGroupResponse>): boolean {
     const reply = member.syncReply;
     if (reply === null) return false;
     member.syncReply = null;
@@ -212,7 +212,7 @@ export class ClassicGroup {
 
   /** Parks a SyncGroup. An earlier one from the same member is failed; its connection has probably been lost. */
   awaitSync(member: ClassicGroupMember, reply: SyncReply): void {
-    this.answerSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
+    this.respondToSync(member, { errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     member.syncReply = reply;
   }
 

@@ -11,15 +11,15 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import { randomUuid } from '../../../wire/protocol/uuid.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import { consumerProtocolType } from './classic-group.ts';
-import { type JoinReply, keepProtocols, type MemberProtocol } from './classic-group-member.ts';
+import { type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import { type ConsumerGroupMember, sortedNames } from './consumer-group-member.ts';
 import type { ConsumerHeartbeat } from './consumer-heartbeat.ts';
-import type { Progress } from './consumer-member-update.ts';
-import { type ConsumerMembership, knownStatic, refuseFencedInstance } from './consumer-membership.ts';
+import type { MemberUpdate } from './consumer-member-update.ts';
+import { type ConsumerMembership, requireStaticMember, refuseFencedInstance } from './consumer-membership.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { type GroupMigration, readSubscription, versionOf } from './group-migration.ts';
-import { type GroupDecision, nothing } from './group-records.ts';
+import { type GroupMigration, readSubscription, embeddedProtocolVersion } from './group-migration.ts';
+import { type GroupDecision, noOpDecision } from './group-records.ts';
 import type { ReportedPartitions } from './reconciliation.ts';
 import type { RegexSubscriptions } from './regex-subscriptions.ts';
 
@@ -32,7 +32,7 @@ type Parts = {
   readonly regexes: RegexSubscriptions;
 };
 
-export class ClassicInConsumer {
+export class ClassicMemberAdapter {
   readonly #context: GroupContext;
   readonly #parts: Parts;
 
@@ -48,7 +48,7 @@ export class ClassicInConsumer {
     const { groupConsumerMigrationPolicy: policy } = this.#context.config;
     if (!policy.upgrades && !policy.downgrades) throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     const { groupInstanceId: instanceId } = request;
-    const protocols = keepProtocols(request.protocols);
+    const protocols = copyProtocols(request.protocols);
     const isNew = request.memberId === '';
     const memberId = isNew ? randomUuid(this.#context.random) : request.memberId;
     membership.refuseIfFull(group, memberId);
@@ -58,7 +58,7 @@ export class ClassicInConsumer {
     }
     if (isNew && instanceId === null && client.apiVersion >= requiresKnownMemberIdFrom) {
       reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
-      return nothing;
+      return noOpDecision;
     }
     const subscription = readSubscription(protocols[0]?.metadata ?? Buffer.alloc(0));
     if (subscription === null) throw new CoordinatorError(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
@@ -86,12 +86,12 @@ export class ClassicInConsumer {
       clientHost: client.clientHost,
       classic: { sessionTimeoutMs: request.sessionTimeoutMs, supportedProtocols: protocols },
     };
-    const progress: Progress = { group, before, after, records };
-    const namesChanged = heartbeat.noteSubscription(progress);
+    const progress: MemberUpdate = { group, before, after, records };
+    const namesChanged = heartbeat.recordSubscription(progress);
     const hasChanged = regexes.update(progress, client.mayDescribe) !== 'none' || namesChanged;
     const epoch = heartbeat.newEpochIfDue(progress, hasChanged);
     const reported = this.#reported(subscription.ownedPartitions);
-    if (holder !== null && this.#parts.migration.mayDowngradeBy(group, holder)) {
+    if (holder !== null && this.#parts.migration.mayDowngradeOnReplace(group, holder)) {
       return this.#downgrade(progress, holder, hasChanged, reported, protocols, reply);
     }
     const target = heartbeat.targetIfDue(progress, epoch);
@@ -114,7 +114,7 @@ export class ClassicInConsumer {
    * Downgrades the group, because the joining classic member replaces the last member that used the consumer protocol.
    */
   #downgrade(
-    progress: Progress,
+    progress: MemberUpdate,
     holder: ConsumerGroupMember,
     hasChanged: boolean,
     reported: ReportedPartitions,
@@ -125,7 +125,7 @@ export class ClassicInConsumer {
     const { group, after, records } = progress;
     const last = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
     const member = hasChanged ? after : heartbeat.reconciled(progress, last, false, reported);
-    const decision = migration.downgradeFor(group, holder, member, hasChanged, records);
+    const decision = migration.downgradeOnReplace(group, holder, member, hasChanged, records);
     return {
       ...decision,
       onSettled: (errorCode) => {
@@ -160,7 +160,7 @@ export class ClassicInConsumer {
       membership.awaitJoin(groupId, member);
       throw new CoordinatorError(ErrorCode.REBALANCE_IN_PROGRESS);
     }
-    const version = versionOf(first?.metadata ?? null);
+    const version = embeddedProtocolVersion(first?.metadata ?? null);
     const owned = [...member.assigned].map(([topicId, partitions]) => [topicId, partitions.keys()] as const);
     return {
       records: [],
@@ -177,7 +177,7 @@ export class ClassicInConsumer {
     let member: ConsumerGroupMember;
     if (instanceId === null) member = group.member(memberId);
     else {
-      member = knownStatic(group.staticMember(instanceId), instanceId);
+      member = requireStaticMember(group.staticMember(instanceId), instanceId);
       refuseFencedInstance(member, memberId, instanceId);
     }
     const { classic } = member;
@@ -213,7 +213,7 @@ export class ClassicInConsumer {
     const leaving: ConsumerGroupMember[] = [];
     const results = members.map(({ memberId, groupInstanceId }) => {
       try {
-        leaving.push(leaver(group, memberId, groupInstanceId));
+        leaving.push(findLeavingMember(group, memberId, groupInstanceId));
         return { memberId, groupInstanceId, errorCode: ErrorCode.NONE as number };
       } catch (error) {
         if (!(error instanceof CoordinatorError)) throw error;
@@ -229,9 +229,9 @@ export class ClassicInConsumer {
  * Finds the member to remove, which may use either protocol. Admin tools also send LeaveGroup, and may identify a
  * static member by its instance id alone.
  */
-function leaver(group: ConsumerGroup, memberId: string, instanceId: string | null): ConsumerGroupMember {
+function findLeavingMember(group: ConsumerGroup, memberId: string, instanceId: string | null): ConsumerGroupMember {
   if (instanceId === null) return group.member(memberId);
-  const member = knownStatic(group.staticMember(instanceId), instanceId);
+  const member = requireStaticMember(group.staticMember(instanceId), instanceId);
   if (memberId !== '') refuseFencedInstance(member, memberId, instanceId);
   return member;
 }

@@ -6,12 +6,12 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { JoinGroupRequest } from '../../../wire/protocol/messages/join-group.ts';
 import { responseErrorCode } from '../runtime/coordinator-error.ts';
 import { ClassicGroup } from './classic-group.ts';
-import type { ClassicInConsumer } from './classic-in-consumer.ts';
+import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ConsumerGroup } from './consumer-group.ts';
-import { ClassicGroupMember, type JoinReply, keepProtocols, type MemberProtocol } from './classic-group-member.ts';
+import { ClassicGroupMember, type JoinReply, copyProtocols, type MemberProtocol } from './classic-group-member.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { emptyGroupRecord, type GroupDecision, groupMetadataRecord, nothing } from './group-records.ts';
+import { emptyGroupRecord, type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import { newMemberId } from './member-id.ts';
 
@@ -33,9 +33,9 @@ type Join = {
 export class ClassicJoin {
   readonly #context: GroupContext;
   readonly #rebalance: GroupRebalance;
-  readonly #inConsumer: ClassicInConsumer;
+  readonly #inConsumer: ClassicMemberAdapter;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicInConsumer) {
+  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#inConsumer = inConsumer;
@@ -48,13 +48,13 @@ export class ClassicJoin {
     if (known instanceof ConsumerGroup && !known.isEmpty) return this.#inConsumer.join(known, client, request, reply);
     if (known !== null && known.type !== 'classic' && known.type !== 'consumer') {
       reply({ memberId, errorCode: ErrorCode.INCONSISTENT_GROUP_PROTOCOL });
-      return nothing;
+      return noOpDecision;
     }
-    const join: Join = { client, request, protocols: keepProtocols(request.protocols), reply };
+    const join: Join = { client, request, protocols: copyProtocols(request.protocols), reply };
     if (known !== null && known.type === 'classic') return this.#joinGroup(join, known);
     if (memberId !== '') {
       reply({ memberId, errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-      return nothing;
+      return noOpDecision;
     }
     const group = new ClassicGroup(groupId, clock.wallMs());
     groups.put(group, nextOffset());
@@ -72,7 +72,7 @@ export class ClassicJoin {
     if (!this.#accepts(group, memberId)) {
       group.remove(memberId);
       reply({ memberId: '', errorCode: ErrorCode.GROUP_MAX_SIZE_REACHED });
-      return nothing;
+      return noOpDecision;
     }
     if (group.state === 'Dead') return refuse(join, ErrorCode.COORDINATOR_NOT_AVAILABLE);
     if (!group.supportsProtocols(request.protocolType, protocols)) {
@@ -113,7 +113,7 @@ export class ClassicJoin {
     group.addPendingMember(memberId);
     this.#rebalance.awaitPendingMember(group, memberId, request.sessionTimeoutMs);
     reply({ memberId, errorCode: ErrorCode.MEMBER_ID_REQUIRED });
-    return nothing;
+    return noOpDecision;
   }
 
   #addMember({ client, request, protocols, reply }: Join, group: ClassicGroup, memberId: string): GroupDecision<null> {
@@ -155,7 +155,7 @@ export class ClassicJoin {
     } catch (error) {
       if (!(error instanceof CoordinatorError)) throw error;
       reply({ memberId, errorCode: error.code, protocolName: null });
-      return nothing;
+      return noOpDecision;
     }
     const member = group.member(memberId);
     switch (group.state) {
@@ -172,7 +172,7 @@ export class ClassicJoin {
         }
         // The member may have missed its first JoinGroup response. Resend it without a rebalance.
         reply(this.#rebalance.joinResponse(group, memberId));
-        return nothing;
+        return noOpDecision;
       case 'Stable':
         // A rejoining leader triggers a rebalance. It may have seen a change, such as new partitions, that is not part
         // of its member metadata.
@@ -183,11 +183,11 @@ export class ClassicJoin {
           return this.#update(join, group, member, `Updating metadata for member ${memberId} during Stable`);
         }
         reply(this.#rebalance.joinResponse(group, memberId));
-        return nothing;
+        return noOpDecision;
       case 'Empty':
       case 'Dead':
         reply({ memberId, errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-        return nothing;
+        return noOpDecision;
     }
   }
 
@@ -279,18 +279,18 @@ export class ClassicJoin {
     if (group.state !== 'Stable') return;
     if (client.apiVersion >= skipsAssignmentFrom) {
       // A leader needs the member list to monitor the subscribed topics, but must not compute a new assignment.
-      group.answerJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
+      group.respondToJoin(member, { ...present, skipAssignment: group.isLeader(memberId) });
     } else {
       // Older clients cannot skip the assignment. Return the previous leader id, so that the member does not consider
       // itself the leader.
-      group.answerJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
+      group.respondToJoin(member, { ...present, leader: leaderBefore ?? '', members: [] });
     }
   }
 }
 
 function refuse({ request, reply }: Join, errorCode: number): GroupDecision<null> {
   reply({ memberId: request.memberId, errorCode });
-  return nothing;
+  return noOpDecision;
 }
 
 function reasonOf({ reason }: JoinGroupRequest): string {

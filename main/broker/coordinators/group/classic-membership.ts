@@ -7,10 +7,10 @@ import type { SyncGroupRequest } from '../../../wire/protocol/messages/sync-grou
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { CoordinatorError, responseErrorCode } from '../runtime/coordinator-error.ts';
 import type { ClassicGroup } from './classic-group.ts';
-import type { ClassicInConsumer } from './classic-in-consumer.ts';
+import type { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { noAssignment, type SyncReply } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, groupMetadataRecord, nothing } from './group-records.ts';
+import { type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 
 type LeaveMembers = LeaveGroupRequest['members'];
@@ -18,9 +18,9 @@ type LeaveMembers = LeaveGroupRequest['members'];
 export class ClassicMembership {
   readonly #context: GroupContext;
   readonly #rebalance: GroupRebalance;
-  readonly #inConsumer: ClassicInConsumer;
+  readonly #inConsumer: ClassicMemberAdapter;
 
-  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicInConsumer) {
+  constructor(context: GroupContext, rebalance: GroupRebalance, inConsumer: ClassicMemberAdapter) {
     this.#context = context;
     this.#rebalance = rebalance;
     this.#inConsumer = inConsumer;
@@ -44,12 +44,12 @@ export class ClassicMembership {
     const group = this.#context.groups.classic(request.groupId);
     if (group === null || group.isEmpty) {
       reply({ errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-      return nothing;
+      return noOpDecision;
     }
     const errorCode = syncError(group, request);
     if (errorCode !== ErrorCode.NONE) {
       reply({ errorCode });
-      return nothing;
+      return noOpDecision;
     }
     const { memberId } = request;
     const member = group.member(memberId);
@@ -57,11 +57,11 @@ export class ClassicMembership {
       this.#rebalance.synced(group, memberId);
       const { protocolType, protocolName } = group;
       reply({ errorCode, protocolType, protocolName, assignment: member.assignment });
-      return nothing;
+      return noOpDecision;
     }
     group.awaitSync(member, reply);
     this.#rebalance.synced(group, memberId);
-    return group.isLeader(memberId) ? this.#storeAssignments(group, request) : nothing;
+    return group.isLeader(memberId) ? this.#storeAssignments(group, request) : noOpDecision;
   }
 
   #storeAssignments(group: ClassicGroup, request: SyncGroupRequest): GroupDecision<null> {
@@ -117,7 +117,7 @@ export class ClassicMembership {
       errorCode: this.#leaveOne(group, member),
     }));
     const gone = results.filter(({ errorCode }) => errorCode === ErrorCode.NONE).map(({ memberId }) => memberId);
-    const { records, isReplayed } = gone.length === 0 ? nothing : this.#afterLeave(group, gone);
+    const { records, isReplayed } = gone.length === 0 ? noOpDecision : this.#afterLeave(group, gone);
     return { records, isReplayed: isReplayed ?? true, response: { errorCode: ErrorCode.NONE, members: results } };
   }
 
@@ -131,7 +131,7 @@ export class ClassicMembership {
         return this.#rebalance.completeIfAllJoined(group);
       case 'Empty':
       case 'Dead':
-        return nothing;
+        return noOpDecision;
     }
   }
 

@@ -8,8 +8,8 @@ import { GroupHarness, topicIdOf } from '../coordinators.test-kit.ts';
 const partitionCount = 6;
 const topicId = topicIdOf('orders');
 
-/** A minimal client: `told` is the assignment it last received, and `held` is what it reports as owned. */
-type Client = { readonly memberId: string; epoch: number; held: number[]; told: number[] };
+/** A minimal client: `assigned` is the assignment it last received, and `held` is what it reports as owned. */
+type Client = { readonly memberId: string; epoch: number; held: number[]; assigned: number[] };
 
 function owned(partitions: readonly number[]) {
   return partitions.length === 0 ? [] : [{ topicId, partitions }];
@@ -29,14 +29,14 @@ async function beat(harness: GroupHarness, client: Client): Promise<void> {
       client.epoch = answer.memberEpoch ?? 0;
       if (answer.assignment !== null && answer.assignment !== undefined) {
         const topic = answer.assignment.topicPartitions?.find((each) => each.topicId === topicId);
-        client.told = [...(topic?.partitions ?? [])];
+        client.assigned = [...(topic?.partitions ?? [])];
       }
       // Like a real client, revoke partitions first and take new ones in the next step.
-      client.held = client.held.filter((partition) => client.told.includes(partition));
+      client.held = client.held.filter((partition) => client.assigned.includes(partition));
       return;
     case ErrorCode.FENCED_MEMBER_EPOCH:
     case ErrorCode.UNKNOWN_MEMBER_ID:
-      Object.assign(client, { epoch: 0, held: [], told: [] });
+      Object.assign(client, { epoch: 0, held: [], assigned: [] });
       return;
     default:
   }
@@ -58,7 +58,7 @@ it('no partition is ever owned by two members, and all are assigned in the end',
       const dice = random.next();
       const client = clients[random.below(Math.max(1, clients.length))];
       if (clients.length === 0 || (dice < 0.06 && clients.length < 5)) {
-        clients.push({ memberId: `m${seed}-${step}`, epoch: 0, held: [], told: [] });
+        clients.push({ memberId: `m${seed}-${step}`, epoch: 0, held: [], assigned: [] });
       } else if (client !== undefined && dice < 0.08) {
         await harness.beat({ memberId: client.memberId, memberEpoch: -1 });
         clients = clients.filter((each) => each !== client);
@@ -68,7 +68,7 @@ it('no partition is ever owned by two members, and all are assigned in the end',
         harness.log.appendError = harness.log.appendError === null ? ErrorCode.NOT_ENOUGH_REPLICAS : null;
       } else if (client !== undefined) {
         await beat(harness, client);
-        client.held = [...client.told];
+        client.held = [...client.assigned];
       }
       await harness.world.runFor(200);
       checkDisjoint(clients);
@@ -78,7 +78,7 @@ it('no partition is ever owned by two members, and all are assigned in the end',
     for (let round = 0; round < 60; round++) {
       for (const client of clients) {
         await beat(harness, client);
-        client.held = [...client.told];
+        client.held = [...client.assigned];
         checkDisjoint(clients);
       }
       await harness.world.runFor(1000);

@@ -89,12 +89,12 @@ export function isReconciledTo(member: ConsumerGroupMember, epoch: number): bool
  * Returns the member at a new epoch. The previous epoch is kept, because the response that announces the new one may be
  * lost.
  */
-export function atEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
+export function withMemberEpoch(member: ConsumerGroupMember, memberEpoch: number): ConsumerGroupMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }
 
 /** Whether all metadata that the member reports about itself is unchanged, not only the subscribed topics. */
-export function isSameSubscription(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
+export function isSameMemberMetadata(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean {
   return (
     a.memberId === b.memberId &&
     a.instanceId === b.instanceId &&
@@ -125,7 +125,7 @@ function sameClassic(a: ClassicMetadata | null, b: ClassicMetadata | null): bool
   );
 }
 
-export function sameOwned(a: OwnedPartitions, b: OwnedPartitions): boolean {
+export function sameOwnedPartitions(a: OwnedPartitions, b: OwnedPartitions): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
   for (const [topicId, partitions] of a) {
@@ -165,12 +165,12 @@ export function withMetadata(
     subscribedTopicRegex: value.subscribedTopicRegex ?? '',
     rebalanceTimeoutMs: value.rebalanceTimeoutMs,
     serverAssignor: value.serverAssignor,
-    classic: value.classicMemberMetadata === null ? null : kept(value.classicMemberMetadata),
+    classic: value.classicMemberMetadata === null ? null : copyClassicMetadata(value.classicMemberMetadata),
   };
 }
 
 /** Copies the protocol metadata, because a member outlives the request frame or log chunk that it was decoded from. */
-function kept({ sessionTimeoutMs, supportedProtocols }: ClassicMetadata): ClassicMetadata {
+function copyClassicMetadata({ sessionTimeoutMs, supportedProtocols }: ClassicMetadata): ClassicMetadata {
   return {
     sessionTimeoutMs,
     supportedProtocols: supportedProtocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) })),

@@ -18,10 +18,10 @@ import {
   type ConsumerGroupMember,
   emptyTarget,
   isReconciledTo,
-  isSameSubscription,
+  isSameMemberMetadata,
   type OwnedPartitions,
   sameNames,
-  sameOwned,
+  sameOwnedPartitions,
   sortedNames,
   type TopicPartitions,
 } from './consumer-group-member.ts';
@@ -31,7 +31,7 @@ import {
   subscriptionMetadataTombstone,
 } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
-import type { Progress } from './consumer-member-update.ts';
+import type { MemberUpdate } from './consumer-member-update.ts';
 import { consumerGroupSettings } from './group-config.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
 import type { GroupMigration } from './group-migration.ts';
@@ -121,8 +121,8 @@ export class ConsumerHeartbeat {
     const joining = { memberId, memberEpoch, instanceId, reported, isNew, isClassic: false };
     const before = this.#membership.memberFor(group, joining, records);
     const after = updated(before, client, request);
-    const progress: Progress = { group, before, after, records };
-    const namesChanged = this.noteSubscription(progress);
+    const progress: MemberUpdate = { group, before, after, records };
+    const namesChanged = this.recordSubscription(progress);
     const regexChange = this.#regexes.update(progress, client.mayDescribe);
     const hasChanged = namesChanged || regexChange !== 'none';
     const epoch = this.newEpochIfDue(progress, namesChanged || regexChange === 'resolved');
@@ -133,7 +133,7 @@ export class ConsumerHeartbeat {
       request.rebalanceTimeoutMs !== -1 &&
       (request.subscribedTopicNames !== null || request.subscribedTopicRegex !== null) &&
       reported !== null;
-    const tellsAssignment = isNew || isFull || !sameOwned(before.assigned, member.assigned);
+    const includesAssignment = isNew || isFull || !sameOwnedPartitions(before.assigned, member.assigned);
     const { heartbeatIntervalMs } = consumerGroupSettings(this.#context.config, this.#context.image(), groupId);
     return {
       records,
@@ -141,7 +141,7 @@ export class ConsumerHeartbeat {
         memberId,
         memberEpoch: member.memberEpoch,
         heartbeatIntervalMs,
-        assignment: tellsAssignment ? { topicPartitions: told(member.assigned) } : null,
+        assignment: includesAssignment ? { topicPartitions: toResponseAssignment(member.assigned) } : null,
       },
     };
   }
@@ -149,8 +149,8 @@ export class ConsumerHeartbeat {
   // ── steps shared with a classic JoinGroup to a consumer group ──
 
   /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topic names changed. */
-  noteSubscription({ group, before, after, records }: Progress): boolean {
-    if (group.members.has(after.memberId) && isSameSubscription(before, after)) return false;
+  recordSubscription({ group, before, after, records }: MemberUpdate): boolean {
+    if (group.members.has(after.memberId) && isSameMemberMetadata(before, after)) return false;
     records.push(memberMetadataRecord(group.groupId, after));
     return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
   }
@@ -159,7 +159,7 @@ export class ConsumerHeartbeat {
    * Returns the group epoch, after bumping it if the member's subscription or the metadata of the subscribed topics has
    * changed.
    */
-  newEpochIfDue({ group, before, after, records }: Progress, isDue: boolean): number {
+  newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean): number {
     const { clock } = this.#context;
     if (!isDue && clock.wallMs() < group.metadataRefreshAtMs) return group.epoch;
     const subscription = subscriptionOf(membersAfter(group, [{ before, after }]), group.regexes);
@@ -186,7 +186,7 @@ export class ConsumerHeartbeat {
   }
 
   /** Returns the member's target assignment, after computing a new one for the group if it is due. */
-  targetIfDue({ group, before, after, records }: Progress, epoch: number): Target {
+  targetIfDue({ group, before, after, records }: MemberUpdate, epoch: number): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetFor(after) };
     if (!this.isTargetDue(group, epoch)) return last;
     const { config, clock } = this.#context;
@@ -204,7 +204,7 @@ export class ConsumerHeartbeat {
 
   /** Moves the member one step towards its target assignment and returns the updated member. */
   reconciled(
-    { group, after, records }: Progress,
+    { group, after, records }: MemberUpdate,
     target: Target,
     hasSubscriptionChanged: boolean,
     reported: ReportedPartitions,
@@ -236,8 +236,8 @@ function isSameProgress(a: ConsumerGroupMember, b: ConsumerGroupMember): boolean
     (a.memberEpoch === b.memberEpoch &&
       a.previousMemberEpoch === b.previousMemberEpoch &&
       a.state === b.state &&
-      sameOwned(a.assigned, b.assigned) &&
-      sameOwned(a.pendingRevocation, b.pendingRevocation))
+      sameOwnedPartitions(a.assigned, b.assigned) &&
+      sameOwnedPartitions(a.pendingRevocation, b.pendingRevocation))
   );
 }
 
@@ -261,7 +261,7 @@ function updated(
   };
 }
 
-function told(assigned: OwnedPartitions): { topicId: string; partitions: number[] }[] {
+function toResponseAssignment(assigned: OwnedPartitions): { topicId: string; partitions: number[] }[] {
   return [...assigned].map(([topicId, partitions]) => ({
     topicId,
     partitions: [...partitions.keys()].sort((a, b) => a - b),

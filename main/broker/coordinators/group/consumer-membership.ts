@@ -22,7 +22,7 @@ import {
 } from './consumer-group-records.ts';
 import { consumerTimers } from './consumer-timers.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, nothing } from './group-records.ts';
+import { type GroupDecision, noOpDecision } from './group-records.ts';
 import { type MemberChange, membersAfter, type MetadataHashes, subscriptionOf } from './group-subscription.ts';
 import type { GroupMigration } from './group-migration.ts';
 import type { ReportedPartitions } from './reconciliation.ts';
@@ -30,7 +30,7 @@ import type { ReportedPartitions } from './reconciliation.ts';
 /** Delay before retrying a member removal that could not be written. */
 const fenceRetryMs = 500;
 
-export type Joining = {
+export type MemberLookup = {
   readonly memberId: string;
   readonly memberEpoch: number;
   readonly instanceId: string | null;
@@ -64,7 +64,7 @@ export class ConsumerMembership {
   /**
    * Returns the existing member, a new one, or a rejoining static member with the state of its previous incarnation.
    */
-  memberFor(group: ConsumerGroup, joining: Joining, records: GroupCoordinatorRecord[]): ConsumerGroupMember {
+  memberFor(group: ConsumerGroup, joining: MemberLookup, records: GroupCoordinatorRecord[]): ConsumerGroupMember {
     const { memberId, memberEpoch, instanceId, reported, isNew, isClassic } = joining;
     if (instanceId === null) {
       const known = isNew ? group.members.get(memberId) : group.member(memberId);
@@ -74,7 +74,7 @@ export class ConsumerMembership {
     }
     const holder = group.staticMember(instanceId);
     if (!isNew) {
-      const member = knownStatic(holder, instanceId);
+      const member = requireStaticMember(holder, instanceId);
       refuseFencedInstance(member, memberId, instanceId);
       if (!isClassic) refuseWrongEpoch(member, memberEpoch, reported);
       return member;
@@ -100,10 +100,10 @@ export class ConsumerMembership {
 
   leave(
     group: ConsumerGroup,
-    { memberId, memberEpoch, instanceId }: Pick<Joining, 'memberId' | 'memberEpoch' | 'instanceId'>,
+    { memberId, memberEpoch, instanceId }: Pick<MemberLookup, 'memberId' | 'memberEpoch' | 'instanceId'>,
   ): GroupDecision<null> {
     if (instanceId === null) return this.fence(group, [group.member(memberId)], 'it left');
-    const member = knownStatic(group.staticMember(instanceId), instanceId);
+    const member = requireStaticMember(group.staticMember(instanceId), instanceId);
     refuseFencedInstance(member, memberId, instanceId);
     if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'it left');
     // A static member that leaves temporarily keeps its slot and target assignment until its session expires.
@@ -116,7 +116,7 @@ export class ConsumerMembership {
    * classic group.
    */
   fence(group: ConsumerGroup, members: readonly ConsumerGroupMember[], reason: string): GroupDecision<null> {
-    if (members.length === 0) return nothing;
+    if (members.length === 0) return noOpDecision;
     const { groupId } = group;
     for (const { memberId } of members) {
       const entry = { kind: 'group.memberRemoved', groupId, memberId, reason } as const;
@@ -210,7 +210,7 @@ export class ConsumerMembership {
     this.#context.run(() => {
       const group = this.#context.groups.consumer(groupId);
       const member = group?.members.get(memberId);
-      if (group === null || member === undefined) return nothing;
+      if (group === null || member === undefined) return noOpDecision;
       const decision = this.fence(group, [member], reason);
       return {
         ...decision,
@@ -237,7 +237,7 @@ export class ConsumerMembership {
   }
 }
 
-export function knownStatic(member: ConsumerGroupMember | null, instanceId: string): ConsumerGroupMember {
+export function requireStaticMember(member: ConsumerGroupMember | null, instanceId: string): ConsumerGroupMember {
   if (member !== null) return member;
   throw new CoordinatorError(ErrorCode.UNKNOWN_MEMBER_ID, `Instance id ${instanceId} is unknown.`);
 }

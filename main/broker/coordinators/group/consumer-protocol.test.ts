@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { configKey, ConfigResourceType } from '../../metadata/settings-image.ts';
 import { consumerProtocolAssignment } from '../../../wire/protocol/messages/embedded-messages.ts';
-import { type Beaten, GroupHarness, subscription, topicIdOf } from '../coordinators.test-kit.ts';
+import { type HeartbeatResult, GroupHarness, subscription, topicIdOf } from '../coordinators.test-kit.ts';
 
 const orders = topicIdOf('orders');
 /** Disables the assignment interval, so that tests do not have to wait for it. */
@@ -17,7 +17,7 @@ async function withTopic(count: number, properties: Readonly<Record<string, stri
   return harness;
 }
 
-function assigned({ assignment }: Beaten, topicId = orders): readonly number[] | null {
+function assigned({ assignment }: HeartbeatResult, topicId = orders): readonly number[] | null {
   if (assignment === null || assignment === undefined) return null;
   return assignment.topicPartitions?.find((topic) => topic.topicId === topicId)?.partitions ?? [];
 }

@@ -31,23 +31,23 @@ import { coordinatorPartition } from '../../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { PartitionHost } from '../../replication/contract.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
-import { answered, replied, type Answer } from '../runtime/responses.ts';
+import { settledResponse, firstReply, type MaybePromise } from '../runtime/responses.ts';
 import { responseErrorCode } from '../runtime/coordinator-error.ts';
 import type { EndTransaction } from '../runtime/coordinator-partition.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import type { JoinReply, SyncReply } from './classic-group-member.ts';
 import type { DescribedConsumerGroup } from './consumer-group-description.ts';
 import { countGroups, type GroupCounts } from './group-counts.ts';
-import { heartbeatRefusal } from './heartbeat-validation.ts';
+import { validateConsumerHeartbeat } from './heartbeat-validation.ts';
 import type { GroupCoordinatorConfig } from './group-config.ts';
 import type { ClientIdentity } from './group-context.ts';
 import { type DescribedGroup, GroupMachine, type ListedGroup } from './group-machine.ts';
 import { ShareGroups, type ShareGroupsOptions } from './share/share-groups.ts';
 import { StreamsGroups } from './streams/streams-groups.ts';
 import type { CommitTopics, FetchedTopic, OffsetQuery } from './group-offsets.ts';
-import { type GroupDecision, proofOfLeadership } from './group-records.ts';
+import { type GroupDecision, leadershipCheckRecord } from './group-records.ts';
 import { type GroupChanges, GroupReports } from './group-reports.ts';
-import type { Layer } from './offset-store.ts';
+import type { OffsetLayer } from './offset-store.ts';
 
 export const offsetsTopic = '__consumer_offsets';
 /**
@@ -199,7 +199,7 @@ export class GroupCoordinator {
 
   // ── membership ──
 
-  joinGroup(client: ClientIdentity, request: JoinGroupRequest): Answer<Writable<JoinGroupResponse>> {
+  joinGroup(client: ClientIdentity, request: JoinGroupRequest): MaybePromise<Writable<JoinGroupResponse>> {
     const { groupId, memberId, sessionTimeoutMs } = request;
     const { groupMinSessionTimeoutMs, groupMaxSessionTimeoutMs } = this.#config;
     const errorCode = this.#refusal(groupId);
@@ -207,7 +207,7 @@ export class GroupCoordinator {
     if (sessionTimeoutMs < groupMinSessionTimeoutMs || sessionTimeoutMs > groupMaxSessionTimeoutMs) {
       return { memberId, errorCode: ErrorCode.INVALID_SESSION_TIMEOUT };
     }
-    return replied((reply: JoinReply) =>
+    return firstReply((reply: JoinReply) =>
       this.#runtime.write(
         this.partitionFor(groupId),
         (machine) => machine.classicJoin.join(client, request, reply),
@@ -218,10 +218,10 @@ export class GroupCoordinator {
     );
   }
 
-  syncGroup(request: SyncGroupRequest): Answer<Writable<SyncGroupResponse>> {
+  syncGroup(request: SyncGroupRequest): MaybePromise<Writable<SyncGroupResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
-    return replied((reply: SyncReply) =>
+    return firstReply((reply: SyncReply) =>
       this.#runtime.write(
         this.partitionFor(request.groupId),
         (machine) => machine.membership.sync(request, reply),
@@ -232,7 +232,7 @@ export class GroupCoordinator {
     );
   }
 
-  heartbeat(request: HeartbeatRequest): Answer<{ readonly errorCode: number }> {
+  heartbeat(request: HeartbeatRequest): MaybePromise<{ readonly errorCode: number }> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
     return this.#write(
@@ -243,7 +243,7 @@ export class GroupCoordinator {
     );
   }
 
-  leaveGroup(groupId: string, members: LeaveGroupRequest['members']): Answer<Writable<LeaveGroupResponse>> {
+  leaveGroup(groupId: string, members: LeaveGroupRequest['members']): MaybePromise<Writable<LeaveGroupResponse>> {
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, members: [] };
     return this.#write(
@@ -265,9 +265,9 @@ export class GroupCoordinator {
   consumerGroupHeartbeat(
     client: ClientIdentity,
     request: ConsumerGroupHeartbeatRequest,
-  ): Answer<Writable<ConsumerGroupHeartbeatResponse>> {
+  ): MaybePromise<Writable<ConsumerGroupHeartbeatResponse>> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    const refusal = heartbeatRefusal(request, client.apiVersion, this.#config.groupConsumerAssignors);
+    const refusal = validateConsumerHeartbeat(request, client.apiVersion, this.#config.groupConsumerAssignors);
     if (refusal !== null) return refusal;
     return this.#write(
       this.partitionFor(request.groupId),
@@ -283,7 +283,7 @@ export class GroupCoordinator {
     request: OffsetCommitRequest,
     topics: CommitTopics,
     apiVersion: number,
-  ): Answer<Writable<OffsetCommitResponse>> {
+  ): MaybePromise<Writable<OffsetCommitResponse>> {
     const failed = (errorCode: number): Writable<OffsetCommitResponse> => ({
       topics: topics.map(({ name, topicId, partitions }) => ({
         name,
@@ -299,28 +299,28 @@ export class GroupCoordinator {
     );
   }
 
-  fetchOffsets(query: OffsetQuery, requireStable: boolean): Answer<FetchedOffsets> {
+  fetchOffsets(query: OffsetQuery, requireStable: boolean): MaybePromise<FetchedOffsets> {
     if (!this.#isActive) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, topics: [] };
     const partition = this.partitionFor(query.groupId);
     const failed = (code: number): FetchedOffsets => ({ errorCode: fetchErrorCode(code), topics: [] });
     const isCertain = this.#options.isLeadershipCertain?.() ?? true;
-    const fetch = (machine: GroupMachine, layer: Layer): FetchedOffsets => ({
+    const fetch = (machine: GroupMachine, layer: OffsetLayer): FetchedOffsets => ({
       errorCode: ErrorCode.NONE,
       topics: machine.offsets.fetch(query, layer, requireStable),
     });
     if (!requireStable && isCertain) {
       const look = (machine: GroupMachine): FetchedOffsets => fetch(machine, 'committed');
-      return answered<FetchedOffsets>((settle) => this.#runtime.read(partition, look, settle), failed);
+      return settledResponse<FetchedOffsets>((settle) => this.#runtime.read(partition, look, settle), failed);
     }
     // Use the write path, which waits for in-flight records to be committed and includes them in the result. If
     // leadership is uncertain, also write a record, which only the real leader can commit. Otherwise a coordinator that
     // was frozen could return offsets that its successor has already advanced.
     const operation = (machine: GroupMachine): GroupDecision<FetchedOffsets> => ({
-      records: isCertain ? [] : [proofOfLeadership(query.groupId)],
+      records: isCertain ? [] : [leadershipCheckRecord(query.groupId)],
       isReplayed: false,
       response: fetch(machine, 'newest'),
     });
-    return answered<FetchedOffsets>((settle) => this.#runtime.write(partition, operation, settle), failed);
+    return settledResponse<FetchedOffsets>((settle) => this.#runtime.write(partition, operation, settle), failed);
   }
 
   /**
@@ -330,13 +330,13 @@ export class GroupCoordinator {
   commitTransactionalOffsets(
     request: TxnOffsetCommitRequest,
     verificationGuard: VerificationGuard | null,
-  ): Answer<Writable<TxnOffsetCommitResponse>> {
+  ): MaybePromise<Writable<TxnOffsetCommitResponse>> {
     const { groupId, producerId, producerEpoch } = request;
     const failed = (code: number): Writable<TxnOffsetCommitResponse> =>
       failedTxnOffsetCommit(request, responseErrorCode(code));
     const errorCode = this.#refusal(groupId);
     if (errorCode !== ErrorCode.NONE) return failed(errorCode);
-    return answered<Writable<TxnOffsetCommitResponse>>(
+    return settledResponse<Writable<TxnOffsetCommitResponse>>(
       (settle) =>
         this.#runtime.writeInTransaction(
           this.partitionFor(groupId),
@@ -353,7 +353,7 @@ export class GroupCoordinator {
     return new Promise((resolve) => this.#runtime.endTransaction(partition, marker, resolve));
   }
 
-  deleteOffsets(request: OffsetDeleteRequest): Answer<Writable<OffsetDeleteResponse>> {
+  deleteOffsets(request: OffsetDeleteRequest): MaybePromise<Writable<OffsetDeleteResponse>> {
     const errorCode = this.#refusal(request.groupId);
     if (errorCode !== ErrorCode.NONE) return { errorCode, topics: [] };
     return this.#write(
@@ -384,19 +384,19 @@ export class GroupCoordinator {
     return { errorCode: ErrorCode.NONE, groups };
   }
 
-  describeGroup(groupId: string, apiVersion: number): Answer<DescribedGroup> {
+  describeGroup(groupId: string, apiVersion: number): MaybePromise<DescribedGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
-    return answered<DescribedGroup>(
+    return settledResponse<DescribedGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describe(groupId, apiVersion), settle),
       (code) => ({ groupId, errorCode: responseErrorCode(code) }),
     );
   }
 
-  describeConsumerGroup(groupId: string): Answer<DescribedConsumerGroup> {
+  describeConsumerGroup(groupId: string): MaybePromise<DescribedConsumerGroup> {
     if (!this.#isActive) return { groupId, errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
     if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID };
-    return answered<DescribedConsumerGroup>(
+    return settledResponse<DescribedConsumerGroup>(
       (settle) =>
         this.#runtime.read(this.partitionFor(groupId), (machine) => machine.describeConsumerGroup(groupId), settle),
       (code) => ({ groupId, errorCode: responseErrorCode(code) }),
@@ -437,8 +437,8 @@ export class GroupCoordinator {
     partition: number,
     operation: (machine: GroupMachine) => GroupDecision<Response>,
     failed: (errorCode: number) => Response,
-  ): Answer<Response> {
-    return answered<Response>(
+  ): MaybePromise<Response> {
+    return settledResponse<Response>(
       (settle) => this.#runtime.write(partition, operation, settle),
       (code) => failed(responseErrorCode(code)),
     );

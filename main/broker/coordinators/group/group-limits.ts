@@ -3,10 +3,10 @@
 import type { MetadataImage } from '../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../metadata/settings-image.ts';
 
-export type Limited = { readonly value: number; readonly least: number; readonly most: number };
+export type BoundedSetting = { readonly value: number; readonly least: number; readonly most: number };
 
 /** Returns a function that reads a broker setting together with its bounds, `min.<name>` and `max.<name>`. */
-export function limitedBy(number: (name: string) => number): (name: string) => Limited {
+export function boundedSettingReader(number: (name: string) => number): (name: string) => BoundedSetting {
   return (name) => ({ value: number(name), least: number(`min.${name}`), most: number(`max.${name}`) });
 }
 
@@ -14,11 +14,11 @@ export function limitedBy(number: (name: string) => number): (name: string) => L
  * Returns a function that reads the group's override `<prefix>.<name>`, clamped to the bounds, or else the broker's
  * value.
  */
-export function withinLimits(
+export function groupSettingReader(
   image: MetadataImage,
   groupId: string,
   prefix: string,
-): (name: string, limited: Limited) => number {
+): (name: string, limited: BoundedSetting) => number {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
   return (name, { value, least, most }) => {
     const wanted = own.get(`${prefix}.${name}`);

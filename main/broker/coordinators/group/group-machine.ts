@@ -13,7 +13,7 @@ import type { MachineServices, StateMachine } from '../runtime/state-machine.ts'
 import { ClassicGroup } from './classic-group.ts';
 import { ClassicGroupMember } from './classic-group-member.ts';
 import { ClassicJoin } from './classic-join.ts';
-import { ClassicInConsumer } from './classic-in-consumer.ts';
+import { ClassicMemberAdapter } from './classic-in-consumer.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { ConsumerGroup, type ConsumerRecord } from './consumer-group.ts';
 import { describeConsumerGroup, type DescribedConsumerGroup } from './consumer-group-description.ts';
@@ -24,7 +24,7 @@ import { GroupMigration } from './group-migration.ts';
 import { GroupOwnership } from './group-ownership.ts';
 import { GroupOffsets } from './group-offsets.ts';
 import { GroupRebalance } from './group-rebalance.ts';
-import { type GroupDecision, groupTombstone, nothing } from './group-records.ts';
+import { type GroupDecision, groupTombstone, noOpDecision } from './group-records.ts';
 import { type Group, GroupRegistry } from './group-registry.ts';
 import { MetadataHashes } from './group-subscription.ts';
 import { OffsetStore } from './offset-store.ts';
@@ -39,10 +39,7 @@ import { StreamsHeartbeat } from './streams/streams-heartbeat.ts';
 import { StreamsMembership } from './streams/streams-membership.ts';
 import { TransactionalOffsets } from './transactional-offsets.ts';
 
-export type GroupMachineSurroundings = Pick<
-  GroupContext,
-  'config' | 'clock' | 'random' | 'journal' | 'image' | 'changed'
->;
+export type GroupMachineOptions = Pick<GroupContext, 'config' | 'clock' | 'random' | 'journal' | 'image' | 'changed'>;
 
 export type DescribedGroup = NonNullable<Writable<DescribeGroupsResponse>['groups']>[number];
 export type ListedGroup = {
@@ -81,12 +78,12 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   readonly streamsHeartbeat: StreamsHeartbeat;
   readonly #streamsMembership: StreamsMembership;
 
-  constructor(surroundings: GroupMachineSurroundings, services: MachineServices<GroupCoordinatorRecord, GroupMachine>) {
+  constructor(options: GroupMachineOptions, services: MachineServices<GroupCoordinatorRecord, GroupMachine>) {
     const context: GroupContext = {
-      ...surroundings,
+      ...options,
       timers: services.timers,
       groups: this.groups,
-      ownership: new GroupOwnership(surroundings.journal, surroundings.image),
+      ownership: new GroupOwnership(options.journal, options.image),
       run: (operation) => services.run(operation),
       nextOffset: services.nextOffset,
     };
@@ -97,7 +94,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     const membership = new ConsumerMembership(context, hashes, migration);
     const regexes = new RegexSubscriptions(context, membership, hashes);
     const heartbeat = new ConsumerHeartbeat(context, { membership, migration, regexes, hashes });
-    const inConsumer = new ClassicInConsumer(context, { membership, migration, heartbeat, regexes });
+    const inConsumer = new ClassicMemberAdapter(context, { membership, migration, heartbeat, regexes });
     this.consumers = heartbeat;
     this.#consumerMembership = membership;
     this.#regexes = regexes;
@@ -137,10 +134,10 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'ConsumerGroupTargetAssignmentMember':
       case 'ConsumerGroupCurrentMemberAssignment':
       case 'ConsumerGroupRegularExpression': {
-        const group = this.#changedBy(record, offset, ConsumerGroup);
+        const group = this.#groupForRecord(record, offset, ConsumerGroup);
         if (group === null) return;
         this.groups.changed(group.groupId, offset, group.apply(record));
-        this.#tell(group, record);
+        this.#journalRecord(group, record);
         return;
       }
       case 'ShareGroupMetadata':
@@ -149,10 +146,10 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'ShareGroupTargetAssignmentMember':
       case 'ShareGroupCurrentMemberAssignment':
       case 'ShareGroupStatePartitionMetadata': {
-        const group = this.#changedBy(record, offset, ShareGroup);
+        const group = this.#groupForRecord(record, offset, ShareGroup);
         if (group === null) return;
         this.groups.changed(group.groupId, offset, group.apply(record, this.#context.clock.monotonicMs()));
-        this.#tell(group, record);
+        this.#journalRecord(group, record);
         return;
       }
       case 'StreamsGroupMetadata':
@@ -161,10 +158,10 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
       case 'StreamsGroupTargetAssignmentMember':
       case 'StreamsGroupCurrentMemberAssignment':
       case 'StreamsGroupTopology': {
-        const group = this.#changedBy(record, offset, StreamsGroup);
+        const group = this.#groupForRecord(record, offset, StreamsGroup);
         if (group === null) return;
         this.groups.changed(group.groupId, offset, group.apply(record));
-        this.#tell(group, record);
+        this.#journalRecord(group, record);
         return;
       }
     }
@@ -174,7 +171,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
    * Returns the group that the record applies to, creating it if necessary. Returns null if the record removed the
    * group or is a tombstone for a group that does not exist.
    */
-  #changedBy<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
+  #groupForRecord<G extends ConsumerGroup | ShareGroup | StreamsGroup>(
     record: ConsumerRecord | ShareRecord | StreamsRecord,
     offset: number,
     Kind: new (groupId: string) => G,
@@ -194,22 +191,22 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   }
 
   /** Journals the effects of a replayed record. Nothing is journaled while the partition is loading. */
-  #tell(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
+  #journalRecord(group: ConsumerGroup | ShareGroup | StreamsGroup, record: GroupCoordinatorRecord): void {
     if (!this.groups.isTracking) return;
     this.#context.ownership.applied(group, record);
     if (group instanceof ShareGroup) {
       // Share groups have no revocation phase, so a rebalance is complete once the target assignment is written.
-      if (record.name === 'ShareGroupTargetAssignmentMetadata') this.#settled(group, group.assignmentEpoch);
-      else if (record.name === 'ShareGroupMetadata' && group.isEmpty) this.#settled(group, group.epoch);
+      if (record.name === 'ShareGroupTargetAssignmentMetadata') this.#journalRebalanceEnd(group, group.assignmentEpoch);
+      else if (record.name === 'ShareGroupMetadata' && group.isEmpty) this.#journalRebalanceEnd(group, group.epoch);
       return;
     }
     const { state } = group;
     if (state === group.reportedState) return;
     group.reportedState = state;
-    if (state === 'Stable' || state === 'Empty') this.#settled(group, group.assignmentEpoch);
+    if (state === 'Stable' || state === 'Empty') this.#journalRebalanceEnd(group, group.assignmentEpoch);
   }
 
-  #settled(group: ConsumerGroup | ShareGroup | StreamsGroup, generation: number): void {
+  #journalRebalanceEnd(group: ConsumerGroup | ShareGroup | StreamsGroup, generation: number): void {
     const { groupId, type: protocol } = group;
     const members = group.members.size;
     const entry = group.isEmpty
@@ -346,7 +343,7 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
   #expire(group: Group): GroupDecision<null> {
     // A share group never expires, because its progress is stored by the share coordinator rather than as committed
     // offsets.
-    if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return nothing;
+    if (this.groups.get(group.groupId) !== group || group instanceof ShareGroup) return noOpDecision;
     const { records, isAll } = this.offsets.expired(group);
     if (isAll && group.isEmpty) records.push(...this.#tombstonesOf(group));
     return { records, response: null, isAtomic: false };

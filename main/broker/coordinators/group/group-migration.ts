@@ -38,7 +38,7 @@ const assignmentVersionMax = 3;
 const rackIdFrom = 3;
 const ownedPartitionsFrom = 1;
 
-export type ReadSubscription = {
+export type ClassicSubscription = {
   readonly topics: readonly string[];
   readonly rackId: string | null;
   readonly ownedPartitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
@@ -144,8 +144,8 @@ export class GroupMigration {
   #release(classic: ClassicGroup): void {
     const errorCode = ErrorCode.REBALANCE_IN_PROGRESS;
     for (const member of [...classic.members.values()]) {
-      classic.answerJoin(member, { memberId: member.memberId, errorCode });
-      classic.answerSync(member, { errorCode });
+      classic.respondToJoin(member, { memberId: member.memberId, errorCode });
+      classic.respondToSync(member, { errorCode });
     }
   }
 
@@ -164,7 +164,7 @@ export class GroupMigration {
   }
 
   /** Whether the group can be downgraded when a classic-protocol member replaces the given static member. */
-  mayDowngradeBy(group: ConsumerGroup, replaced: ConsumerGroupMember): boolean {
+  mayDowngradeOnReplace(group: ConsumerGroup, replaced: ConsumerGroupMember): boolean {
     const { groupConsumerMigrationPolicy, groupMaxSize } = this.#context.config;
     return (
       replaced.classic === null &&
@@ -187,7 +187,7 @@ export class GroupMigration {
   }
 
   /** Downgrades the group after a static classic-protocol member has replaced the last consumer-protocol member. */
-  downgradeFor(
+  downgradeOnReplace(
     group: ConsumerGroup,
     replaced: ConsumerGroupMember,
     joining: ConsumerGroupMember,
@@ -254,7 +254,7 @@ export class GroupMigration {
     classic.subscribedTopics = classic.computeSubscribedTopics();
     for (const member of members) {
       const known = classic.member(member.memberId);
-      const version = versionOf(known.metadata(classic.protocolName));
+      const version = embeddedProtocolVersion(known.metadata(classic.protocolName));
       known.assignment = this.writeAssignment(group.targetFor(member), version);
     }
     return classic;
@@ -276,7 +276,7 @@ export class GroupMigration {
   }
 }
 
-export function versionOf(metadata: Buffer | null): number {
+export function embeddedProtocolVersion(metadata: Buffer | null): number {
   return metadata === null || metadata.length < versionBytes ? 0 : metadata.readInt16BE(0);
 }
 
@@ -285,9 +285,9 @@ function targetOf({ assigned }: ConsumerGroupMember): TopicPartitions {
 }
 
 /** Parses an embedded consumer protocol subscription. Returns null if it is malformed. */
-export function readSubscription(metadata: Buffer): ReadSubscription | null {
+export function readSubscription(metadata: Buffer): ClassicSubscription | null {
   try {
-    const version = Math.min(versionOf(metadata), assignmentVersionMax);
+    const version = Math.min(embeddedProtocolVersion(metadata), assignmentVersionMax);
     const read = consumerProtocolSubscription.decodeFrom(metadata.subarray(versionBytes), version);
     return {
       topics: read.topics,
@@ -304,7 +304,7 @@ function readAssignment(assignment: Buffer) {
   // The member has not received an assignment yet.
   if (assignment.length === 0) return { assignedPartitions: [], userData: null };
   try {
-    const version = Math.min(versionOf(assignment), assignmentVersionMax);
+    const version = Math.min(embeddedProtocolVersion(assignment), assignmentVersionMax);
     return consumerProtocolAssignment.decodeFrom(assignment.subarray(versionBytes), version);
   } catch (error) {
     if (error instanceof ProtocolError) return null;

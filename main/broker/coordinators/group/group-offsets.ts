@@ -13,7 +13,7 @@ import type { GroupContext } from './group-context.ts';
 import { type GroupDecision, type OffsetAndMetadata, offsetCommitRecord, offsetTombstone } from './group-records.ts';
 import type { GroupRebalance } from './group-rebalance.ts';
 import type { Group } from './group-registry.ts';
-import type { Layer, OffsetStore } from './offset-store.ts';
+import type { OffsetLayer, OffsetStore } from './offset-store.ts';
 import { ShareGroup } from './share/share-group.ts';
 
 /** One group's part of an OffsetFetch request, in the same form for all versions. */
@@ -81,8 +81,8 @@ export class GroupOffsets {
     } else if (group instanceof ClassicGroup) {
       validateClassicCommit(group, request);
       const member = group.members.get(memberId);
-      const isSign = group.state === 'Stable' || group.state === 'PreparingRebalance';
-      if (member !== undefined && isSign) this.#rebalance.touch(group, member);
+      const countsAsHeartbeat = group.state === 'Stable' || group.state === 'PreparingRebalance';
+      if (member !== undefined && countsAsHeartbeat) this.#rebalance.touch(group, member);
     } else {
       group.validateOffsetCommit(memberId, request.generationIdOrMemberEpoch, apiVersion, topics);
     }
@@ -116,7 +116,7 @@ export class GroupOffsets {
   // ── OffsetFetch ──
 
   /** With `requireStable`, partitions that have offsets in an open transaction return UNSTABLE_OFFSET_COMMIT. */
-  fetch(query: OffsetQuery, layer: Layer, requireStable: boolean): FetchedTopic[] {
+  fetch(query: OffsetQuery, layer: OffsetLayer, requireStable: boolean): FetchedTopic[] {
     const { groupId, memberId, memberEpoch } = query;
     const known = this.#context.groups.get(groupId);
     // A share group has no committed offsets, so it is treated like an unknown group.
@@ -129,7 +129,7 @@ export class GroupOffsets {
         const found = group === null ? null : this.#store.get(groupId, name, partition, layer);
         // Ignore an offset that was committed for an earlier topic with the same name.
         const isOther = found !== null && isMismatch(found.topicId, asked);
-        return this.#answer(groupId, name, partition, isOther ? null : found, requireStable);
+        return this.#fetchedPartition(groupId, name, partition, isOther ? null : found, requireStable);
       });
       return { name, topicId, partitions };
     });
@@ -143,7 +143,7 @@ export class GroupOffsets {
     return this.#context.image().topics.byName.get(topic)?.id ?? zeroUuid;
   }
 
-  #fetchAll(groupId: string, layer: Layer, requireStable: boolean): FetchedTopic[] {
+  #fetchAll(groupId: string, layer: OffsetLayer, requireStable: boolean): FetchedTopic[] {
     const topics = new Map<string, { topicId: string; partitions: FetchedPartition[] }>();
     for (const [name, partition, committed] of this.#store.all(groupId, layer)) {
       if (isMismatch(committed.topicId, this.#idOf(name))) continue;
@@ -152,12 +152,12 @@ export class GroupOffsets {
         topic = { topicId: committed.topicId, partitions: [] };
         topics.set(name, topic);
       }
-      topic.partitions.push(this.#answer(groupId, name, partition, committed, requireStable));
+      topic.partitions.push(this.#fetchedPartition(groupId, name, partition, committed, requireStable));
     }
     return [...topics].map(([name, topic]) => ({ name, ...topic }));
   }
 
-  #answer(
+  #fetchedPartition(
     groupId: string,
     topic: string,
     partitionIndex: number,

@@ -10,7 +10,7 @@ import type { ClassicGroup } from './classic-group.ts';
 import type { ClassicGroupMember } from './classic-group-member.ts';
 import type { ConsumerGroup } from './consumer-group.ts';
 import type { GroupCoordinatorRecord } from '../../../wire/protocol/messages/group-coordinator-records.ts';
-import { namedPartitions, partitionsOf } from './group-reports.ts';
+import { namedPartitions, parseAssignedPartitions } from './group-reports.ts';
 import type { Group } from './group-registry.ts';
 import { ShareGroup } from './share/share-group.ts';
 import { StreamsGroup } from './streams/streams-group.ts';
@@ -24,7 +24,7 @@ export class GroupOwnership {
   readonly #journal: Journal;
   readonly #image: () => MetadataImage;
   /** The last journaled partition list as JSON, by group id and member id. */
-  readonly #told = new Map<string, Map<string, string>>();
+  readonly #lastJournaled = new Map<string, Map<string, string>>();
 
   constructor(journal: Journal, image: () => MetadataImage) {
     this.#journal = journal;
@@ -49,9 +49,9 @@ export class GroupOwnership {
   }
 
   removed(groupId: string, memberId: string): void {
-    const known = this.#told.get(groupId);
+    const known = this.#lastJournaled.get(groupId);
     known?.delete(memberId);
-    if (known?.size === 0) this.#told.delete(groupId);
+    if (known?.size === 0) this.#lastJournaled.delete(groupId);
   }
 
   // ── classic groups ──
@@ -62,12 +62,12 @@ export class GroupOwnership {
    */
   rejoined(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
-    this.#tell(group, member, group.generationId, 'rejoined', ownedBy(member.protocols[0]?.metadata));
+    this.#journalOwnership(group, member, group.generationId, 'rejoined', ownedBy(member.protocols[0]?.metadata));
   }
 
   assigned(group: ClassicGroup, member: ClassicGroupMember): void {
     if (!group.hasConsumers) return;
-    this.#tell(group, member, group.generationId, 'assigned', partitionsOf(member.assignment));
+    this.#journalOwnership(group, member, group.generationId, 'assigned', parseAssignedPartitions(member.assignment));
   }
 
   // ── consumer, share and streams groups ──
@@ -82,7 +82,7 @@ export class GroupOwnership {
     if (record.value === null) return;
     if (record.name.endsWith('MemberMetadata')) this.joined(group, member);
     if (!record.name.endsWith('CurrentMemberAssignment')) return;
-    this.#tell(group, member, member.memberEpoch, 'reconciled', this.#heldIn(group, memberId));
+    this.#journalOwnership(group, member, member.memberEpoch, 'reconciled', this.#heldIn(group, memberId));
   }
 
   #heldIn(group: NewerGroup, memberId: string): readonly Partition[] {
@@ -102,7 +102,7 @@ export class GroupOwnership {
     return [...namedPartitions(member.assigned, this.#image()), ...pending];
   }
 
-  #tell(group: Group, member: Member, epoch: number, told: Told, held: readonly Partition[]): void {
+  #journalOwnership(group: Group, member: Member, epoch: number, told: Told, held: readonly Partition[]): void {
     const { memberId, clientId } = member;
     const partitions = byTopic(held);
     const text = JSON.stringify(partitions);
@@ -117,8 +117,8 @@ export class GroupOwnership {
   }
 
   #of(groupId: string): Map<string, string> {
-    const known = this.#told.get(groupId) ?? new Map<string, string>();
-    this.#told.set(groupId, known);
+    const known = this.#lastJournaled.get(groupId) ?? new Map<string, string>();
+    this.#lastJournaled.set(groupId, known);
     return known;
   }
 }

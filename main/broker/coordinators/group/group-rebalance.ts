@@ -8,7 +8,7 @@ import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { type ClassicGroupMember, noAssignment } from './classic-group-member.ts';
 import type { GroupContext } from './group-context.ts';
-import { type GroupDecision, groupMetadataRecord, nothing } from './group-records.ts';
+import { type GroupDecision, groupMetadataRecord, noOpDecision } from './group-records.ts';
 
 type JoinMembers = NonNullable<Writable<JoinGroupResponse>['members']>;
 
@@ -42,19 +42,21 @@ export class GroupRebalance {
 
   #expireSession(groupId: string, memberId: string): GroupDecision<null> {
     const group = this.#context.groups.classic(groupId);
-    if (group === null || group.state === 'Dead') return nothing;
+    if (group === null || group.state === 'Dead') return noOpDecision;
     if (group.isPendingMember(memberId)) {
       group.remove(memberId);
-      return group.state === 'PreparingRebalance' && group.hasAllMembersJoined ? this.completeJoin(group) : nothing;
+      return group.state === 'PreparingRebalance' && group.hasAllMembersJoined
+        ? this.completeJoin(group)
+        : noOpDecision;
     }
     const member = group.members.get(memberId);
-    if (member === undefined || member.isExcusedFromHeartbeat) return nothing;
+    if (member === undefined || member.isExcusedFromHeartbeat) return noOpDecision;
     this.removeMember(group, member, `no heartbeat within ${member.sessionTimeoutMs} ms`);
     if (group.state === 'Stable' || group.state === 'CompletingRebalance') {
       return this.prepareOrComplete(group, `removing member ${memberId} on heartbeat expiration`);
     }
     if (group.state === 'PreparingRebalance' && group.hasAllMembersJoined) return this.completeJoin(group);
-    return nothing;
+    return noOpDecision;
   }
 
   /**
@@ -63,8 +65,8 @@ export class GroupRebalance {
    */
   removeMember(group: ClassicGroup, member: ClassicGroupMember, reason: string): void {
     this.endSession(group, member.memberId);
-    group.answerJoin(member, { memberId: '', errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
-    group.answerSync(member, { errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
+    group.respondToJoin(member, { memberId: '', errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
+    group.respondToSync(member, { errorCode: ErrorCode.UNKNOWN_MEMBER_ID });
     group.remove(member.memberId);
     const { groupId } = group;
     const entry = { kind: 'group.memberRemoved', groupId, memberId: member.memberId, reason } as const;
@@ -82,7 +84,7 @@ export class GroupRebalance {
   /** Completes the join phase if all members have rejoined. The initial rebalance always waits for its timer. */
   completeIfAllJoined(group: ClassicGroup): GroupDecision<null> {
     const isWaiting = group.state === 'PreparingRebalance' && group.previousState !== 'Empty';
-    return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : nothing;
+    return isWaiting && group.hasAllMembersJoined ? this.completeJoin(group) : noOpDecision;
   }
 
   prepare(group: ClassicGroup, reason: string): GroupDecision<null> {
@@ -101,42 +103,42 @@ export class GroupRebalance {
       // The group was empty, so wait for more members, which are likely to be starting too.
       const delayMs = config.groupInitialRebalanceDelayMs;
       this.#delayInitial(groupId, delayMs, Math.max(group.rebalanceTimeoutMs - delayMs, 0));
-      return nothing;
+      return noOpDecision;
     }
     if (group.hasAllMembersJoined) return this.completeJoin(group);
     this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
-    return nothing;
+    return noOpDecision;
   }
 
   #delayInitial(groupId: string, delayMs: number, remainingMs: number): void {
     this.#schedule(joinKey(groupId), delayMs, () => {
       const group = this.#context.groups.classic(groupId);
-      if (group === null) return nothing;
+      if (group === null) return noOpDecision;
       if (!group.newMemberAdded || remainingMs === 0) return this.completeJoin(group);
       group.newMemberAdded = false;
       const nextDelayMs = Math.min(this.#context.config.groupInitialRebalanceDelayMs, remainingMs);
       this.#delayInitial(groupId, nextDelayMs, Math.max(remainingMs - delayMs, 0));
-      return nothing;
+      return noOpDecision;
     });
   }
 
   #joinTimedOut(groupId: string): GroupDecision<null> {
     const group = this.#context.groups.classic(groupId);
-    return group === null ? nothing : this.completeJoin(group);
+    return group === null ? noOpDecision : this.completeJoin(group);
   }
 
   /** Removes the dynamic members that have not rejoined, and starts the next generation. */
   completeJoin(group: ClassicGroup): GroupDecision<null> {
     const { groupId } = group;
     this.#context.timers.cancel(joinKey(groupId));
-    if (group.state === 'Dead') return nothing;
+    if (group.state === 'Dead') return noOpDecision;
     for (const member of group.notYetRejoined()) {
       if (!member.isStatic) this.removeMember(group, member, 'did not rejoin within the rebalance timeout');
     }
     if (!group.electJoinedLeader() && group.memberCount > 0) {
       // Only static members that have not rejoined are left. Keep waiting until they rejoin or their sessions expire.
       this.#schedule(joinKey(groupId), group.rebalanceTimeoutMs, () => this.#joinTimedOut(groupId));
-      return nothing;
+      return noOpDecision;
     }
     group.initNextGeneration(this.#context.clock.wallMs());
     this.#context.changed(groupId);
@@ -146,16 +148,16 @@ export class GroupRebalance {
       // A failed write is harmless: after a reload, the previous generation's members would simply time out.
       return { records: [groupMetadataRecord(group, new Map())], response: null, isReplayed: false };
     }
-    this.#answerJoins(group);
+    this.#respondToJoins(group);
     const { generationId } = group;
     const timeoutMs = group.rebalanceTimeoutMs;
     this.#schedule(syncKey(groupId), timeoutMs, () => this.#expirePendingSync(groupId, generationId));
-    return nothing;
+    return noOpDecision;
   }
 
-  #answerJoins(group: ClassicGroup): void {
+  #respondToJoins(group: ClassicGroup): void {
     for (const member of [...group.members.values()]) {
-      group.answerJoin(member, this.joinResponse(group, member.memberId));
+      group.respondToJoin(member, this.joinResponse(group, member.memberId));
       this.touch(group, member);
       member.isNew = false;
       group.addPendingSync(member.memberId);
@@ -188,10 +190,10 @@ export class GroupRebalance {
 
   #expirePendingSync(groupId: string, generationId: number): GroupDecision<null> {
     const group = this.#context.groups.classic(groupId);
-    if (group === null || group.generationId !== generationId) return nothing;
-    if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return nothing;
+    if (group === null || group.generationId !== generationId) return noOpDecision;
+    if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return noOpDecision;
     const missing = group.pendingSyncMembers;
-    if (missing.length === 0) return nothing;
+    if (missing.length === 0) return noOpDecision;
     for (const memberId of missing) {
       const member = group.members.get(memberId);
       if (member !== undefined) this.removeMember(group, member, 'did not sync within the rebalance timeout');
@@ -235,7 +237,7 @@ export class GroupRebalance {
   #propagate(group: ClassicGroup, errorCode: number): void {
     const isFine = errorCode === ErrorCode.NONE;
     for (const member of [...group.members.values()]) {
-      const isAnswered = group.answerSync(member, {
+      const isAnswered = group.respondToSync(member, {
         errorCode,
         protocolType: isFine ? group.protocolType : null,
         protocolName: isFine ? group.protocolName : null,
@@ -269,8 +271,8 @@ export class GroupRebalance {
   dissolve(group: ClassicGroup, errorCode: number): void {
     group.transitionTo('Dead', this.#context.clock.wallMs());
     for (const member of [...group.members.values()]) {
-      group.answerJoin(member, { memberId: member.memberId, errorCode });
-      group.answerSync(member, { errorCode });
+      group.respondToJoin(member, { memberId: member.memberId, errorCode });
+      group.respondToSync(member, { errorCode });
       this.endSession(group, member.memberId);
     }
     for (const memberId of group.pendingJoinMembers) this.endSession(group, memberId);

@@ -10,7 +10,7 @@ import { noAssignment } from './classic-group-member.ts';
 export type GroupDecision<Response> = Decision<GroupCoordinatorRecord, Response>;
 
 /** A decision without records or a response. Any responses have been sent through the members' reply callbacks. */
-export const nothing: GroupDecision<null> = { records: [], response: null };
+export const noOpDecision: GroupDecision<null> = { records: [], response: null };
 
 const groupMetadataVersion = 3;
 const offsetCommitVersion = 4;
@@ -107,7 +107,7 @@ export function offsetCommitRecord(
  * the in-sync replicas still follow this leader. Every Kafka version replays it without effect, and compaction removes
  * it.
  */
-export function proofOfLeadership(groupId: string): GroupCoordinatorRecord {
+export function leadershipCheckRecord(groupId: string): GroupCoordinatorRecord {
   return offsetTombstone(groupId, '', 0);
 }
 

@@ -18,7 +18,7 @@ type Machine = { readonly groups: Pick<GroupRegistry, 'get'>; readonly store: Of
 export class GroupReports {
   readonly #changed = new Set<string>();
   /** Groups that were reported before, and whose removal must therefore be reported too. */
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
 
   changed(groupId: string): void {
     this.#changed.add(groupId);
@@ -33,8 +33,8 @@ export class GroupReports {
       const report = firstReport(all, groupId, image);
       if (report !== null) {
         changed.push(report);
-        this.#told.add(groupId);
-      } else if (this.#told.delete(groupId)) removed.push(groupId);
+        this.#reported.add(groupId);
+      } else if (this.#reported.delete(groupId)) removed.push(groupId);
     }
     this.#changed.clear();
     return { changed, removed };
@@ -79,7 +79,7 @@ function reportOf(group: Group, { store }: { readonly store: OffsetStore }, imag
     memberId: member.memberId,
     clientId: member.clientId,
     host: hostOf(member.clientHost),
-    partitions: group.hasConsumers ? partitionsOf(member.assignment) : [],
+    partitions: group.hasConsumers ? parseAssignedPartitions(member.assignment) : [],
   }));
   const generation = group.generationId;
   return { groupId, protocolType: group.protocolType ?? '', state, generation, members, offsets };
@@ -101,7 +101,7 @@ function hostOf(clientHost: string): string {
 }
 
 /** Parses the partitions from a classic consumer group's serialized assignment. */
-export function partitionsOf(assignment: Buffer): { topic: string; partition: number }[] {
+export function parseAssignedPartitions(assignment: Buffer): { topic: string; partition: number }[] {
   if (assignment.length < 2) return [];
   try {
     // Skip the version prefix. Every later version starts with the fields of version 0.

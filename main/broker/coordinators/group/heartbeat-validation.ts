@@ -13,13 +13,13 @@ const space = 0x20;
 const ownMemberIdFrom = 1;
 
 /** Returns an error response, or null if the request is valid. */
-export function heartbeatRefusal(
+export function validateConsumerHeartbeat(
   request: ConsumerGroupHeartbeatRequest,
   apiVersion: number,
   assignors: readonly string[],
 ): Writable<ConsumerGroupHeartbeatResponse> | null {
   const { serverAssignor } = request;
-  const errorMessage = firstMistake(request, apiVersion);
+  const errorMessage = firstError(request, apiVersion);
   if (errorMessage !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage };
   if (serverAssignor === null || assignors.includes(serverAssignor)) return null;
   return {
@@ -28,19 +28,19 @@ export function heartbeatRefusal(
   };
 }
 
-function firstMistake(request: ConsumerGroupHeartbeatRequest, apiVersion: number): string | null {
+function firstError(request: ConsumerGroupHeartbeatRequest, apiVersion: number): string | null {
   const { groupId, memberId, memberEpoch, instanceId, rackId } = request;
   const needsMemberId = apiVersion >= ownMemberIdFrom || memberEpoch > 0 || memberEpoch === leaveEpoch;
   if (needsMemberId && isBlank(memberId)) return "MemberId can't be empty.";
   if (isBlank(groupId)) return "GroupId can't be empty.";
   if (instanceId !== null && isBlank(instanceId)) return "InstanceId can't be empty.";
   if (rackId !== null && isBlank(rackId)) return "RackId can't be empty.";
-  if (memberEpoch === 0) return joinMistake(request);
+  if (memberEpoch === 0) return joinError(request);
   if (memberEpoch === leaveStaticEpoch) return instanceId === null ? "InstanceId can't be null." : null;
   return memberEpoch < leaveStaticEpoch ? 'MemberEpoch is invalid.' : null;
 }
 
-function joinMistake(request: ConsumerGroupHeartbeatRequest): string | null {
+function joinError(request: ConsumerGroupHeartbeatRequest): string | null {
   if (request.rebalanceTimeoutMs === -1) return 'RebalanceTimeoutMs must be provided in first request.';
   if (request.topicPartitions === null || request.topicPartitions.length > 0) {
     return 'TopicPartitions must be empty when (re-)joining.';

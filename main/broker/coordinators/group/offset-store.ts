@@ -27,7 +27,7 @@ type Topics = Map<string, Map<number, Entry>>;
 type PendingOffset = { readonly value: OffsetAndMetadata; readonly offset: number };
 type PendingTopics = Map<string, Map<number, PendingOffset>>;
 
-export type Layer = 'newest' | 'committed';
+export type OffsetLayer = 'newest' | 'committed';
 
 export class OffsetStore {
   readonly #groups = new Map<string, Topics>();
@@ -38,11 +38,11 @@ export class OffsetStore {
   /** False while loading, when replayed records apply to both layers immediately. */
   isTracking = false;
 
-  get(groupId: string, topic: string, partition: number, layer: Layer): OffsetAndMetadata | null {
+  get(groupId: string, topic: string, partition: number, layer: OffsetLayer): OffsetAndMetadata | null {
     return this.#groups.get(groupId)?.get(topic)?.get(partition)?.[layer] ?? null;
   }
 
-  *all(groupId: string, layer: Layer): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
+  *all(groupId: string, layer: OffsetLayer): Generator<readonly [topic: string, partition: number, OffsetAndMetadata]> {
     for (const [topic, partitions] of this.#groups.get(groupId) ?? []) {
       for (const [partition, entry] of partitions) {
         const value = entry[layer];

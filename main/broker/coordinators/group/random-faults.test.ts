@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Random } from '../../../runtime/runtime.ts';
-import { GroupHarness, type Joined } from '../coordinators.test-kit.ts';
+import { GroupHarness, type JoinResult } from '../coordinators.test-kit.ts';
 
 const groupIds = ['a', 'b', 'c'];
 const stepsPerSeed = 250;
@@ -119,7 +119,7 @@ class Script {
     const known = this.#members[this.#random.below(this.#members.length + 1)];
     const groupInstanceId = this.#random.below(4) === 0 ? `till-${this.#random.below(2)}` : null;
     const request = known === undefined ? { groupInstanceId } : { memberId: known.memberId };
-    const handle = (answer: Joined): void => {
+    const handle = (answer: JoinResult): void => {
       const memberId = answer.memberId ?? '';
       if (answer.errorCode === ErrorCode.MEMBER_ID_REQUIRED) this.#expect(this.harness.join({ memberId }), handle);
       if (answer.errorCode !== ErrorCode.NONE) return;

@@ -9,9 +9,9 @@ import type { ConsumerGroup } from './consumer-group.ts';
 import { sameNames } from './consumer-group-member.ts';
 import { regexRecord, regexTombstone, type ResolvedRegex } from './consumer-group-records.ts';
 import type { ConsumerMembership } from './consumer-membership.ts';
-import type { Progress } from './consumer-member-update.ts';
+import type { MemberUpdate } from './consumer-member-update.ts';
 import type { ClientIdentity, GroupContext } from './group-context.ts';
-import { type GroupDecision, nothing } from './group-records.ts';
+import { type GroupDecision, noOpDecision } from './group-records.ts';
 import { membersAfter, type MetadataHashes, subscriptionOf } from './group-subscription.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../../wire/protocol/topic-regex.ts';
 
@@ -24,7 +24,7 @@ export type RegexChange = 'none' | 'changed' | 'resolved';
 /** The minimum interval between two resolutions of a group's regexes, as in Kafka. */
 const refreshMinIntervalMs = 10_000;
 /** Matching yields to the event loop after this long. */
-const turnMs = 20;
+const timeSliceMs = 20;
 
 /** The progress of matching all of a group's regexes against all topic names. */
 type Matching = {
@@ -62,7 +62,7 @@ export class RegexSubscriptions {
    * Handles a change of the member's regex. `mayDescribe` filters the topics that it may match; null allows all. Throws
    * INVALID_REGULAR_EXPRESSION.
    */
-  update(progress: Progress, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
+  update(progress: MemberUpdate, mayDescribe: ClientIdentity['mayDescribe']): RegexChange {
     const { group, before, after, records } = progress;
     const was = before.subscribedTopicRegex;
     const is = after.subscribedTopicRegex;
@@ -83,7 +83,7 @@ export class RegexSubscriptions {
   }
 
   #refreshIfDue(
-    { group, before, after }: Progress,
+    { group, before, after }: MemberUpdate,
     isUnknown: boolean,
     mayDescribe: ClientIdentity['mayDescribe'],
   ): void {
@@ -112,14 +112,14 @@ export class RegexSubscriptions {
     const expressions = wantedBy(group).map((regex) => ({ regex, expression: compile(regex), topics: [] }));
     const { topics, provenance } = this.#context.image();
     const version = Math.max(0, provenance.lastContainedOffset);
-    this.#matchOn({ groupId, mayDescribe, expressions, names: [...topics.byName.keys()], version, at: 0 });
+    this.#continueMatching({ groupId, mayDescribe, expressions, names: [...topics.byName.keys()], version, at: 0 });
   }
 
   /** Matches in time slices, so that many topics and regexes do not block other requests. */
-  #matchOn(matching: Matching): void {
+  #continueMatching(matching: Matching): void {
     const { clock, timers } = this.#context;
     const { groupId, mayDescribe, expressions, names } = matching;
-    const endMs = clock.monotonicMs() + turnMs;
+    const endMs = clock.monotonicMs() + timeSliceMs;
     for (; matching.at < names.length && clock.monotonicMs() <= endMs; matching.at++) {
       const name = names[matching.at] ?? '';
       for (const { expression, topics } of expressions) if (expression.matches(name)) topics.push(name);
@@ -127,7 +127,7 @@ export class RegexSubscriptions {
     const group = this.#context.groups.consumer(groupId);
     const isKnown = (regex: string): boolean => expressions.some((each) => each.regex === regex);
     const timerKey = `regex\0${groupId}`;
-    if (matching.at < names.length) timers.schedule(timerKey, 0, () => this.#matchOn(matching));
+    if (matching.at < names.length) timers.schedule(timerKey, 0, () => this.#continueMatching(matching));
     else if (group === null || wantedBy(group).every(isKnown)) this.#context.run(() => this.#resolveAll(matching));
     // A member subscribed to another regex in the meantime, so start over.
     else timers.schedule(timerKey, 0, () => this.#begin(groupId, mayDescribe));
@@ -139,7 +139,7 @@ export class RegexSubscriptions {
    */
   #resolveAll({ groupId, mayDescribe, expressions, version }: Matching): GroupDecision<null> {
     const group = this.#context.groups.consumer(groupId);
-    if (group === null) return nothing;
+    if (group === null) return noOpDecision;
     const image = this.#context.image();
     const timestampMs = this.#context.clock.wallMs();
     const records: GroupCoordinatorRecord[] = [];

@@ -47,10 +47,10 @@ export type CoordinatorPartitionOptions<R extends CoordinatorRecordShape, M exte
   readonly onLoadFailed?: (partition: number, error: unknown) => void;
 };
 
-export type Settle<Response> = (errorCode: number, response: Response | null) => void;
+export type SettleCallback<Response> = (errorCode: number, response: Response | null) => void;
 
 /** Identifies the client transaction that records are written in. */
-export type TransactionTerms = {
+export type TransactionContext = {
   readonly producerId: number;
   readonly producerEpoch: number;
   /** Null if the log already has the transaction open. */
@@ -196,7 +196,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Runs `operation` on the latest state. `settle` is called exactly once, possibly before this method returns. */
-  write<Response>(operation: (machine: M) => Decision<R, Response>, settle: Settle<Response>): void {
+  write<Response>(operation: (machine: M) => Decision<R, Response>, settle: SettleCallback<Response>): void {
     const machine = this.#machine;
     if (this.state !== 'active' || machine === null) {
       settle(this.#inactiveCode(), null);
@@ -238,9 +238,9 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
    * the producer is fenced, so the records are replayed only after the append and never need a rollback.
    */
   writeInTransaction<Response>(
-    terms: TransactionTerms,
+    terms: TransactionContext,
     operation: (machine: M) => Decision<R, Response>,
-    settle: Settle<Response>,
+    settle: SettleCallback<Response>,
   ): void {
     this.#flush();
     const machine = this.machine;
@@ -302,11 +302,11 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Runs a read-only operation. It waits only after a load, until the high watermark reaches `#readableFrom`. */
-  read<Response>(look: (machine: M) => Response, settle: Settle<Response>): void {
+  read<Response>(query: (machine: M) => Response, settle: SettleCallback<Response>): void {
     const now = (errorCode: number): void => {
       const machine = this.#machine;
       if (errorCode !== ErrorCode.NONE || machine === null) settle(errorCode || ErrorCode.NOT_COORDINATOR, null);
-      else answer(look, machine, settle);
+      else runQuery(query, machine, settle);
     };
     if (this.state !== 'active') settle(this.#inactiveCode(), null);
     else if (this.#highWatermark >= this.#readableFrom) now(ErrorCode.NONE);
@@ -440,10 +440,10 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 }
 
-function answer<M, Response>(look: (machine: M) => Response, machine: M, settle: Settle<Response>): void {
+function runQuery<M, Response>(query: (machine: M) => Response, machine: M, settle: SettleCallback<Response>): void {
   let response: Response;
   try {
-    response = look(machine);
+    response = query(machine);
   } catch (error) {
     if (!(error instanceof CoordinatorError)) throw error;
     settle(error.code, null);

@@ -8,8 +8,8 @@ import {
   CoordinatorPartition,
   type CoordinatorPartitionOptions,
   type EndTransaction,
-  type Settle,
-  type TransactionTerms,
+  type SettleCallback,
+  type TransactionContext,
 } from './coordinator-partition.ts';
 import type { Decision, StateMachine } from './state-machine.ts';
 
@@ -59,7 +59,11 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     known.close();
   }
 
-  write<Response>(partition: number, operation: (machine: M) => Decision<R, Response>, settle: Settle<Response>): void {
+  write<Response>(
+    partition: number,
+    operation: (machine: M) => Decision<R, Response>,
+    settle: SettleCallback<Response>,
+  ): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);
     else known.write(operation, settle);
@@ -70,18 +74,18 @@ export class CoordinatorRuntime<R extends CoordinatorRecordShape, M extends Stat
     for (const partition of [...this.#partitions.values()]) partition.writeOnceLoaded(operation);
   }
 
-  read<Response>(partition: number, look: (machine: M) => Response, settle: Settle<Response>): void {
+  read<Response>(partition: number, query: (machine: M) => Response, settle: SettleCallback<Response>): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);
-    else known.read(look, settle);
+    else known.read(query, settle);
   }
 
   /** Writes the records in their own batch within a client's transaction. See CoordinatorPartition. */
   writeInTransaction<Response>(
     partition: number,
-    terms: TransactionTerms,
+    terms: TransactionContext,
     operation: (machine: M) => Decision<R, Response>,
-    settle: Settle<Response>,
+    settle: SettleCallback<Response>,
   ): void {
     const known = this.#partitions.get(partition);
     if (known === undefined) settle(ErrorCode.NOT_COORDINATOR, null);

@@ -2,16 +2,16 @@
 // allocating a promise.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
-import type { Settle } from './coordinator-partition.ts';
+import type { SettleCallback } from './coordinator-partition.ts';
 
-export type Answer<T> = T | Promise<T>;
+export type MaybePromise<T> = T | Promise<T>;
 
 /** Runs `start` and returns the response that it settles with, or `failed(errorCode)` on an error. */
-export function answered<Response>(
-  start: (settle: Settle<Response>) => void,
+export function settledResponse<Response>(
+  start: (settle: SettleCallback<Response>) => void,
   failed: (errorCode: number) => Response,
-): Answer<Response> {
-  return replied<Response>((reply) =>
+): MaybePromise<Response> {
+  return firstReply<Response>((reply) =>
     start((errorCode, response) => {
       const isFine = errorCode === ErrorCode.NONE && response !== null;
       reply(isFine ? response : failed(errorCode === ErrorCode.NONE ? ErrorCode.UNKNOWN_SERVER_ERROR : errorCode));
@@ -20,7 +20,7 @@ export function answered<Response>(
 }
 
 /** Runs `start` and returns its first reply: directly if it is synchronous, otherwise as a promise. */
-export function replied<Response>(start: (reply: (response: Response) => void) => void): Answer<Response> {
+export function firstReply<Response>(start: (reply: (response: Response) => void) => void): MaybePromise<Response> {
   const early: Response[] = [];
   let resolve: (response: Response) => void = (response) => void early.push(response);
   start((response) => resolve(response));

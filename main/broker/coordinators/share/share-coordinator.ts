@@ -38,7 +38,7 @@ import { responseErrorCode } from '../runtime/coordinator-error.ts';
 import { CoordinatorRuntime } from '../runtime/coordinator-runtime.ts';
 import type { Decision } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
-import { ShareMachine, type Refusal, type ShareOutcome } from './share-machine.ts';
+import { ShareMachine, type ShareStateError, type ShareOutcome } from './share-machine.ts';
 import type { SharePartitionKey, ShareState } from './share-state.ts';
 
 export const shareStateTopic = '__share_group_state';
@@ -302,7 +302,7 @@ const failures = {
   delete: 'Unable to delete share group state',
 } as const;
 
-function isRefusal<Result>(outcome: Outcome<Result>): outcome is Refusal {
+function isRefusal<Result>(outcome: Outcome<Result>): outcome is ShareStateError {
   return outcome.errorCode !== ErrorCode.NONE;
 }
 

@@ -11,7 +11,7 @@ import type { Decision, StateMachine } from '../runtime/state-machine.ts';
 import type { ShareCoordinatorConfig } from './share-coordinator-config.ts';
 import {
   snapshotRecord,
-  stateAfter,
+  applyShareRecord,
   stateTombstone,
   updateRecord,
   type SharePartitionKey,
@@ -19,15 +19,15 @@ import {
 } from './share-state.ts';
 import { combineStateBatches, type StateBatch } from './state-batches.ts';
 
-export type ShareMachineSurroundings = {
+export type ShareMachineOptions = {
   readonly config: ShareCoordinatorConfig;
   readonly clock: Pick<Clock, 'wallMs'>;
   readonly image: () => MetadataImage;
 };
 
 /** The error for one share partition. */
-export type Refusal = { readonly errorCode: number; readonly errorMessage: string };
-export type ShareOutcome<Result> = Refusal | (Result & { readonly errorCode: typeof ErrorCode.NONE });
+export type ShareStateError = { readonly errorCode: number; readonly errorMessage: string };
+export type ShareOutcome<Result> = ShareStateError | (Result & { readonly errorCode: typeof ErrorCode.NONE });
 type ShareDecision<Result> = Decision<ShareCoordinatorRecord, ShareOutcome<Result>>;
 
 export type StateWrite = {
@@ -53,15 +53,15 @@ const messages = {
 type Undo = { readonly offset: number; readonly id: string; readonly before: ShareState | null };
 
 export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
-  readonly #surroundings: ShareMachineSurroundings;
+  readonly #options: ShareMachineOptions;
   readonly #states = new Map<string, ShareState>();
   /** Undo entries for the uncommitted records, in offset order. */
   #undos: Undo[] = [];
   #isTracking = false;
   #tombstoneOffset = 0;
 
-  constructor(surroundings: ShareMachineSurroundings) {
-    this.#surroundings = surroundings;
+  constructor(options: ShareMachineOptions) {
+    this.#options = options;
   }
 
   // ── records ──
@@ -69,7 +69,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
   replay(record: ShareCoordinatorRecord, offset: number): void {
     const id = idOf(record.key);
     const before = this.#states.get(id) ?? null;
-    const after = stateAfter(before, record, offset, this.#surroundings.config.snapshotUpdateRecordsPerSnapshot);
+    const after = applyShareRecord(before, record, offset, this.#options.config.snapshotUpdateRecordsPerSnapshot);
     if (this.#isTracking) {
       assert(offset >= (this.#undos.at(-1)?.offset ?? 0), `share state changes out of order at ${offset}`);
       this.#undos.push({ offset, id, before });
@@ -115,7 +115,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
       return refused(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
     if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
-    const nowMs = this.#surroundings.clock.wallMs();
+    const nowMs = this.#options.clock.wallMs();
     const record = snapshotRecord(key, {
       snapshotEpoch: known === null ? 0 : known.snapshotEpoch + 1,
       stateEpoch,
@@ -140,7 +140,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
       return refused(ErrorCode.FENCED_STATE_EPOCH, messages.fencedStateEpoch);
     }
     if (!this.#exists(key)) return refused(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, messages.unknownPartition);
-    return { records: [this.#recordOf(known, notBefore(known, write), known.leaderEpoch)], response: done };
+    return { records: [this.#recordOf(known, clampStartOffset(known, write), known.leaderEpoch)], response: done };
   }
 
   /**
@@ -196,7 +196,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
    * pruned.
    */
   coldSnapshots(): ShareCoordinatorRecord[] {
-    const { clock, config } = this.#surroundings;
+    const { clock, config } = this.#options;
     const nowMs = clock.wallMs();
     const states = [...this.#states.values()];
     // If every partition's latest snapshot is already a cold one, more snapshots would not allow any further pruning.
@@ -218,11 +218,11 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
   }
 
   #exists({ topicId, partition }: SharePartitionKey): boolean {
-    return this.#surroundings.image().topics.byId.get(topicId)?.partitions.has(partition) === true;
+    return this.#options.image().topics.byId.get(topicId)?.partitions.has(partition) === true;
   }
 
   #recordOf(state: ShareState, write: StateWrite, leaderEpoch: number): ShareCoordinatorRecord {
-    const { config, clock } = this.#surroundings;
+    const { config, clock } = this.#options;
     const { deliveryCompleteCount, stateBatches } = write;
     if (state.updateCount < config.snapshotUpdateRecordsPerSnapshot) {
       return updateRecord(state.key, {
@@ -252,7 +252,7 @@ export class ShareMachine implements StateMachine<ShareCoordinatorRecord> {
  * Keeps the start offset from decreasing. A write with a lower start offset is a delayed attempt from the same leader
  * epoch, which later writes have overtaken. Its batches beyond the current start offset still apply.
  */
-function notBefore({ startOffset, deliveryCompleteCount }: ShareState, write: StateWrite): StateWrite {
+function clampStartOffset({ startOffset, deliveryCompleteCount }: ShareState, write: StateWrite): StateWrite {
   const isLate = write.startOffset !== -1 && write.startOffset < startOffset;
   return isLate ? { ...write, startOffset, deliveryCompleteCount } : write;
 }
@@ -261,6 +261,6 @@ function idOf({ groupId, topicId, partition }: SharePartitionKey): string {
   return shareCoordinatorKey(groupId, topicId, partition);
 }
 
-function refused(errorCode: number, errorMessage: string): { records: never[]; response: Refusal } {
+function refused(errorCode: number, errorMessage: string): { records: never[]; response: ShareStateError } {
   return { records: [], response: { errorCode, errorMessage } };
 }

@@ -36,7 +36,7 @@ const recordVersion = 0;
 const tombstoneVersion = -1;
 
 /** Returns the state after applying `record`, or null if the record is a tombstone. */
-export function stateAfter(
+export function applyShareRecord(
   before: ShareState | null,
   record: ShareCoordinatorRecord,
   offset: number,

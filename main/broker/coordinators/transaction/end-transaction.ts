@@ -11,10 +11,10 @@ import { AssertionFailure, unreachable } from '../../../core/assert.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import {
-  fencedBelowEpochBump,
+  withLegacyFencingEpoch,
   isEpochExhausted,
   noProducerId,
-  prepared,
+  toPrepared,
   producerEpochMax,
   supportsEpochBump,
   type TransactionMetadata,
@@ -55,12 +55,12 @@ export function decideFence(
   nextProducerId: NextProducerId,
   nowMs: number,
 ): TransactionMetadata {
-  if (!supportsEpochBump(transactionVersion)) return prepare(fencedBelowEpochBump(current), 'ABORT', 0, null, nowMs);
+  if (!supportsEpochBump(transactionVersion)) return prepare(withLegacyFencingEpoch(current), 'ABORT', 0, null, nowMs);
   return prepare(current, 'ABORT', transactionVersion, nextProducerId, nowMs);
 }
 
 /** Whether ending this transaction needs a new producer id, because the epoch bump would exhaust the current one. */
-export function takesProducerId(current: TransactionMetadata, transactionVersion: number): boolean {
+export function needsNewProducerId(current: TransactionMetadata, transactionVersion: number): boolean {
   return supportsEpochBump(transactionVersion) && isEpochExhausted(current.producerEpoch);
 }
 
@@ -139,12 +139,12 @@ function prepare(
   nextProducerId: NextProducerId,
   nowMs: number,
 ): TransactionMetadata {
-  if (!takesProducerId(current, transactionVersion)) {
-    return prepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
+  if (!needsNewProducerId(current, transactionVersion)) {
+    return toPrepared(current, { type, transactionVersion, nextProducerId: noProducerId, nowMs });
   }
   // The error is retriable: by the next attempt, a producer id block may have been allocated.
   if (nextProducerId === null) throw new CoordinatorError(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
-  return prepared(current, { type, transactionVersion, nextProducerId, nowMs });
+  return toPrepared(current, { type, transactionVersion, nextProducerId, nowMs });
 }
 
 function stillPending({ transactionalId, state }: TransactionMetadata): never {

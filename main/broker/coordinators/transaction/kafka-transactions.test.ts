@@ -8,10 +8,10 @@ import { transactionCoordinatorRecords } from '../../../wire/protocol/messages/t
 import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import {
-  completed,
+  toCompleted,
   isPrepared,
   newTransactionalId,
-  prepared,
+  toPrepared,
   withNextEpoch,
   withPartitions,
   type TransactionMetadata,
@@ -29,9 +29,9 @@ function step(before: TransactionMetadata | null, next: TransactionMetadata): Tr
   const known = before ?? newTransactionalId(transactionalId, producerId, timeoutMs, nowMs);
   if (next.state === 'Empty') return withNextEpoch(known, timeoutMs, null, nowMs);
   if (next.state === 'Ongoing') return withPartitions(known, next.partitions, clientVersion, nowMs);
-  if (!isPrepared(next)) return completed(known, nowMs);
+  if (!isPrepared(next)) return toCompleted(known, nowMs);
   const type = next.state === 'PrepareCommit' ? 'COMMIT' : 'ABORT';
-  return prepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
+  return toPrepared(known, { type, transactionVersion: clientVersion, nextProducerId, nowMs });
 }
 
 it('reproduces each of Kafka’s records byte for byte from the previous state', () => {

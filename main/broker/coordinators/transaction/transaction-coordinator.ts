@@ -65,7 +65,7 @@ type Settled<T> =
   | { readonly errorCode: number; readonly value: null };
 
 /** The partitions in a transaction, or an error code. */
-export type Verified =
+export type VerificationResult =
   | { readonly errorCode: typeof ErrorCode.NONE; readonly partitions: TransactionPartitions }
   | { readonly errorCode: number; readonly partitions: null };
 
@@ -167,7 +167,7 @@ export class TransactionCoordinator {
       return failed(ErrorCode.INVALID_TRANSACTION_TIMEOUT);
     }
     const partition = this.partitionFor(transactionalId);
-    const takesId = this.#runtime.machine(partition)?.initTakesProducerId(request) === true;
+    const takesId = this.#runtime.machine(partition)?.initNeedsProducerId(request) === true;
     const freshId = takesId ? await this.#options.nextProducerId() : null;
     const { errorCode, value } = await this.#write(partition, (machine) => machine.init(request, freshId));
     return value ?? failed(errorCode);
@@ -186,7 +186,7 @@ export class TransactionCoordinator {
     return errorCode;
   }
 
-  async verify(identity: TransactionIdentity): Promise<Verified> {
+  async verify(identity: TransactionIdentity): Promise<VerificationResult> {
     if (identity.transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST, partitions: null };
     if (!this.#isCertain()) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE, partitions: null };
     const partition = this.partitionFor(identity.transactionalId);
@@ -199,7 +199,7 @@ export class TransactionCoordinator {
     const { transactionalId, producerId, producerEpoch, committed } = request;
     if (transactionalId === '') return { errorCode: ErrorCode.INVALID_REQUEST };
     const partition = this.partitionFor(transactionalId);
-    const takesId = this.#runtime.machine(partition)?.endTakesProducerId(transactionalId, transactionVersion) === true;
+    const takesId = this.#runtime.machine(partition)?.endNeedsProducerId(transactionalId, transactionVersion) === true;
     const freshId = takesId ? await this.#options.nextProducerId() : null;
     const end = { producerId, producerEpoch, type: committed ? 'COMMIT' : 'ABORT', transactionVersion } as const;
     const { errorCode, value } = await this.#write(partition, (machine) => machine.end(transactionalId, end, freshId));
@@ -254,13 +254,13 @@ export class TransactionCoordinator {
   #resume(partition: number): void {
     void this.#read(partition, (machine) => machine.prepared()).then(({ errorCode, value }) => {
       if (value !== null) for (const metadata of value) this.#markers.add(partition, metadata);
-      else if (isWorthAnotherTry(errorCode)) this.#later(() => this.#resume(partition));
+      else if (isRetriable(errorCode)) this.#later(() => this.#resume(partition));
     });
   }
 
   #complete(partition: number, decided: TransactionMetadata): void {
     void this.#write(partition, (machine) => machine.complete(decided)).then(({ errorCode }) => {
-      if (isWorthAnotherTry(errorCode)) this.#later(() => this.#complete(partition, decided));
+      if (isRetriable(errorCode)) this.#later(() => this.#complete(partition, decided));
     });
   }
 
@@ -273,7 +273,7 @@ export class TransactionCoordinator {
   async #abort(partition: number, seen: TransactionMetadata): Promise<void> {
     const { transactionVersion } = this;
     const machine = this.#runtime.machine(partition);
-    const takesId = machine?.endTakesProducerId(seen.transactionalId, transactionVersion) === true;
+    const takesId = machine?.endNeedsProducerId(seen.transactionalId, transactionVersion) === true;
     const freshId = takesId ? await this.#options.nextProducerId() : null;
     // A failed abort is retried at the next timeout check.
     await this.#write(partition, (current) => current.abortTimedOut(seen, freshId));
@@ -323,9 +323,9 @@ export class TransactionCoordinator {
     );
   }
 
-  #read<T>(partition: number, look: (machine: TransactionMachine) => T): Promise<Settled<T>> {
+  #read<T>(partition: number, query: (machine: TransactionMachine) => T): Promise<Settled<T>> {
     return new Promise((resolve) =>
-      this.#runtime.read(partition, look, (code, value) => resolve(settled(code, value))),
+      this.#runtime.read(partition, query, (code, value) => resolve(settled(code, value))),
     );
   }
 }
@@ -337,7 +337,7 @@ function settled<T>(code: number, value: T | null): Settled<T> {
 }
 
 /** Whether the error is retriable, meaning that this broker still appears to own the partition. */
-function isWorthAnotherTry(errorCode: number): boolean {
+function isRetriable(errorCode: number): boolean {
   return (
     errorCode === ErrorCode.COORDINATOR_NOT_AVAILABLE ||
     errorCode === ErrorCode.CONCURRENT_TRANSACTIONS ||

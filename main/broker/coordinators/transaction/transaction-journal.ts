@@ -9,21 +9,21 @@ import type { TransactionMetadata, TransactionPartitions } from './transaction-m
  * The maximum number of transactions per second that are journaled in full, across all transactional ids of one
  * partition.
  */
-const toldPerSecond = 4;
+const sampledPerSecond = 4;
 /** A transaction that stays open this long has blocked read_committed consumers, so its end is always journaled. */
 const longMs = 1000;
 
 type Ended = Extract<JournalEntry, { kind: 'transaction.prepared' | 'transaction.completed' }>;
 type EndedBy = Ended['by'];
-type Told = { isTold: boolean; untold: number; by: EndedBy };
+type SamplingState = { isSampled: boolean; untold: number; by: EndedBy };
 
 export class TransactionJournal {
   readonly #journal: Journal;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   /** Keyed by transactional id, and bounded by the number of ids in the partition. */
-  readonly #ids = new Map<string, Told>();
+  readonly #ids = new Map<string, SamplingState>();
   #secondMs = -Infinity;
-  #toldInSecond = 0;
+  #begunInSecond = 0;
 
   constructor(journal: Journal, clock: Pick<Clock, 'monotonicMs'>) {
     this.#journal = journal;
@@ -36,7 +36,7 @@ export class TransactionJournal {
   }
 
   /** Called when a state change has been committed to the log. */
-  stepped(before: TransactionMetadata | null, after: TransactionMetadata | null): void {
+  onStateChange(before: TransactionMetadata | null, after: TransactionMetadata | null): void {
     if (after === null) {
       if (before !== null) this.#ids.delete(before.transactionalId);
       return;
@@ -61,9 +61,9 @@ export class TransactionJournal {
 
   #ongoing(before: TransactionMetadata | null, after: TransactionMetadata): void {
     const isBegun = before?.state !== 'Ongoing';
-    const told = this.#of(after.transactionalId);
-    if (isBegun) Object.assign(told, { isTold: this.#takeTurn(), by: 'client' });
-    if (!told.isTold) return;
+    const sampling = this.#of(after.transactionalId);
+    if (isBegun) Object.assign(sampling, { isSampled: this.#shouldSample(), by: 'client' });
+    if (!sampling.isSampled) return;
     const kind = isBegun ? 'transaction.began' : 'transaction.partitionsAdded';
     const partitions = listed(after.partitions, isBegun ? null : (before?.partitions ?? null));
     this.#journal.record({ kind, ...identityOf(after), partitions });
@@ -74,18 +74,18 @@ export class TransactionJournal {
     decided: TransactionMetadata,
     { state, lastUpdateMs }: TransactionMetadata,
   ): void {
-    const told = this.#of(decided.transactionalId);
-    told.isTold ||= lastUpdateMs - decided.startMs >= longMs;
+    const sampling = this.#of(decided.transactionalId);
+    sampling.isSampled ||= lastUpdateMs - decided.startMs >= longMs;
     const decision = state === 'PrepareCommit' || state === 'CompleteCommit' ? 'commit' : 'abort';
-    if (decision === 'commit' && !told.isTold) {
-      if (kind === 'transaction.completed') told.untold += 1;
+    if (decision === 'commit' && !sampling.isSampled) {
+      if (kind === 'transaction.completed') sampling.untold += 1;
       return;
     }
     const partitions = listed(decided.partitions, null);
-    const { by, untold } = told;
+    const { by, untold } = sampling;
     const startedWallMs = decided.startMs;
     this.#journal.record({ kind, ...identityOf(decided), decision, by, startedWallMs, partitions, untold });
-    if (kind === 'transaction.completed') told.untold = 0;
+    if (kind === 'transaction.completed') sampling.untold = 0;
   }
 
   #initialized(before: TransactionMetadata | null, after: TransactionMetadata): void {
@@ -97,18 +97,18 @@ export class TransactionJournal {
     this.#journal.record({ kind: 'transaction.fenced', transactionalId, producerId, fencedEpoch, producerEpoch });
   }
 
-  #takeTurn(): boolean {
+  #shouldSample(): boolean {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#secondMs >= 1000) {
       this.#secondMs = nowMs;
-      this.#toldInSecond = 0;
+      this.#begunInSecond = 0;
     }
-    this.#toldInSecond += 1;
-    return this.#toldInSecond <= toldPerSecond;
+    this.#begunInSecond += 1;
+    return this.#begunInSecond <= sampledPerSecond;
   }
 
-  #of(transactionalId: string): Told {
-    const known = this.#ids.get(transactionalId) ?? { isTold: false, untold: 0, by: 'client' };
+  #of(transactionalId: string): SamplingState {
+    const known = this.#ids.get(transactionalId) ?? { isSampled: false, untold: 0, by: 'client' };
     this.#ids.set(transactionalId, known);
     return known;
   }

@@ -10,12 +10,12 @@ import type { TransactionCoordinatorRecord } from '../../../wire/protocol/messag
 import type { Clock } from '../../../runtime/runtime.ts';
 import { CoordinatorError } from '../runtime/coordinator-error.ts';
 import type { MachineServices, StateMachine } from '../runtime/state-machine.ts';
-import { decideEnd, decideFence, takesProducerId, type EndRequest } from './end-transaction.ts';
+import { decideEnd, decideFence, needsNewProducerId, type EndRequest } from './end-transaction.ts';
 import { TransactionJournal } from './transaction-journal.ts';
 import type { TransactionCoordinatorConfig } from './transaction-config.ts';
 import {
-  completed,
-  holdsAll,
+  toCompleted,
+  containsAllPartitions,
   isEpochExhausted,
   isPrepared,
   newTransactionalId,
@@ -33,7 +33,7 @@ import {
   type TransactionDecision,
 } from './transaction-records.ts';
 
-export type MachineSurroundings = {
+export type TransactionMachineOptions = {
   readonly config: Pick<TransactionCoordinatorConfig, 'transactionalIdExpirationMs'>;
   readonly clock: Pick<Clock, 'wallMs' | 'monotonicMs'>;
   readonly journal: Journal;
@@ -71,21 +71,21 @@ const noProducer = { producerId: -1, producerEpoch: noProducerEpoch };
 const expiredMax = 1000;
 
 export class TransactionMachine implements StateMachine<TransactionCoordinatorRecord> {
-  readonly #surroundings: MachineSurroundings;
+  readonly #options: TransactionMachineOptions;
   readonly #partition: number;
   readonly #journal: TransactionJournal;
   readonly #entries = new Map<string, Entry>();
   /** The ids with an uncommitted record, in offset order. */
-  #onTheirWay: { readonly transactionalId: string; readonly offset: number }[] = [];
+  #uncommitted: { readonly transactionalId: string; readonly offset: number }[] = [];
   #isLoaded = false;
 
   constructor(
-    surroundings: MachineSurroundings,
+    options: TransactionMachineOptions,
     services: Pick<MachineServices<TransactionCoordinatorRecord, TransactionMachine>, 'partition'>,
   ) {
-    this.#surroundings = surroundings;
+    this.#options = options;
     this.#partition = services.partition;
-    this.#journal = new TransactionJournal(surroundings.journal, surroundings.clock);
+    this.#journal = new TransactionJournal(options.journal, options.clock);
   }
 
   // ── records ──
@@ -102,7 +102,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     assert(entry.pending === null, `${transactionalId} takes one step at a time`);
     entry.pending = { metadata, offset };
     this.#entries.set(transactionalId, entry);
-    this.#onTheirWay.push({ transactionalId, offset });
+    this.#uncommitted.push({ transactionalId, offset });
   }
 
   /** `__transaction_state` contains no transaction markers. */
@@ -110,12 +110,12 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
 
   commitUpTo(offset: number): void {
     let count = 0;
-    for (const each of this.#onTheirWay) {
+    for (const each of this.#uncommitted) {
       if (each.offset >= offset) break;
       count++;
       this.#commit(each.transactionalId);
     }
-    if (count > 0) this.#onTheirWay = this.#onTheirWay.slice(count);
+    if (count > 0) this.#uncommitted = this.#uncommitted.slice(count);
   }
 
   #commit(transactionalId: string): void {
@@ -123,25 +123,25 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (entry === undefined || entry.pending === null) return;
     const { metadata } = entry.pending;
     entry.pending = null;
-    this.#journal.stepped(entry.committed, metadata);
+    this.#journal.onStateChange(entry.committed, metadata);
     entry.committed = metadata;
     if (metadata === null) this.#entries.delete(transactionalId);
-    else if (isPrepared(metadata)) this.#surroundings.onPrepared(this.#partition, metadata);
+    else if (isPrepared(metadata)) this.#options.onPrepared(this.#partition, metadata);
   }
 
   revertFrom(offset: number): void {
-    for (let last = this.#onTheirWay.at(-1); last !== undefined && last.offset >= offset;) {
-      this.#onTheirWay.pop();
+    for (let last = this.#uncommitted.at(-1); last !== undefined && last.offset >= offset;) {
+      this.#uncommitted.pop();
       const entry = this.#entries.get(last.transactionalId);
       if (entry !== undefined) entry.pending = null;
       if (entry?.committed === null) this.#entries.delete(last.transactionalId);
-      last = this.#onTheirWay.at(-1);
+      last = this.#uncommitted.at(-1);
     }
   }
 
   onLoaded(): void {
     this.#isLoaded = true;
-    this.#surroundings.onLoaded(this.#partition);
+    this.#options.onLoaded(this.#partition);
   }
 
   onUnloaded(): void {}
@@ -163,7 +163,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
    * Returns the committed state of an id. Throws CONCURRENT_TRANSACTIONS while a state change is pending or markers are
    * being written.
    */
-  #atRest(transactionalId: string): TransactionMetadata | null {
+  #requireIdle(transactionalId: string): TransactionMetadata | null {
     const entry = this.#entries.get(transactionalId);
     const committed = entry?.committed ?? null;
     const isBusy = this.#isPending(transactionalId) || (committed !== null && isPrepared(committed));
@@ -172,22 +172,22 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   }
 
   #step<Response>(metadata: TransactionMetadata, response: Response): TransactionDecision<Response> {
-    return { records: [transactionRecord(metadata, this.#surroundings.transactionVersion())], response };
+    return { records: [transactionRecord(metadata, this.#options.transactionVersion())], response };
   }
 
   // ── InitProducerId ──
 
   /** Whether `init` may need a fresh producer id. It can return true even if the id ends up unused. */
-  initTakesProducerId({ transactionalId }: InitRequest): boolean {
+  initNeedsProducerId({ transactionalId }: InitRequest): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
     return known === null || isEpochExhausted(known.producerEpoch);
   }
 
   init(request: InitRequest, freshId: number | null): TransactionDecision<ProducerIdAndEpoch> {
     const { transactionalId, timeoutMs, expected } = request;
-    const nowMs = this.#surroundings.clock.wallMs();
-    const known = this.#atRest(transactionalId);
-    if (known !== null && expected !== null && !mayBe(known, expected)) {
+    const nowMs = this.#options.clock.wallMs();
+    const known = this.#requireIdle(transactionalId);
+    if (known !== null && expected !== null && !isKnownProducer(known, expected)) {
       throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
     }
     if (known === null) {
@@ -197,7 +197,7 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     if (known.state === 'Ongoing') {
       // Abort the old transaction first. The producer retries after CONCURRENT_TRANSACTIONS.
       this.#journal.endedBy(transactionalId, 'successor');
-      const next = decideFence(known, this.#surroundings.transactionVersion(), freshId, nowMs);
+      const next = decideFence(known, this.#options.transactionVersion(), freshId, nowMs);
       return this.#step(next, { ...noProducer, errorCode: ErrorCode.CONCURRENT_TRANSACTIONS });
     }
     const isUsedUp = isEpochExhausted(known.producerEpoch);
@@ -223,11 +223,11 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     clientVersion: number,
   ): TransactionDecision<number> {
     const { transactionalId, producerId, producerEpoch } = identity;
-    const current = checked(this.#atRest(transactionalId), producerId, producerEpoch);
-    if (current.state === 'Ongoing' && holdsAll(current.partitions, added)) {
+    const current = checked(this.#requireIdle(transactionalId), producerId, producerEpoch);
+    if (current.state === 'Ongoing' && containsAllPartitions(current.partitions, added)) {
       return { records: [], response: ErrorCode.NONE };
     }
-    const next = withPartitions(current, added, clientVersion, this.#surroundings.clock.wallMs());
+    const next = withPartitions(current, added, clientVersion, this.#options.clock.wallMs());
     return this.#step<number>(next, ErrorCode.NONE);
   }
 
@@ -242,9 +242,9 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   // ── EndTxn, timeouts and completion ──
 
   /** Whether ending the transaction at this version needs a fresh producer id. */
-  endTakesProducerId(transactionalId: string, transactionVersion: number): boolean {
+  endNeedsProducerId(transactionalId: string, transactionVersion: number): boolean {
     const known = this.#entries.get(transactionalId)?.committed ?? null;
-    return known !== null && takesProducerId(known, transactionVersion);
+    return known !== null && needsNewProducerId(known, transactionVersion);
   }
 
   /** The response is sent once the prepare record is committed. The markers are written afterwards. */
@@ -257,17 +257,17 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     const current = entry?.committed ?? null;
     if (current === null) throw new CoordinatorError(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
     const isPending = entry?.pending !== null || isPrepared(current);
-    const nowMs = this.#surroundings.clock.wallMs();
+    const nowMs = this.#options.clock.wallMs();
     const next = decideEnd(current, isPending, request, freshId, nowMs);
     // The id and epoch that the producer continues with. The id is new if the epoch is exhausted.
-    const { producerId, producerEpoch } = next === null ? current : completed(next, nowMs);
+    const { producerId, producerEpoch } = next === null ? current : toCompleted(next, nowMs);
     if (next === null) return { records: [], response: { producerId, producerEpoch } };
     return this.#step(next, { producerId, producerEpoch });
   }
 
   /** Returns the transactions that have been open for longer than their timeout. */
   timedOut(): TransactionMetadata[] {
-    const nowMs = this.#surroundings.clock.wallMs();
+    const nowMs = this.#options.clock.wallMs();
     return [...this.#all()].filter(
       ({ transactionalId, state, startMs, timeoutMs }) =>
         state === 'Ongoing' && startMs + timeoutMs < nowMs && !this.#isPending(transactionalId),
@@ -278,9 +278,9 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
   abortTimedOut(seen: TransactionMetadata, freshId: number | null): TransactionDecision<boolean> {
     const entry = this.#entries.get(seen.transactionalId);
     if (entry?.committed !== seen || entry.pending !== null) return { records: [], response: false };
-    const version = this.#surroundings.transactionVersion();
+    const version = this.#options.transactionVersion();
     this.#journal.endedBy(seen.transactionalId, 'timeout');
-    return this.#step(decideFence(seen, version, freshId, this.#surroundings.clock.wallMs()), true);
+    return this.#step(decideFence(seen, version, freshId, this.#options.clock.wallMs()), true);
   }
 
   /** Completes a prepared transaction after all its markers have been written. */
@@ -288,14 +288,14 @@ export class TransactionMachine implements StateMachine<TransactionCoordinatorRe
     const entry = this.#entries.get(decided.transactionalId);
     if (entry !== undefined && entry.pending !== null) throw new CoordinatorError(ErrorCode.CONCURRENT_TRANSACTIONS);
     if (entry?.committed !== decided) return { records: [], response: null };
-    return this.#step(completed(decided, this.#surroundings.clock.wallMs()), null);
+    return this.#step(toCompleted(decided, this.#options.clock.wallMs()), null);
   }
 
   // ── expiry of transactional ids ──
 
   /** Removes up to `expiredMax` idle transactional ids. The response is true if more remain. */
   expire(): TransactionDecision<boolean> {
-    const before = this.#surroundings.clock.wallMs() - this.#surroundings.config.transactionalIdExpirationMs;
+    const before = this.#options.clock.wallMs() - this.#options.config.transactionalIdExpirationMs;
     const expired: string[] = [];
     for (const { transactionalId, state, lastUpdateMs } of this.#all()) {
       const isAtRest = state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
@@ -330,7 +330,7 @@ function checked(current: TransactionMetadata | null, producerId: number, produc
 /**
  * Whether the caller has the current producer id, or the previous one from before an exhausted epoch caused a new id.
  */
-function mayBe(
+function isKnownProducer(
   known: TransactionMetadata,
   expected: { readonly producerId: number; readonly producerEpoch: number },
 ): boolean {

@@ -97,7 +97,7 @@ export function newTransactionalId(
   };
 }
 
-function moved(before: TransactionMetadata, change: Partial<TransactionMetadata>): TransactionMetadata {
+function transition(before: TransactionMetadata, change: Partial<TransactionMetadata>): TransactionMetadata {
   return { ...before, previousProducerId: before.producerId, ...change };
 }
 
@@ -121,13 +121,13 @@ export function withNextEpoch(
     lastUpdateMs: nowMs,
   } as const;
   if (expectedEpoch === null) {
-    return moved(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: noProducerEpoch });
+    return transition(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: noProducerEpoch });
   }
   if (producerEpoch === noProducerEpoch || expectedEpoch === producerEpoch) {
-    return moved(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch });
+    return transition(before, { ...fresh, producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch });
   }
   // This is a retry after a lost response, so do not bump the epoch again.
-  if (expectedEpoch === lastProducerEpoch) return moved(before, fresh);
+  if (expectedEpoch === lastProducerEpoch) return transition(before, fresh);
   throw new CoordinatorError(ErrorCode.PRODUCER_FENCED);
 }
 
@@ -139,7 +139,7 @@ export function withNewProducerId(
   keepsLastEpoch: boolean,
   nowMs: number,
 ): TransactionMetadata {
-  return moved(before, {
+  return transition(before, {
     state: 'Empty',
     producerId,
     producerEpoch: 0,
@@ -159,7 +159,7 @@ export function withPartitions(
 ): TransactionMetadata {
   const partitions = new Map(before.partitions);
   for (const [topic, ids] of added) partitions.set(topic, new Set([...(partitions.get(topic) ?? []), ...ids]));
-  return moved(before, {
+  return transition(before, {
     state: 'Ongoing',
     partitions,
     startMs: before.state === 'Ongoing' ? before.startMs : nowMs,
@@ -177,14 +177,14 @@ export type PrepareOptions = {
 };
 
 /** The transition to PrepareCommit or PrepareAbort. Once its record is committed, the outcome cannot change. */
-export function prepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
+export function toPrepared(before: TransactionMetadata, options: PrepareOptions): TransactionMetadata {
   const { type, transactionVersion, nextProducerId, nowMs } = options;
   const { producerEpoch } = before;
   const bump = supportsEpochBump(transactionVersion);
   // Only an abort can get here at the maximum epoch. It must succeed without a bump, or the transaction could never
   // end.
   const nextEpoch = bump && producerEpoch < producerEpochMax ? producerEpoch + 1 : producerEpoch;
-  return moved(before, {
+  return transition(before, {
     state: type === 'COMMIT' ? 'PrepareCommit' : 'PrepareAbort',
     producerEpoch: nextEpoch,
     lastProducerEpoch: bump ? producerEpoch : before.lastProducerEpoch,
@@ -196,15 +196,15 @@ export function prepared(before: TransactionMetadata, options: PrepareOptions): 
 }
 
 /** Fences the producer before transaction version 2 by bumping the epoch, which the abort markers then carry. */
-export function fencedBelowEpochBump(before: TransactionMetadata): TransactionMetadata {
+export function withLegacyFencingEpoch(before: TransactionMetadata): TransactionMetadata {
   const producerEpoch = Math.min(before.producerEpoch + 1, producerEpochMax);
   return { ...before, producerEpoch, lastProducerEpoch: noProducerEpoch };
 }
 
 /** The transition to CompleteCommit or CompleteAbort, after all markers are written. */
-export function completed(before: TransactionMetadata, nowMs: number): TransactionMetadata {
+export function toCompleted(before: TransactionMetadata, nowMs: number): TransactionMetadata {
   const hasNewId = supportsEpochBump(before.clientVersion) && before.nextProducerId !== noProducerId;
-  return moved(before, {
+  return transition(before, {
     state: before.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort',
     ...(hasNewId ? { producerId: before.nextProducerId, producerEpoch: 0 } : {}),
     nextProducerId: noProducerId,
@@ -213,7 +213,7 @@ export function completed(before: TransactionMetadata, nowMs: number): Transacti
   });
 }
 
-export function holdsAll(partitions: TransactionPartitions, asked: TransactionPartitions): boolean {
+export function containsAllPartitions(partitions: TransactionPartitions, asked: TransactionPartitions): boolean {
   for (const [topic, ids] of asked) {
     const known = partitions.get(topic);
     for (const id of ids) if (known?.has(id) !== true) return false;

@@ -5,7 +5,7 @@
 import type { TopicPartitions } from '../consumer-group-member.ts';
 import { addPartition, type MutablePartitions } from './assignor.ts';
 
-export type SharingMember = {
+export type ShareAssignorMember = {
   readonly memberId: string;
   /** Contains only topics that exist. */
   readonly subscribedTopicIds: ReadonlySet<string>;
@@ -21,7 +21,7 @@ type Share = { readonly memberId: string; readonly wanted: number; readonly slot
  * keyed by topic id.
  */
 export function assignSimple(
-  members: readonly SharingMember[],
+  members: readonly ShareAssignorMember[],
   assignable: TopicPartitions,
   isHomogeneous: boolean,
 ): Map<string, TopicPartitions> {
@@ -39,7 +39,7 @@ export function assignSimple(
 
 /** Distributes the partitions of the given topics among members that subscribe to all of those topics. */
 function shareOut(
-  members: readonly SharingMember[],
+  members: readonly ShareAssignorMember[],
   topicIds: ReadonlySet<string>,
   assignable: TopicPartitions,
   targets: ReadonlyMap<string, MutablePartitions>,
@@ -66,7 +66,7 @@ function shareOut(
 }
 
 function keepWhatFits(
-  members: readonly SharingMember[],
+  members: readonly ShareAssignorMember[],
   shares: readonly Share[],
   slots: readonly Slot[],
   holdersPerSlot: number,

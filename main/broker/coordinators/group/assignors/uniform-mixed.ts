@@ -7,7 +7,7 @@ import { addPartition, type AssignmentSpec, type MutablePartitions } from './ass
 
 /** The maximum number of balancing passes over all topics, as in Kafka. */
 const balanceRoundsMax = 16;
-const nobody = -1;
+const noOwner = -1;
 
 type Topic = {
   readonly topicId: string;
@@ -29,7 +29,7 @@ export function assignUniformMixed({ members, partitionCount }: AssignmentSpec):
   const topics: Topic[] = [...subscribers].map(([topicId, indexes]) => ({
     topicId,
     subscribers: indexes,
-    owners: new Int32Array(partitionCount(topicId)).fill(nobody),
+    owners: new Int32Array(partitionCount(topicId)).fill(noOwner),
   }));
   topics.sort(byPressure);
   const byId = new Map(topics.map((topic) => [topic.topicId, topic]));
@@ -38,7 +38,7 @@ export function assignUniformMixed({ members, partitionCount }: AssignmentSpec):
     for (const [topicId, partitions] of target) {
       const owners = subscribedTopicIds.has(topicId) ? byId.get(topicId)?.owners : undefined;
       for (const partition of owners === undefined ? [] : partitions) {
-        if (owners?.[partition] !== nobody) continue;
+        if (owners?.[partition] !== noOwner) continue;
         owners[partition] = index;
         increase(loads, index, 1);
       }
@@ -71,7 +71,7 @@ function byPressure(a: Topic, b: Topic): number {
 function fill({ subscribers, owners }: Topic, loads: Int32Array): void {
   const queue = new LoadQueue(subscribers, loads);
   for (const [partition, owner] of owners.entries()) {
-    if (owner !== nobody) continue;
+    if (owner !== noOwner) continue;
     const least = queue.takeLeast();
     owners[partition] = least;
     increase(loads, least, 1);
@@ -96,7 +96,7 @@ function balanceTopic({ subscribers, owners }: Topic, loads: Int32Array): number
   for (;;) {
     const giver = mostLoaded(subscribers, held, loads);
     const receiver = least.peekLeast();
-    if (giver === nobody || (loads[giver] ?? 0) - (loads[receiver] ?? 0) <= 1) return moved;
+    if (giver === noOwner || (loads[giver] ?? 0) - (loads[receiver] ?? 0) <= 1) return moved;
     const partition = held.get(giver)?.pop() ?? 0;
     least.takeLeast();
     held.get(receiver)?.push(partition);
@@ -112,10 +112,10 @@ function mostLoaded(
   held: ReadonlyMap<number, readonly number[]>,
   loads: Int32Array,
 ): number {
-  let most = nobody;
+  let most = noOwner;
   for (const index of subscribers) {
     if ((held.get(index)?.length ?? 0) === 0) continue;
-    if (most === nobody || (loads[index] ?? 0) >= (loads[most] ?? 0)) most = index;
+    if (most === noOwner || (loads[index] ?? 0) >= (loads[most] ?? 0)) most = index;
   }
   return most;
 }

@@ -4,25 +4,25 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type Limited, limitedBy, withinLimits } from '../group-limits.ts';
+import { type BoundedSetting, boundedSettingReader, groupSettingReader } from '../group-limits.ts';
 
 export type ShareGroupConfig = {
-  readonly sessionTimeoutMs: Limited;
-  readonly heartbeatIntervalMs: Limited;
-  readonly assignmentIntervalMs: Limited;
+  readonly sessionTimeoutMs: BoundedSetting;
+  readonly heartbeatIntervalMs: BoundedSetting;
+  readonly assignmentIntervalMs: BoundedSetting;
   readonly maxSize: number;
   readonly initializeRetryIntervalMs: number;
   // ── used by share partition leaders ──
-  readonly recordLockDurationMs: Limited;
-  readonly deliveryCountLimit: Limited;
-  readonly partitionMaxRecordLocks: Limited;
+  readonly recordLockDurationMs: BoundedSetting;
+  readonly deliveryCountLimit: BoundedSetting;
+  readonly partitionMaxRecordLocks: BoundedSetting;
   readonly maxShareSessions: number;
 };
 
 /** Pass `image` to include dynamic config changes. */
 export function shareGroupConfig(settings: BrokerSettings, image?: MetadataImage): ShareGroupConfig {
   const number = (name: string): number => settings.number(`group.share.${name}`, image);
-  const limited = limitedBy(number);
+  const limited = boundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),
@@ -55,7 +55,7 @@ export function shareGroupSettings(
   groupId: string,
 ): ShareGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = withinLimits(image, groupId, 'share');
+  const within = groupSettingReader(image, groupId, 'share');
   return {
     sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
     heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),

@@ -28,7 +28,7 @@ export function shareTargetRecord(groupId: string, memberId: string, target: Top
     name: 'ShareGroupTargetAssignmentMember',
     key: { groupId, memberId },
     valueVersion,
-    value: { topicPartitions: stored(target) },
+    value: { topicPartitions: toStoredPartitions(target) },
   };
 }
 
@@ -51,11 +51,11 @@ export function shareAssignmentRecord(groupId: string, member: ShareGroupMember)
     name: 'ShareGroupCurrentMemberAssignment',
     key: { groupId, memberId },
     valueVersion,
-    value: { memberEpoch, previousMemberEpoch, state: stable, assignedPartitions: stored(assigned) },
+    value: { memberEpoch, previousMemberEpoch, state: stable, assignedPartitions: toStoredPartitions(assigned) },
   };
 }
 
-export function stored(target: TopicPartitions): { topicId: string; partitions: number[] }[] {
+export function toStoredPartitions(target: TopicPartitions): { topicId: string; partitions: number[] }[] {
   return [...target].map(([topicId, partitions]) => ({ topicId, partitions: [...partitions].sort((a, b) => a - b) }));
 }
 

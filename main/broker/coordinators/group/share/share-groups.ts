@@ -31,7 +31,7 @@ import type { GroupMachine } from '../group-machine.ts';
 import type { GroupDecision } from '../group-records.ts';
 import { describeShareGroup } from './share-group-description.ts';
 import { isShareMemberId } from './share-group-member.ts';
-import { shareHeartbeatMistake, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
+import { validateShareHeartbeat, type ShareHeartbeatOutcome } from './share-heartbeat.ts';
 import { unknownTopicMessage } from './share-offsets.ts';
 import type { SharePartitions } from './share-topics.ts';
 
@@ -86,7 +86,7 @@ export class ShareGroups {
     request: ShareGroupHeartbeatRequest,
   ): Promise<Writable<ShareGroupHeartbeatResponse>> {
     if (!isShareMemberId(request.memberId)) return { errorCode: ErrorCode.INVALID_REQUEST };
-    const mistake = shareHeartbeatMistake(request);
+    const mistake = validateShareHeartbeat(request);
     if (mistake !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: mistake };
     const { groupId } = request;
     const outcome = await this.#write<ShareHeartbeatOutcome>(groupId, (machine) =>
@@ -109,7 +109,7 @@ export class ShareGroups {
   }
 
   async #noteInitialized(groupId: string, results: PartitionResults): Promise<void> {
-    const { done, failed } = sorted(results);
+    const { done, failed } = splitByOutcome(results);
     if (done.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.initialized(groupId, done));
     if (failed.size > 0) await this.#write(groupId, (machine) => machine.shareOffsets.notInitialized(groupId, failed));
   }
@@ -210,7 +210,7 @@ export class ShareGroups {
       })),
     });
     // Mark the partitions as initialized only if all succeeded. Otherwise a retry starts over.
-    if (sorted(results).failed.size === 0) await this.#noteInitialized(groupId, results);
+    if (splitByOutcome(results).failed.size === 0) await this.#noteInitialized(groupId, results);
     const { byName } = this.#options.image().topics;
     return {
       responses: topics.map(({ topicName, partitions }) => {
@@ -307,10 +307,10 @@ export class ShareGroups {
     );
   }
 
-  #read<T>(groupId: string, look: (machine: GroupMachine) => T): Promise<Settled<T>> {
+  #read<T>(groupId: string, query: (machine: GroupMachine) => T): Promise<Settled<T>> {
     const { runtime, partitionFor } = this.#options;
     return new Promise((resolve) =>
-      runtime.read(partitionFor(groupId), look, (code, value) => resolve(settled(code, value, null))),
+      runtime.read(partitionFor(groupId), query, (code, value) => resolve(settled(code, value, null))),
     );
   }
 }
@@ -330,7 +330,10 @@ type PartitionResults = readonly {
   readonly partitions: readonly { readonly partition: number; readonly errorCode: number }[];
 }[];
 
-function sorted(results: PartitionResults): { readonly done: SharePartitions; readonly failed: SharePartitions } {
+function splitByOutcome(results: PartitionResults): {
+  readonly done: SharePartitions;
+  readonly failed: SharePartitions;
+} {
   const done = new Map<string, Set<number>>();
   const failed = new Map<string, Set<number>>();
   for (const { topicId, partitions } of results) {

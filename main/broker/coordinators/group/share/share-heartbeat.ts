@@ -26,7 +26,7 @@ import {
   shareMemberRecord,
   shareTargetEpochRecord,
   shareTargetRecord,
-  stored,
+  toStoredPartitions,
 } from './share-group-records.ts';
 import { ShareGroup } from './share-group.ts';
 import type { ShareMembership } from './share-membership.ts';
@@ -34,7 +34,7 @@ import {
   type SharePartitions,
   shareTopicsRecord,
   toPartitions,
-  uninitialized,
+  uninitializedPartitions,
   withInitializing,
 } from './share-topics.ts';
 
@@ -53,7 +53,7 @@ const leaveEpoch = -1;
 
 type Target = { readonly epoch: number; readonly partitions: TopicPartitions };
 
-type Progress = {
+type MemberUpdate = {
   readonly group: ShareGroup;
   readonly before: ShareGroupMember;
   readonly after: ShareGroupMember;
@@ -61,7 +61,7 @@ type Progress = {
 };
 
 /** Validates a request independently of group state. Returns Kafka's error message, or null if the request is valid. */
-export function shareHeartbeatMistake(request: ShareGroupHeartbeatRequest): string | null {
+export function validateShareHeartbeat(request: ShareGroupHeartbeatRequest): string | null {
   const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
   if (isBlank(memberId)) return "MemberId can't be empty.";
   if (isBlank(groupId)) return "GroupId can't be empty.";
@@ -127,20 +127,20 @@ export class ShareHeartbeat {
     const before = isNew ? (group.members.get(memberId) ?? newShareGroupMember(memberId)) : group.member(memberId);
     refuseWrongEpoch(before, memberEpoch);
     const after = updated(before, client, request);
-    const progress: Progress = { group, before, after, records };
-    const isChanged = this.#noteSubscription(progress) || this.#isInitializedUnassigned(group);
+    const progress: MemberUpdate = { group, before, after, records };
+    const isChanged = this.#recordSubscription(progress) || this.#isInitializedUnassigned(group);
     const { epoch, isNewEpoch, subscription } = this.#newEpochIfDue(progress, isChanged);
     const target = this.#targetIfDue(progress, epoch, subscription);
-    const member = this.#given(progress, target, isChanged || isNewEpoch);
+    const member = this.#applyTarget(progress, target, isChanged || isNewEpoch);
     this.#membership.touch(groupId, memberId);
-    const tellsAssignment =
+    const includesAssignment =
       isNew || request.subscribedTopicNames !== null || !sameTarget(before.assigned, member.assigned);
     const { heartbeatIntervalMs } = shareGroupSettings(config.share, this.#context.image(), groupId);
     const response = {
       memberId,
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs,
-      assignment: tellsAssignment ? { topicPartitions: stored(member.assigned) } : null,
+      assignment: includesAssignment ? { topicPartitions: toStoredPartitions(member.assigned) } : null,
     };
     return { records, response: { response, initialize: this.#initializeIfDue(progress, epoch, subscription) } };
   }
@@ -148,7 +148,7 @@ export class ShareHeartbeat {
   // ── heartbeat steps ──
 
   /** Adds a member metadata record if the metadata changed. Returns true if the subscribed topics changed. */
-  #noteSubscription({ group, before, after, records }: Progress): boolean {
+  #recordSubscription({ group, before, after, records }: MemberUpdate): boolean {
     if (group.members.has(after.memberId) && isSameShareMember(before, after)) return false;
     records.push(shareMemberRecord(group.groupId, after));
     return !sameNames(before.subscribedTopicNames, after.subscribedTopicNames);
@@ -168,7 +168,7 @@ export class ShareHeartbeat {
     return false;
   }
 
-  #newEpochIfDue({ group, before, after, records }: Progress, isDue: boolean) {
+  #newEpochIfDue({ group, before, after, records }: MemberUpdate, isDue: boolean) {
     const { clock, image } = this.#context;
     const members = membersAfter(group, before, after);
     const subscription = subscriptionOf(members.map(asSubscriber), new Map());
@@ -191,7 +191,11 @@ export class ShareHeartbeat {
    * Returns the member's target assignment, after computing a new one if the group epoch is ahead and the assignment
    * interval has passed.
    */
-  #targetIfDue({ group, before, after, records }: Progress, epoch: number, { isHomogeneous }: Subscription): Target {
+  #targetIfDue(
+    { group, before, after, records }: MemberUpdate,
+    epoch: number,
+    { isHomogeneous }: Subscription,
+  ): Target {
     const last: Target = { epoch: group.assignmentEpoch, partitions: group.targetOf(after.memberId) };
     if (group.assignmentEpoch >= epoch) return last;
     const image = this.#context.image();
@@ -214,7 +218,7 @@ export class ShareHeartbeat {
    * Returns the member with its target assignment applied. This is immediate, because no other member has to revoke
    * anything.
    */
-  #given({ group, after, records }: Progress, target: Target, isChanged: boolean): ShareGroupMember {
+  #applyTarget({ group, after, records }: MemberUpdate, target: Target, isChanged: boolean): ShareGroupMember {
     const isAtTarget = target.epoch === after.memberEpoch;
     if (isAtTarget && !isChanged) return after;
     const ids = topicIdsOf(after.subscribedTopicNames, this.#context.image());
@@ -228,13 +232,13 @@ export class ShareHeartbeat {
   }
 
   #initializeIfDue(
-    { group, records }: Progress,
+    { group, records }: MemberUpdate,
     stateEpoch: number,
     { topicNames }: Subscription,
   ): ShareHeartbeatOutcome['initialize'] {
     const { config, clock, image } = this.#context;
     const terms = { nowMs: clock.monotonicMs(), retryIntervalMs: config.share.initializeRetryIntervalMs };
-    const added = uninitialized(group.topics, topicNames, image(), terms);
+    const added = uninitializedPartitions(group.topics, topicNames, image(), terms);
     if (added.size === 0) return null;
     records.push(shareTopicsRecord(group.groupId, withInitializing(group.topics, added), image()));
     return { stateEpoch, partitions: toPartitions(added) };

@@ -4,7 +4,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { consumerTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, nothing } from '../group-records.ts';
+import { type GroupDecision, noOpDecision } from '../group-records.ts';
 import { type MetadataHashes, subscriptionOf } from '../group-subscription.ts';
 import { shareGroupSettings } from './share-group-config.ts';
 import { asSubscriber, type ShareGroupMember } from './share-group-member.ts';
@@ -68,7 +68,7 @@ export class ShareMembership {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof ShareGroup ? group.members.get(memberId) : undefined;
-      if (!(group instanceof ShareGroup) || member === undefined) return nothing;
+      if (!(group instanceof ShareGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, `no heartbeat within ${timeoutMs} ms`),
         // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.

@@ -11,8 +11,8 @@ import type { GroupContext } from '../group-context.ts';
 import type { GroupDecision } from '../group-records.ts';
 import { ShareGroup } from './share-group.ts';
 import {
-  everythingToDelete,
-  hasTopicOf,
+  markAllForDeletion,
+  hasAnyTopic,
   type SharePartitions,
   type ShareTopic,
   type ShareTopics,
@@ -26,13 +26,16 @@ import {
 /**
  * New start offsets by topic id and partition, and the state epoch to initialize them with at the share coordinator.
  */
-export type BegunAlteration = {
+export type PendingOffsetAlteration = {
   readonly stateEpoch: number;
   readonly offsets: ReadonlyMap<string, ReadonlyMap<number, number>>;
 };
 
 /** The partitions whose state must be deleted, and the requested topics that have no state. */
-export type BegunDeletion = { readonly partitions: SharePartitions; readonly unknownTopics: readonly UnknownTopic[] };
+export type PendingStateDeletion = {
+  readonly partitions: SharePartitions;
+  readonly unknownTopics: readonly UnknownTopic[];
+};
 export type UnknownTopic = { readonly topicName: string; readonly errorMessage: string };
 
 export const unknownTopicMessage = 'This server does not host this topic-partition.';
@@ -58,7 +61,10 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, withoutInitializing(group.topics, failed))], response: null };
   }
 
-  beginAlteration(groupId: string, topics: AlterShareGroupOffsetsRequest['topics']): GroupDecision<BegunAlteration> {
+  beginAlteration(
+    groupId: string,
+    topics: AlterShareGroupOffsetsRequest['topics'],
+  ): GroupDecision<PendingOffsetAlteration> {
     const known = this.#context.groups.get(groupId);
     const group = known === null ? new ShareGroup(groupId) : this.#share(groupId);
     refuseMembers(group);
@@ -79,7 +85,7 @@ export class ShareOffsets {
     return { records: [this.#record(groupId, withInitializing(group.topics, initializing))], response };
   }
 
-  beginDeletion(groupId: string, topicNames: readonly string[]): GroupDecision<BegunDeletion> {
+  beginDeletion(groupId: string, topicNames: readonly string[]): GroupDecision<PendingStateDeletion> {
     const group = this.#share(groupId);
     refuseMembers(group);
     const { topics } = group;
@@ -115,7 +121,7 @@ export class ShareOffsets {
     const group = this.#find(groupId);
     if (group === null) return { records: [], response: null };
     refuseMembers(group);
-    const { topics, partitions } = everythingToDelete(group.topics, this.#image);
+    const { topics, partitions } = markAllForDeletion(group.topics, this.#image);
     if (partitions.size === 0) return { records: [], response: null };
     return { records: [this.#record(groupId, topics)], response: partitions };
   }
@@ -124,7 +130,7 @@ export class ShareOffsets {
   withoutDeletedTopics(topicIds: ReadonlySet<string>): GroupCoordinatorRecord[] {
     const records: GroupCoordinatorRecord[] = [];
     for (const group of this.#context.groups.values()) {
-      if (!(group instanceof ShareGroup) || !hasTopicOf(group.topics, topicIds)) continue;
+      if (!(group instanceof ShareGroup) || !hasAnyTopic(group.topics, topicIds)) continue;
       records.push(this.#record(group.groupId, withoutTopics(group.topics, topicIds)));
     }
     return records;

@@ -66,7 +66,7 @@ export function shareTopicsRecord(groupId: string, topics: ShareTopics, image: M
  * Returns the subscribed partitions that have no state, including those whose initialization started so long ago that
  * it is assumed to have failed.
  */
-export function uninitialized(
+export function uninitializedPartitions(
   topics: ShareTopics,
   subscribedNames: Iterable<string>,
   image: MetadataImage,
@@ -128,7 +128,7 @@ export function withoutTopics(topics: ShareTopics, topicIds: ReadonlySet<string>
   };
 }
 
-export function hasTopicOf(topics: ShareTopics, topicIds: ReadonlySet<string>): boolean {
+export function hasAnyTopic(topics: ShareTopics, topicIds: ReadonlySet<string>): boolean {
   for (const topicId of topicIds) {
     if (topics.initializing.has(topicId) || topics.initialized.has(topicId) || topics.deleting.has(topicId))
       return true;
@@ -140,7 +140,7 @@ export function hasTopicOf(topics: ShareTopics, topicIds: ReadonlySet<string>): 
  * Marks all of the group's state for deletion. Topics that were already being deleted and still exist are included
  * again.
  */
-export function everythingToDelete(
+export function markAllForDeletion(
   topics: ShareTopics,
   image: MetadataImage,
 ): { readonly topics: ShareTopics; readonly partitions: SharePartitions } {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { assignSticky, type StreamingMember } from './sticky-assignor.ts';
+import { assignSticky, type StreamsAssignorMember } from './sticky-assignor.ts';
 import { noTasks, storedTasks, type Tasks, type TaskSet } from './tasks.ts';
 
 const parts = (taskCount: number, isStateful = false) => new Map([['0', { taskCount, isStateful }]]);
@@ -9,7 +9,7 @@ function members(
   ids: readonly string[],
   targets: ReadonlyMap<string, Tasks> = new Map(),
   processOf: (id: string) => string = (id) => id,
-): StreamingMember[] {
+): StreamsAssignorMember[] {
   return ids.map((memberId) => ({
     memberId,
     processId: processOf(memberId),

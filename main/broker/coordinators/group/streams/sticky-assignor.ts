@@ -4,14 +4,14 @@
 
 import type { Tasks } from './tasks.ts';
 
-export type StreamingMember = {
+export type StreamsAssignorMember = {
   readonly memberId: string;
   readonly processId: string;
   /** The member's current target assignment. */
   readonly target: Tasks;
 };
 
-export type TaskSource = { readonly taskCount: number; readonly isStateful: boolean };
+export type SubtopologyTasks = { readonly taskCount: number; readonly isStateful: boolean };
 
 type Task = { readonly subtopologyId: string; readonly partition: number };
 type Share = {
@@ -24,8 +24,8 @@ type Process = { readonly shares: Share[]; readonly tasks: Set<string> };
 
 /** Returns the new target assignment of each member, keyed by member id. */
 export function assignSticky(
-  members: readonly StreamingMember[],
-  subtopologies: ReadonlyMap<string, TaskSource>,
+  members: readonly StreamsAssignorMember[],
+  subtopologies: ReadonlyMap<string, SubtopologyTasks>,
   standbyReplicas: number,
 ): Map<string, Tasks> {
   const shares = sharesOf(members);
@@ -47,7 +47,7 @@ type Previous = {
   readonly standby: ReadonlyMap<string, readonly Share[]>;
 };
 
-function sharesOf(members: readonly StreamingMember[]): Share[] {
+function sharesOf(members: readonly StreamsAssignorMember[]): Share[] {
   const processes = new Map<string, Process>();
   return members.map(({ memberId, processId }) => {
     let process = processes.get(processId);
@@ -58,7 +58,10 @@ function sharesOf(members: readonly StreamingMember[]): Share[] {
   });
 }
 
-function tasksOf(subtopologies: ReadonlyMap<string, TaskSource>, isMeant: (source: TaskSource) => boolean): Task[] {
+function tasksOf(
+  subtopologies: ReadonlyMap<string, SubtopologyTasks>,
+  isMeant: (source: SubtopologyTasks) => boolean,
+): Task[] {
   const tasks: Task[] = [];
   for (const [subtopologyId, source] of subtopologies) {
     if (!isMeant(source)) continue;
@@ -80,7 +83,7 @@ const byPartition = (a: Task, b: Task): number => a.partition - b.partition || c
  */
 const bySubtopology = (a: Task, b: Task): number => compareSubtopologies(a, b) || a.partition - b.partition;
 
-function previousHolders(members: readonly StreamingMember[], shares: readonly Share[]): Previous {
+function previousHolders(members: readonly StreamsAssignorMember[], shares: readonly Share[]): Previous {
   const active = new Map<string, Share>();
   const standby = new Map<string, Share[]>();
   for (const [index, { target }] of members.entries()) {

@@ -4,13 +4,13 @@
 import type { BrokerSettings } from '../../../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../../../metadata/metadata-image.ts';
 import { configValues, ConfigResourceType } from '../../../metadata/settings-image.ts';
-import { type Limited, limitedBy, withinLimits } from '../group-limits.ts';
+import { type BoundedSetting, boundedSettingReader, groupSettingReader } from '../group-limits.ts';
 
 export type StreamsGroupConfig = {
-  readonly sessionTimeoutMs: Limited;
-  readonly heartbeatIntervalMs: Limited;
-  readonly assignmentIntervalMs: Limited;
-  readonly standbyReplicas: Limited;
+  readonly sessionTimeoutMs: BoundedSetting;
+  readonly heartbeatIntervalMs: BoundedSetting;
+  readonly assignmentIntervalMs: BoundedSetting;
+  readonly standbyReplicas: BoundedSetting;
   readonly initialRebalanceDelayMs: number;
   readonly maxSize: number;
 };
@@ -26,7 +26,7 @@ export type StreamsGroupSettings = {
 /** Pass `image` to include dynamic config changes. */
 export function streamsGroupConfig(settings: BrokerSettings, image?: MetadataImage): StreamsGroupConfig {
   const number = (name: string): number => settings.number(`group.streams.${name}`, image);
-  const limited = limitedBy(number);
+  const limited = boundedSettingReader(number);
   return {
     sessionTimeoutMs: limited('session.timeout.ms'),
     heartbeatIntervalMs: limited('heartbeat.interval.ms'),
@@ -47,7 +47,7 @@ export function streamsGroupSettings(
   groupId: string,
 ): StreamsGroupSettings {
   const own = configValues(image.configs, ConfigResourceType.GROUP, groupId);
-  const within = withinLimits(image, groupId, 'streams');
+  const within = groupSettingReader(image, groupId, 'streams');
   return {
     sessionTimeoutMs: within('session.timeout.ms', config.sessionTimeoutMs),
     heartbeatIntervalMs: within('heartbeat.interval.ms', config.heartbeatIntervalMs),

@@ -60,10 +60,10 @@ function describedTopology({ topology, configured }: StreamsGroup): DescribedTop
       })),
     };
   }
-  return topology === null ? null : asBrought(topology);
+  return topology === null ? null : describeUnresolvedTopology(topology);
 }
 
-function asBrought({ epoch, subtopologies }: Topology): DescribedTopology {
+function describeUnresolvedTopology({ epoch, subtopologies }: Topology): DescribedTopology {
   return {
     epoch,
     subtopologies: [...subtopologies]

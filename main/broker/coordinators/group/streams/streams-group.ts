@@ -22,7 +22,13 @@ import {
 import { streamsGroupTombstones } from './streams-group-records.ts';
 import type { TaskHolders } from './streams-reconciliation.ts';
 import { type HeldTasks, noTasks, type TaskEpochs, taskSet, type TaskSet, type Tasks } from './tasks.ts';
-import { type ConfiguredTopology, readerOf, requiredTopics, type Topology, topicsReadBy } from './topology.ts';
+import {
+  type ConfiguredTopology,
+  subtopologyForTopic,
+  requiredTopics,
+  type Topology,
+  subtopologyInputTopics,
+} from './topology.ts';
 
 export type StreamsGroupState = 'Empty' | 'NotReady' | 'Assigning' | 'Reconciling' | 'Stable';
 
@@ -119,13 +125,13 @@ export class StreamsGroup {
   /** Returns the topic partitions that these tasks read. */
   readBy(tasks: TaskSet | TaskEpochs): { topic: string; partition: number }[] {
     return [...tasks].flatMap(([id, numbers]) => {
-      const topics = this.topology === null ? [] : topicsReadBy(this.topology, id);
+      const topics = this.topology === null ? [] : subtopologyInputTopics(this.topology, id);
       return topics.flatMap((topic) => [...numbers.keys()].map((partition) => ({ topic, partition })));
     });
   }
 
   /** Returns the task ownership lookups used to reconcile the given member. */
-  holdersBeside(memberId: string): TaskHolders {
+  taskHoldersForMember(memberId: string): TaskHolders {
     const others = [...this.#members.values()].filter((member) => member.memberId !== memberId);
     const has = (tasks: HeldTasks, kind: keyof HeldTasks, id: string, partition: number): boolean =>
       tasks[kind].get(id)?.has(partition) === true;
@@ -141,7 +147,7 @@ export class StreamsGroup {
       isActiveAt: (id, partition, processId) =>
         ownRevoked('active', id, partition) ||
         others.some((member) => member.processId === processId && holds(member, 'active', id, partition)),
-      isReadyAt: (id, partition, processId) =>
+      isStandbyAt: (id, partition, processId) =>
         ownRevoked('standby', id, partition) ||
         ownRevoked('warmup', id, partition) ||
         others.some(
@@ -168,7 +174,7 @@ export class StreamsGroup {
     if (memberEpoch === member.memberEpoch) return;
     if (memberEpoch > member.memberEpoch) throw stale();
     for (const { name, partitions } of topics) {
-      const id = this.topology === null ? null : readerOf(this.topology, name);
+      const id = this.topology === null ? null : subtopologyForTopic(this.topology, name);
       for (const { partitionIndex } of partitions) {
         const since =
           id === null

@@ -9,7 +9,7 @@ import type { ClientIdentity } from '../group-context.ts';
 import type { GroupMachine } from '../group-machine.ts';
 import { describeStreamsGroup, type DescribedStreamsGroup } from './streams-group-description.ts';
 import type { StreamsHeartbeatOutcome } from './streams-heartbeat.ts';
-import { streamsRefusal } from './streams-request.ts';
+import { validateStreamsHeartbeat } from './streams-request.ts';
 
 export type StreamsGroupsOptions = {
   readonly runtime: CoordinatorRuntime<GroupCoordinatorRecord, GroupMachine>;
@@ -24,7 +24,7 @@ export class StreamsGroups {
   }
 
   async heartbeat(client: ClientIdentity, request: StreamsGroupHeartbeatRequest): Promise<StreamsHeartbeatOutcome> {
-    const refusal = streamsRefusal(request);
+    const refusal = validateStreamsHeartbeat(request);
     if (refusal !== null) return { response: refusal, missingTopics: [] };
     const { runtime, partitionFor } = this.#options;
     return new Promise((resolve) =>

@@ -23,10 +23,10 @@ import {
 } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
 import type { StreamsMembership } from './streams-membership.ts';
-import type { StreamsProgress } from './streams-member-update.ts';
+import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { reconcileTasks } from './streams-reconciliation.ts';
 import { type StreamsTarget, StreamsTargets } from './streams-targets.ts';
-import { type HeldTasks, isWithin, sameHeldTasks, storedTasks, taskSet, type Tasks } from './tasks.ts';
+import { type HeldTasks, isTaskSubset, sameHeldTasks, storedTasks, taskSet, type Tasks } from './tasks.ts';
 import {
   configureTopology,
   type ConfiguredTopology,
@@ -109,23 +109,29 @@ export class StreamsHeartbeat {
       : group.member(memberId);
     const reported = reportedTasks(request);
     refuseWrongEpoch(before, memberEpoch, reported);
-    const progress: StreamsProgress = { group, before, after: updated(before, client, request), records, status: [] };
+    const progress: StreamsMemberUpdate = {
+      group,
+      before,
+      after: updated(before, client, request),
+      records,
+      status: [],
+    };
     const configs = this.#targets.assignmentConfigs(groupId);
     const { epoch, configured } = this.#newEpochIfDue(progress, request.topology, reported, configs);
-    this.#targets.awaitOthers(group);
+    this.#targets.startInitialDelay(group);
     const target = this.#targets.ofMember(progress, epoch, configured, configs);
     const member = this.#reconcile(progress, target, reported);
     this.#membership.touch(groupId, memberId);
     if (request.shutdownApplication) group.shutdownRequestedBy = memberId;
-    const response = this.#answer(progress, member, configured, request);
+    const response = this.#buildResponse(progress, member, configured, request);
     return { records, response: { response, missingTopics: configured.missingTopics } };
   }
 
   // ── heartbeat steps ──
 
   #newEpochIfDue(
-    progress: StreamsProgress,
-    brought: Topology | null,
+    progress: StreamsMemberUpdate,
+    requested: Topology | null,
     reported: Tasks | null,
     configs: ReadonlyMap<string, string>,
   ): { epoch: number; configured: ConfiguredTopology } {
@@ -136,7 +142,7 @@ export class StreamsHeartbeat {
       records.push(streamsMemberRecord(groupId, after));
       reasons.push('a member came or changed');
     }
-    const topology = this.#topologyAfter(progress, brought);
+    const topology = this.#topologyAfter(progress, requested);
     const { configured, metadataHash } = this.#configure(group, topology);
     if (metadataHash !== group.metadataHash) reasons.push('its topics changed');
     if (configured.problem === null) refuseUnknownTasks(reported, configured);
@@ -156,19 +162,19 @@ export class StreamsHeartbeat {
    * Returns the group's topology. The first member sets it; later members must send the same topology or one with an
    * older epoch.
    */
-  #topologyAfter({ group, after, records, status }: StreamsProgress, brought: Topology | null): Topology {
+  #topologyAfter({ group, after, records, status }: StreamsMemberUpdate, requested: Topology | null): Topology {
     const { groupId, topology } = group;
     if (topology === null) {
       // This cannot happen: the first member had to send a topology when it joined.
-      if (brought === null) throw new CoordinatorError(ErrorCode.UNKNOWN_SERVER_ERROR);
-      records.push(streamsTopologyRecord(groupId, brought));
-      return brought;
+      if (requested === null) throw new CoordinatorError(ErrorCode.UNKNOWN_SERVER_ERROR);
+      records.push(streamsTopologyRecord(groupId, requested));
+      return requested;
     }
     if (after.topologyEpoch < topology.epoch) {
       const statusDetail = `The member's topology epoch ${after.topologyEpoch} is behind the group's topology epoch ${topology.epoch}.`;
       status.push({ statusCode: StreamsStatus.STALE_TOPOLOGY, statusDetail });
     }
-    if (brought !== null && brought.epoch >= topology.epoch && !sameTopology(topology, brought)) {
+    if (requested !== null && requested.epoch >= topology.epoch && !sameTopology(topology, requested)) {
       throw new CoordinatorError(ErrorCode.INVALID_REQUEST, 'Topology updates are not supported yet.');
     }
     return topology;
@@ -191,9 +197,9 @@ export class StreamsHeartbeat {
     return { configured, metadataHash };
   }
 
-  #reconcile({ group, after, records }: StreamsProgress, target: StreamsTarget, reported: Tasks | null) {
+  #reconcile({ group, after, records }: StreamsMemberUpdate, target: StreamsTarget, reported: Tasks | null) {
     const { groupId } = group;
-    const holders = group.holdersBeside(after.memberId);
+    const holders = group.taskHoldersForMember(after.memberId);
     const input = { member: after, targetEpoch: target.epoch, target: target.tasks, holders, reported };
     const member = reconcileTasks(input);
     if (member === after) return after;
@@ -203,27 +209,27 @@ export class StreamsHeartbeat {
     return member;
   }
 
-  #answer(
-    { group, before, status }: StreamsProgress,
+  #buildResponse(
+    { group, before, status }: StreamsMemberUpdate,
     member: StreamsGroupMember,
     configured: ConfiguredTopology,
     { memberEpoch, endpointInformationEpoch: knownEndpointEpoch }: Request,
   ): Writable<StreamsGroupHeartbeatResponse> {
     const { groupId } = group;
-    const tellsTasks = memberEpoch === 0 || !sameHeldTasks(before.assigned, member.assigned);
-    if (tellsTasks && member.userEndpoint !== null) group.endpointEpoch++;
+    const includesTasks = memberEpoch === 0 || !sameHeldTasks(before.assigned, member.assigned);
+    if (includesTasks && member.userEndpoint !== null) group.endpointEpoch++;
     const others = [...group.members.values()].filter(({ memberId }) => memberId !== member.memberId);
-    const tellsEndpoints = group.endpointEpoch !== knownEndpointEpoch;
+    const includesEndpoints = group.endpointEpoch !== knownEndpointEpoch;
     const { problem } = configured;
     const shutdown = group.shutdownRequestedBy;
     return {
       memberId: member.memberId,
       memberEpoch: member.memberEpoch,
       heartbeatIntervalMs: this.#targets.settingsOf(groupId).heartbeatIntervalMs,
-      ...(tellsTasks ? responseTasks(member.assigned) : {}),
+      ...(includesTasks ? responseTasks(member.assigned) : {}),
       // A group that this request is creating has no endpoint epoch yet.
       endpointInformationEpoch: this.#context.groups.get(groupId) === group ? group.endpointEpoch : 0,
-      partitionsByUserEndpoint: tellsEndpoints
+      partitionsByUserEndpoint: includesEndpoints
         ? userEndpoints([...others, member], configured, this.#context.image())
         : null,
       status: [
@@ -256,7 +262,7 @@ function refuseWrongEpoch(member: StreamsGroupMember, memberEpoch: number, repor
   const isGreater = memberEpoch > member.memberEpoch;
   // The response with the latest epoch may have been lost, so the previous epoch can still be valid.
   const mayBeLate = memberEpoch === member.previousMemberEpoch && reported !== null;
-  if (!isGreater && mayBeLate && isWithin(reported, member.assigned)) return;
+  if (!isGreater && mayBeLate && isTaskSubset(reported, member.assigned)) return;
   throw new CoordinatorError(
     ErrorCode.FENCED_MEMBER_EPOCH,
     `The streams group member has a ${isGreater ? 'greater' : 'smaller'} member epoch (${memberEpoch}) than the one known by the group coordinator (${member.memberEpoch}). The member must abandon all its partitions and rejoin.`,

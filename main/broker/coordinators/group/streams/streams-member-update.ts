@@ -3,13 +3,13 @@
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import type { StreamsGroup } from './streams-group.ts';
-import type { Status } from './topology.ts';
+import type { HeartbeatStatus } from './topology.ts';
 
 /** A member before and after applying a request, with the records and response statuses generated so far. */
-export type StreamsProgress = {
+export type StreamsMemberUpdate = {
   readonly group: StreamsGroup;
   readonly before: StreamsGroupMember;
   readonly after: StreamsGroupMember;
   readonly records: GroupCoordinatorRecord[];
-  readonly status: Status[];
+  readonly status: HeartbeatStatus[];
 };

@@ -4,7 +4,7 @@ import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import { consumerTimers } from '../consumer-timers.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, nothing } from '../group-records.ts';
+import { type GroupDecision, noOpDecision } from '../group-records.ts';
 import { streamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsEpochRecord, streamsMemberTombstones } from './streams-group-records.ts';
@@ -87,7 +87,7 @@ export class StreamsMembership {
     this.#context.run(() => {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
-      if (!(group instanceof StreamsGroup) || member === undefined) return nothing;
+      if (!(group instanceof StreamsGroup) || member === undefined) return noOpDecision;
       return {
         ...this.remove(group, member, reason),
         // The removal could not be written, so the member is still in the group. Retry, or it would stay forever.

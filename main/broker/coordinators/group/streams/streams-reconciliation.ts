@@ -7,7 +7,15 @@
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import { CoordinatorError } from '../../runtime/coordinator-error.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
-import { hasAnyOf, type HeldTasks, isNoTask, noHeldTasks, type TaskEpochs, type Tasks, type TaskSet } from './tasks.ts';
+import {
+  hasAnyTaskInCommon,
+  type HeldTasks,
+  hasNoTasks,
+  noHeldTasks,
+  type TaskEpochs,
+  type Tasks,
+  type TaskSet,
+} from './tasks.ts';
 
 /** Lookups for the current ownership of a task. */
 export type TaskHolders = {
@@ -16,7 +24,7 @@ export type TaskHolders = {
   /** Whether the given process has the task as an active task. */
   readonly isActiveAt: (subtopologyId: string, partition: number, processId: string) => boolean;
   /** Whether the given process has the task as a standby or warm-up task. */
-  readonly isReadyAt: (subtopologyId: string, partition: number, processId: string) => boolean;
+  readonly isStandbyAt: (subtopologyId: string, partition: number, processId: string) => boolean;
 };
 
 export type StreamsReconcileInput = {
@@ -35,12 +43,12 @@ export function reconcileTasks(input: StreamsReconcileInput): StreamsGroupMember
     case 'stable':
       return member.memberEpoch === targetEpoch ? member : advance(input, member.memberEpoch);
     case 'unrevoked':
-      if (reported === null || hasAnyOf(reported, member.pendingRevocation)) return member;
+      if (reported === null || hasAnyTaskInCommon(reported, member.pendingRevocation)) return member;
       return advance(input, member.memberEpoch + 1);
     case 'unreleased':
       return advance(input, member.memberEpoch);
     case 'unknown':
-      if (reported === null || !isNoTask(reported)) {
+      if (reported === null || !hasNoTasks(reported)) {
         throw new CoordinatorError(
           ErrorCode.FENCED_MEMBER_EPOCH,
           'The streams group member is in a unknown state. The member must abandon all its tasks and rejoin.',
@@ -62,16 +70,16 @@ function advance({ member, targetEpoch, target, holders, reported }: StreamsReco
   const active = epochDifference(
     assigned.active,
     target.active,
-    (id, partition) => holders.isActive(id, partition) || holders.isReadyAt(id, partition, processId),
+    (id, partition) => holders.isActive(id, partition) || holders.isStandbyAt(id, partition, processId),
   );
   const isTaken = (id: string, partition: number): boolean =>
-    holders.isActiveAt(id, partition, processId) || holders.isReadyAt(id, partition, processId);
+    holders.isActiveAt(id, partition, processId) || holders.isStandbyAt(id, partition, processId);
   const standby = difference(assigned.standby, target.standby, isTaken);
   const warmup = difference(assigned.warmup, target.warmup, isTaken);
   const revoked: HeldTasks = { active: active.revoked, standby: standby.revoked, warmup: warmup.revoked };
   const kept: HeldTasks = { active: active.kept, standby: standby.kept, warmup: warmup.kept };
   const previousMemberEpoch = member.memberEpoch;
-  if (!isNoTask(revoked) && (reported === null || hasAnyOf(reported, revoked))) {
+  if (!hasNoTasks(revoked) && (reported === null || hasAnyTaskInCommon(reported, revoked))) {
     return {
       ...member,
       state: 'unrevoked',

@@ -3,13 +3,13 @@
 import { ErrorCode } from '../../../../wire/protocol/errors.ts';
 import type { StreamsGroupHeartbeatRequest } from '../../../../wire/protocol/messages/streams-group-heartbeat.ts';
 
-export type StreamsRefusal = { readonly errorCode: number; readonly errorMessage: string };
+export type StreamsRequestError = { readonly errorCode: number; readonly errorMessage: string };
 
 const leaveStaticEpoch = -2;
 
 /** Returns an error, or null if the request is valid. */
-export function streamsRefusal(request: StreamsGroupHeartbeatRequest): StreamsRefusal | null {
-  const mistake = unsupported(request) ?? identityMistake(request) ?? epochMistake(request) ?? taskMistake(request);
+export function validateStreamsHeartbeat(request: StreamsGroupHeartbeatRequest): StreamsRequestError | null {
+  const mistake = unsupported(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
   if (mistake !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: mistake };
   if (request.memberEpoch !== 0 || request.topology === null) return null;
   for (const { stateChangelogTopics } of request.topology.subtopologies) {
@@ -33,13 +33,13 @@ function unsupported(request: StreamsGroupHeartbeatRequest): string | null {
   return hasRegex === true ? 'Regular expressions for source topics are not supported yet.' : null;
 }
 
-function identityMistake({ memberId, groupId, rackId }: StreamsGroupHeartbeatRequest): string | null {
+function identityError({ memberId, groupId, rackId }: StreamsGroupHeartbeatRequest): string | null {
   if (memberId.trim() === '') return "MemberId can't be empty.";
   if (groupId.trim() === '') return "GroupId can't be empty.";
   return rackId !== null && rackId.trim() === '' ? "RackId can't be empty." : null;
 }
 
-function epochMistake(request: StreamsGroupHeartbeatRequest): string | null {
+function epochError(request: StreamsGroupHeartbeatRequest): string | null {
   const { memberEpoch, topology, activeTasks, standbyTasks, warmupTasks } = request;
   const isEmpty = (tasks: readonly unknown[] | null): boolean => tasks?.length === 0;
   if (memberEpoch < leaveStaticEpoch) return `MemberEpoch is ${memberEpoch}, but must be greater than or equal to -2.`;
@@ -52,7 +52,7 @@ function epochMistake(request: StreamsGroupHeartbeatRequest): string | null {
   return topology === null ? 'Topology must be non-null when (re-)joining.' : null;
 }
 
-function taskMistake(request: StreamsGroupHeartbeatRequest): string | null {
+function taskError(request: StreamsGroupHeartbeatRequest): string | null {
   const { activeTasks, standbyTasks, warmupTasks } = request;
   const isGiven = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks !== null).length;
   if (isGiven === 1 || isGiven === 2) return 'If one task-type is non-null, all must be non-null.';

@@ -3,25 +3,25 @@
 
 import type { GroupCoordinatorRecord } from '../../../../wire/protocol/messages/group-coordinator-records.ts';
 import type { GroupContext } from '../group-context.ts';
-import { type GroupDecision, nothing } from '../group-records.ts';
+import { type GroupDecision, noOpDecision } from '../group-records.ts';
 import { assignSticky } from './sticky-assignor.ts';
 import { streamsGroupSettings, type StreamsGroupSettings } from './streams-group-config.ts';
 import type { StreamsGroupMember } from './streams-group-member.ts';
 import { streamsTargetEpochRecord, streamsTargetRecord } from './streams-group-records.ts';
 import { StreamsGroup } from './streams-group.ts';
-import type { StreamsProgress } from './streams-member-update.ts';
+import type { StreamsMemberUpdate } from './streams-member-update.ts';
 import { noTasks, sameTasks, type Tasks } from './tasks.ts';
-import { type ConfiguredTopology, type Status, StreamsStatus } from './topology.ts';
+import { type ConfiguredTopology, type HeartbeatStatus, StreamsStatus } from './topology.ts';
 
 export type StreamsTarget = { readonly epoch: number; readonly tasks: Tasks };
 
 const standbyConfig = 'num.standby.replicas';
 
-const isStarting: Status = {
+const isStarting: HeartbeatStatus = {
   statusCode: StreamsStatus.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured initial rebalance delay.',
 };
-const isTooSoon: Status = {
+const isTooSoon: HeartbeatStatus = {
   statusCode: StreamsStatus.ASSIGNMENT_DELAYED,
   statusDetail: 'Assignment delayed due to the configured assignment interval.',
 };
@@ -43,7 +43,7 @@ export class StreamsTargets {
   }
 
   /** Starts the initial rebalance delay when the first member joins an empty group. */
-  awaitOthers({ groupId, isEmpty }: StreamsGroup): void {
+  startInitialDelay({ groupId, isEmpty }: StreamsGroup): void {
     const { timers, run } = this.#context;
     const { initialRebalanceDelayMs } = this.settingsOf(groupId);
     const key = delayKey(groupId);
@@ -53,9 +53,9 @@ export class StreamsTargets {
 
   #delayedTarget(groupId: string): GroupDecision<null> {
     const group = this.#context.groups.get(groupId);
-    if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return nothing;
+    if (!(group instanceof StreamsGroup) || group.isEmpty || group.configured === null) return noOpDecision;
     // The assignment interval applies to the delayed assignment too.
-    if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return nothing;
+    if (group.epoch <= group.assignmentEpoch || this.#isTooSoon(group)) return noOpDecision;
     const members = [...group.members.values()];
     const { records } = this.#compute(group, members, group.epoch, group.configured, group.assignmentConfigs);
     return { records, response: null };
@@ -66,7 +66,7 @@ export class StreamsTargets {
    * epoch.
    */
   ofMember(
-    { group, after, records, status }: StreamsProgress,
+    { group, after, records, status }: StreamsMemberUpdate,
     epoch: number,
     configured: ConfiguredTopology,
     configs: ReadonlyMap<string, string>,

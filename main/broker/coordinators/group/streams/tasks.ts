@@ -31,7 +31,7 @@ export function storedTasks(tasks: TaskSet | TaskEpochs): { subtopologyId: strin
     .sort((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1));
 }
 
-export function isNoTask({ active, standby, warmup }: Tasks | HeldTasks): boolean {
+export function hasNoTasks({ active, standby, warmup }: Tasks | HeldTasks): boolean {
   return active.size === 0 && standby.size === 0 && warmup.size === 0;
 }
 
@@ -44,7 +44,7 @@ export function sameHeldTasks(a: HeldTasks, b: HeldTasks): boolean {
 }
 
 /** Whether the reported tasks include any of `held`, in the same role. */
-export function hasAnyOf(reported: Tasks, held: HeldTasks): boolean {
+export function hasAnyTaskInCommon(reported: Tasks, held: HeldTasks): boolean {
   return (
     overlaps(reported.active, held.active) ||
     overlaps(reported.standby, held.standby) ||
@@ -53,7 +53,7 @@ export function hasAnyOf(reported: Tasks, held: HeldTasks): boolean {
 }
 
 /** Whether all reported tasks are in `held`, in the same role. */
-export function isWithin(reported: Tasks, held: HeldTasks): boolean {
+export function isTaskSubset(reported: Tasks, held: HeldTasks): boolean {
   return (
     isSubset(reported.active, held.active) &&
     isSubset(reported.standby, held.standby) &&

@@ -20,7 +20,7 @@ export const StreamsStatus = {
   ASSIGNMENT_DELAYED: 5,
 } as const;
 
-export type Status = { readonly statusCode: number; readonly statusDetail: string };
+export type HeartbeatStatus = { readonly statusCode: number; readonly statusDetail: string };
 
 export type InternalTopic = {
   readonly name: string;
@@ -45,7 +45,7 @@ export type ConfiguredTopology = {
   readonly subtopologies: ReadonlyMap<string, ConfiguredSubtopology> | null;
   readonly missingTopics: readonly InternalTopic[];
   /** Null if the topology is ready to run. */
-  readonly problem: Status | null;
+  readonly problem: HeartbeatStatus | null;
 };
 
 type Counts = Map<string, number>;
@@ -71,7 +71,7 @@ export function requiredTopics({ subtopologies }: Topology): Set<string> {
 }
 
 /** Returns the id of the subtopology that reads a topic, or null if none does. */
-export function readerOf({ subtopologies }: Topology, topic: string): string | null {
+export function subtopologyForTopic({ subtopologies }: Topology, topic: string): string | null {
   const found = subtopologies.find(
     ({ sourceTopics, repartitionSourceTopics }) =>
       sourceTopics.includes(topic) || repartitionSourceTopics.some(({ name }) => name === topic),
@@ -79,7 +79,7 @@ export function readerOf({ subtopologies }: Topology, topic: string): string | n
   return found?.subtopologyId ?? null;
 }
 
-export function topicsReadBy({ subtopologies }: Topology, subtopologyId: string): string[] {
+export function subtopologyInputTopics({ subtopologies }: Topology, subtopologyId: string): string[] {
   const found = subtopologies.find((each) => each.subtopologyId === subtopologyId);
   return found === undefined ? [] : [...found.sourceTopics, ...found.repartitionSourceTopics.map(({ name }) => name)];
 }
