@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { bundle } from './bundle.mjs';
 import { writeBytecode } from './bytecode.mjs';
-import { notingModules, writeLicences } from './third-party.mjs';
+import { collectModules, writeLicenses } from './third-party.mjs';
 import { root } from '../root.mjs';
 
 const isPackage = process.argv.includes('--package');
@@ -15,9 +15,9 @@ const [inBundles] = await Promise.all([
   viteBuild({
     configFile: join(root, 'renderer/vite.config.ts'),
     logLevel: 'warn',
-    plugins: [notingModules(inPage)],
+    plugins: [collectModules(inPage)],
   }),
 ]);
 if (isPackage) (await import('./declarations.mjs')).writeDeclarations(root);
 else await writeBytecode(root);
-writeLicences(root, [...inBundles, ...inPage], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));
+writeLicenses(root, [...inBundles, ...inPage], join(root, 'dist/THIRD-PARTY-LICENSES.txt'));
