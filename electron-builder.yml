@@ -17,6 +17,7 @@ files:
 # Licences lie beside the archive, where people can read them.
 extraResources:
   - LICENSE
+  - NOTICE
   - from: dist/THIRD-PARTY-LICENSES.txt
     to: THIRD-PARTY-LICENSES.txt
 asar: true

@@ -53,7 +53,7 @@ const folders = [
   ...['broker', 'cli', 'drills', 'renderer'].map((each) => join(root, 'dist', each)),
   ...packageFolders(),
 ];
-const singles = ['package.json', 'LICENSE', 'dist/THIRD-PARTY-LICENSES.txt'].map((each) => join(root, each));
+const singles = ['package.json', 'LICENSE', 'NOTICE', 'dist/THIRD-PARTY-LICENSES.txt'].map((each) => join(root, each));
 const paths = [...folders.flatMap(filesBelow), ...singles];
 const files = gzipSync(
   serialize(new Map(paths.map((path) => [relative(root, path).split(sep).join('/'), readFileSync(path)]))),

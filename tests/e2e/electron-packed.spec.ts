@@ -36,7 +36,7 @@ test('the package holds what it needs and no more, and starts', async () => {
     expect(packaged.unpacked).toEqual(expect.arrayContaining(wantedUnpacked));
     expect(all.filter((path) => !allowed.test(path) || foreign.test(path))).toEqual([]);
     expect(packaged.packed.filter((path) => path.endsWith('.node'))).toEqual([]);
-    expect(packaged.resources).toEqual(expect.arrayContaining(['LICENSE', 'THIRD-PARTY-LICENSES.txt']));
+    expect(packaged.resources).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'THIRD-PARTY-LICENSES.txt']));
     expect(packaged.debian.join(' ')).toMatch(/--name highwater .*--url \S+ .*=\/opt\/Highwater /s);
     expect(packaged.fuses).toEqual({
       runAsNode: true,
