@@ -48,6 +48,15 @@ export default defineConfig({
           ...onNode,
         },
       },
+      {
+        test: {
+          name: 'package',
+          include: ['tests/package/*.test.ts'],
+          testTimeout: 120_000,
+          hookTimeout: 300_000,
+          ...onNode,
+        },
+      },
     ],
   },
 });

@@ -1,4 +1,4 @@
-// A cluster in a program of somebody's own; kafkajs comes with the package.
+// Uses the package from an ES module. kafkajs is installed with the package.
 import { startCluster } from 'highwater';
 import kafkajs from 'kafkajs';
 

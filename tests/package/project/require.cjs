@@ -1,4 +1,4 @@
-// The same door for CommonJS, as jest loads tests without any settings.
+// Uses the package from CommonJS, which is how Jest loads tests by default.
 const { startCluster } = require('highwater');
 
 startCluster({ brokers: 1 }).then(async (cluster) => {

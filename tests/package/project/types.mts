@@ -8,5 +8,5 @@ export async function ready(): Promise<string> {
   return view.bootstrap;
 }
 
-// @ts-expect-error: types are there, so that a wrong option is found.
+// @ts-expect-error: a misspelled option must be rejected, which proves that the types are not `any`.
 export const wrong = () => startCluster({ broker: 1 });

@@ -1,0 +1,110 @@
+// Packs Highwater, installs it in an empty project and uses it there, as a user of the npm package would.
+
+import { execFile } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+export const checkout = fileURLToPath(new URL('../..', import.meta.url));
+export const moduleResolutions = ['node16', 'nodenext', 'bundler'] as const;
+
+/** The package has about 2.7 MB. Source maps or the desktop app, if packed by mistake, would exceed this limit. */
+const packedBytesMax = 3.5e6;
+/** An install from a git URL also installs the build tools and builds the package. */
+const commandTimeoutMs = 600_000;
+const bundledPackages = ['valibot', 'ws', 'yaml', 'snappyjs', 'electron', 'svelte'];
+
+export type Tarball = { readonly path: string; readonly bytes: number; readonly files: readonly string[] };
+type LockFile = { readonly packages: Readonly<Record<string, { readonly dev?: boolean }>> };
+
+/**
+ * The environment for a command in `directory`. It drops the variables through which `npm run` would point a child at
+ * this checkout, and keeps the user's npm settings, such as the registry and the cache.
+ */
+export function environment(directory: string, node: string): NodeJS.ProcessEnv {
+  const ofCheckout = /^npm_(?!config_)|^npm_config_local_prefix$|^NODE_PATH$|^INIT_CWD$/i;
+  const inherited = Object.entries(process.env).filter(([name]) => !ofCheckout.test(name));
+  return {
+    ...Object.fromEntries(inherited),
+    PATH: `${dirname(node)}${delimiter}${process.env['PATH'] ?? ''}`,
+    HIGHWATER_HOME: join(directory, '.highwater'),
+  };
+}
+
+/** Returns the command's standard output. If it fails, the error includes both of its outputs. */
+export async function run(
+  cwd: string,
+  command: string,
+  args: readonly string[],
+  node = process.execPath,
+): Promise<string> {
+  try {
+    const options = { cwd, env: environment(cwd, node), timeout: commandTimeoutMs, maxBuffer: 64 * 2 ** 20 };
+    return (await promisify(execFile)(command, args, options)).stdout.trim();
+  } catch (cause) {
+    const { stdout = '' } = cause as { stdout?: string };
+    throw new Error(`${String(cause).trim()}\n${stdout}`, { cause });
+  }
+}
+
+/** Runs `npm pack` in `source`, which builds its dist/. Throws if the package is too large or has stray files. */
+export async function pack(source: string): Promise<Tarball> {
+  const [{ filename, size, files }] = JSON.parse(await run(source, 'npm', ['pack', '--json'])) as [
+    { filename: string; size: number; files: { path: string }[] },
+  ];
+  const paths = files.map(({ path }) => path);
+  const stray = paths.filter((path) => /\.(map|bytecode)$|^(main|tests|docs)\//.test(path));
+  if (stray.length > 0) throw new Error(`The package must not contain ${stray.join(', ')}`);
+  if (size > packedBytesMax) throw new Error(`The package has ${size} bytes; the limit is ${packedBytesMax}`);
+  return { path: join(source, filename), bytes: size, files: paths };
+}
+
+/** Creates a project without dependencies that contains the programs in `project/`. */
+export function createProject(directory: string): string {
+  cpSync(join(checkout, 'tests/package/project'), directory, { recursive: true });
+  const manifest = { name: 'some-service', version: '1.0.0', private: true };
+  writeFileSync(join(directory, 'package.json'), JSON.stringify(manifest));
+  return directory;
+}
+
+/**
+ * Gives the project a lock file with the versions of this checkout's runtime dependencies. They are already in npm's
+ * cache, and a new release of one cannot change a test's result. npm drops the entries that the package does not need.
+ */
+export function pinDependencies(project: string): void {
+  const packages = Object.entries(readLockFile(checkout).packages).filter(([path, { dev }]) => path !== '' && !dev);
+  const lockFile = { lockfileVersion: 3, packages: { '': {}, ...Object.fromEntries(packages) } };
+  writeFileSync(join(project, 'package-lock.json'), JSON.stringify(lockFile));
+}
+
+/** Installs a tarball or a git URL. Throws if that also installs a package that is already in the bundles. */
+export async function install(project: string, source: string): Promise<void> {
+  await run(project, 'npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', source]);
+  const { packages } = readLockFile(project);
+  const duplicates = bundledPackages.filter((name) => `node_modules/${name}` in packages);
+  if (duplicates.length > 0) throw new Error(`Bundled packages were installed again: ${duplicates.join(', ')}`);
+}
+
+function readLockFile(directory: string): LockFile {
+  return JSON.parse(readFileSync(join(directory, 'package-lock.json'), 'utf8')) as LockFile;
+}
+
+export const drillArguments = ['drill', 'run', 'leader-crash', '--json'];
+
+/** Returns the summary from the output of `drillArguments`. Throws if the drill did not pass. */
+export function drillSummary(output: string): string {
+  const { verdict } = JSON.parse(output) as { verdict: { passed: boolean; summary: string } };
+  if (!verdict.passed) throw new Error(`The drill failed: ${verdict.summary}`);
+  return verdict.summary;
+}
+
+/** Compiles the project's TypeScript files, including the package's declarations. Returns the compiler's output. */
+export function checkTypes(
+  project: string,
+  compiler: 'typescript' | '@typescript/native',
+  resolution: (typeof moduleResolutions)[number],
+): Promise<string> {
+  const tsc = join(checkout, 'node_modules', compiler, 'bin/tsc');
+  return run(project, process.execPath, [tsc, '-p', `tsconfig.${resolution}.json`]);
+}

@@ -1,0 +1,62 @@
+// Packs the working tree and uses the installed package. The build runs in a copy of the sources, because other tests
+// use this checkout's dist/ at the same time. `npm run package-check` covers the slower ways to install.
+
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import {
+  checkout,
+  checkTypes,
+  createProject,
+  drillArguments,
+  drillSummary,
+  install,
+  moduleResolutions,
+  pack,
+  pinDependencies,
+  run,
+  type Tarball,
+} from './consumer.ts';
+
+const sourceFolders = ['app', 'build', 'main', 'renderer'];
+const sourceFiles = ['LICENSE', 'NOTICE', 'README.md', 'package.json', 'package-lock.json', 'tsconfig.json'];
+
+const directory = mkdtempSync(join(tmpdir(), 'highwater-package-'));
+const project = join(directory, 'project');
+let tarball: Tarball;
+
+beforeAll(async () => {
+  const source = join(directory, 'source');
+  for (const name of [...sourceFolders, ...sourceFiles])
+    cpSync(join(checkout, name), join(source, name), { recursive: true });
+  symlinkSync(join(checkout, 'node_modules'), join(source, 'node_modules'), 'junction');
+  tarball = await pack(source);
+  pinDependencies(createProject(project));
+  await install(project, tarball.path);
+});
+
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+test('the package includes the page, its license and notice, and the licenses of bundled code', () => {
+  expect(tarball.files).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'dist/renderer/index.html']));
+  const licenses = readFileSync(join(project, 'node_modules/highwater/dist/THIRD-PARTY-LICENSES.txt'), 'utf8');
+  expect(licenses).toMatch(/^svelte \d/m);
+  expect(licenses).toMatch(/^ws \d/m);
+});
+
+test('the installed command passes a drill that kills a leader', async () => {
+  expect(drillSummary(await run(project, 'npx', ['--no', 'highwater', ...drillArguments]))).toMatch(/lost/);
+});
+
+test('an ES module starts a cluster and produces a record', async () => {
+  expect(await run(project, process.execPath, ['import.mjs'])).toContain('a record at offset 0');
+});
+
+test('a CommonJS module starts a cluster', async () => {
+  expect(await run(project, process.execPath, ['require.cjs'])).toMatch(/^1 broker at \S+:\d+$/);
+});
+
+test.each(moduleResolutions)('the types compile with moduleResolution %s', async (resolution) => {
+  expect(await checkTypes(project, '@typescript/native', resolution)).toBe('');
+});
