@@ -1,0 +1,56 @@
+// Finds the files that have changed in a checkout, and the tests that belong to them.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+
+const sourceFolders = ['app', 'build', 'main', 'renderer'];
+const isTest = (file) => /\.(test|spec)\.ts$/.test(file);
+
+/** Lists the files that `git ARGS` prints, leaving out deleted ones. */
+function gitFiles(root, command, ...args) {
+  const output = execFileSync('git', [command, '-z', ...args], { cwd: root, encoding: 'utf8' });
+  return output.split('\0').filter((file) => file !== '' && existsSync(join(root, file)));
+}
+
+/** The commit where the current branch left its upstream or the remote's default branch; HEAD if there is neither. */
+function branchPoint(root) {
+  for (const branch of ['@{upstream}', 'origin/HEAD']) {
+    const { status, stdout } = spawnSync('git', ['merge-base', 'HEAD', branch], { cwd: root, encoding: 'utf8' });
+    if (status === 0) return stdout.trim();
+  }
+  return 'HEAD';
+}
+
+/** Lists the files that differ from the revision `since`, including uncommitted and untracked ones. */
+export function changedFiles(root, since = branchPoint(root)) {
+  return [
+    ...gitFiles(root, 'diff', '--name-only', since, '--'),
+    ...gitFiles(root, 'ls-files', '--others', '--exclude-standard'),
+  ];
+}
+
+/**
+ * Selects the tests of the changed files: changed tests, unit tests that import a changed file directly, and, for a
+ * source file that no unit test imports, the unit tests in its folder. The tests under tests/ are slow, so they are
+ * selected only when they have changed themselves.
+ */
+export function testsOfFiles(root, changed) {
+  const unitTests = sourceFolders
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => join(folder, file)))
+    .filter(isTest)
+    .map((file) => file.replaceAll('\\', '/'))
+    .map((file) => ({ file, imports: relativeImports(root, file) }));
+  const selected = changed.flatMap((path) => {
+    if (isTest(path)) return [path];
+    if (!/\.(ts|mjs|svelte)$/.test(path)) return [];
+    const importers = unitTests.filter(({ imports }) => imports.includes(path));
+    const neighbors = unitTests.filter(({ file }) => posix.dirname(file) === posix.dirname(path));
+    return (importers.length > 0 ? importers : neighbors).map(({ file }) => file);
+  });
+  return [...new Set(selected)].sort();
+}
+
+function relativeImports(root, file) {
+  const matches = readFileSync(join(root, file), 'utf8').matchAll(/(?:from |import\()'(\.[^']+)'/g);
+  return [...matches].map(([, specifier]) => posix.join(posix.dirname(file), specifier));
+}

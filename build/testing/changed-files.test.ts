@@ -1,0 +1,39 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { testsOfFiles } from './changed-files.mjs';
+
+const root = mkdtempSync(join(tmpdir(), 'highwater-changed-'));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+const files = {
+  'main/log/segment.test.ts': "import { Segment } from './segment.ts';",
+  'main/log/cleaner.test.ts': "import { clean } from './cleaner.ts';",
+  'app/cli/dump.test.ts': "import {\n  Segment,\n} from '../../main/log/segment.ts';",
+  'renderer/state/view.test.ts': "await import('./view.svelte.ts');",
+  'renderer/state/other.test.ts': '',
+  'build/README.md': '',
+  'tests/processes/restart.test.ts': "import { Segment } from '../../main/log/segment.ts';",
+};
+for (const [path, text] of Object.entries(files)) {
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), text);
+}
+
+test('a source file selects the unit tests that import it, but no process test', () => {
+  expect(testsOfFiles(root, ['main/log/segment.ts'])).toEqual(['app/cli/dump.test.ts', 'main/log/segment.test.ts']);
+  expect(testsOfFiles(root, ['renderer/state/view.svelte.ts'])).toEqual(['renderer/state/view.test.ts']);
+});
+
+test('a source file that no test imports selects the tests in its folder', () => {
+  expect(testsOfFiles(root, ['main/log/index.ts', 'main/log/cleaner.ts'])).toEqual([
+    'main/log/cleaner.test.ts',
+    'main/log/segment.test.ts',
+  ]);
+});
+
+test('a changed test of any kind selects itself, and a document selects nothing', () => {
+  const changed = ['tests/e2e/topics.spec.ts', 'tests/processes/restart.test.ts'];
+  expect(testsOfFiles(root, [...changed, 'main/log/README.md'])).toEqual(changed);
+});

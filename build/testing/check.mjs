@@ -1,0 +1,39 @@
+// `npm run check [-- --since REV]`: the quick check before a commit. It checks types everywhere, and formatting, lint
+// and tests for the files that have changed since REV. By default, those are the changes that have not been pushed.
+import { parseArgs } from 'node:util';
+import { root } from '../root.mjs';
+import { installIfNeeded } from '../starting/install.mjs';
+import { changedFiles, testsOfFiles } from './changed-files.mjs';
+import { sharedStages } from './shared-stages.mjs';
+import { playwright, runStages, vitest } from './stage-runner.mjs';
+
+/** Windows limits a command line to 8,191 characters. With a longer list, the tools check the whole tree. */
+const pathListLengthMax = 7000;
+
+const { values } = parseArgs({ options: { since: { type: 'string' } } });
+installIfNeeded(root);
+const changed = changedFiles(root, values.since);
+const tests = testsOfFiles(root, changed);
+console.log(`Changed files: ${changed.length}. Test files to run: ${tests.length}.`);
+
+const paths = changed.join(' ').length > pathListLengthMax ? undefined : changed;
+const specs = tests.filter((file) => file.endsWith('.spec.ts'));
+const processTests = tests.filter((file) => /^tests\/(processes|package)\/.*\.test\.ts$/.test(file));
+const unitTests = tests.filter((file) => !specs.includes(file) && !processTests.includes(file));
+
+const stages = {
+  ...sharedStages,
+  format: () => sharedStages.format(paths),
+  lint: () => sharedStages.lint(paths),
+  unit: () => vitest('unit tests', 'unit', [...unitTests, '--maxWorkers=100%']),
+  processes: () => vitest('real processes', 'processes', processTests),
+  pages: () => playwright('the app in a browser', 'pages', specs),
+};
+const ifAny = (files, ...names) => (files.length > 0 ? names : []);
+await runStages(stages, [
+  [
+    ['types', ...ifAny(changed, 'format', 'lint')],
+    ['renderer-types', ...ifAny([...processTests, ...specs], 'build')],
+  ],
+  [[...ifAny(unitTests, 'unit'), ...ifAny(processTests, 'processes'), ...ifAny(specs, 'pages')]],
+]);

@@ -1,0 +1,28 @@
+// The stages that both `npm test` and `npm run check` run. Those that take `paths` check everything by default.
+import { bin, check } from './stage-runner.mjs';
+
+export const sharedStages = {
+  build: () => check('build', process.execPath, ['build/building/build.mjs']),
+  format: (paths = ['.']) =>
+    check('formatting (prettier)', bin('prettier'), [
+      '--check',
+      '--cache',
+      '--ignore-unknown',
+      '--log-level=warn',
+      ...paths,
+    ]),
+  // TypeScript 7 applies the same rules ten times faster. TypeScript 6 is installed for tools that use its API.
+  types: () => check('types (tsc)', process.execPath, ['node_modules/@typescript/native/bin/tsc', '-p', '.']),
+  // svelte-check translates the Svelte files into .svelte-check/, where TypeScript 7 reads them.
+  'renderer-types': () =>
+    check('renderer types (svelte-check)', bin('svelte-check'), [
+      '--tsgo',
+      '--tsconfig',
+      'renderer/tsconfig.json',
+      '--fail-on-warnings',
+    ]),
+  lint: async (paths = []) => {
+    await check('lint (oxlint)', bin('oxlint'), ['--no-error-on-unmatched-pattern', ...paths]);
+    await check('lint (Svelte files)', process.execPath, ['build/testing/lint-svelte.mjs']);
+  },
+};

@@ -1,0 +1,121 @@
+// Runs the stages of `npm test` and `npm run check`, and prints their combined result. A failed stage does not stop
+// the others, so one run reports every problem. The last line is `N passed, N failed`.
+import { spawn } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from 'node:fs';
+import { constants, freemem, setPriority, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { root } from '../root.mjs';
+import { playwrightOutcome, vitestOutcome } from './test-outcomes.mjs';
+
+/** CI keeps only the end of the output. This many failures fit there with their causes. */
+const listedFailuresMax = 12;
+const results = join(root, 'test-results');
+let passed = 0;
+const failures = [];
+
+/** The temporary directory of every stage. It holds clusters and browser profiles, and is removed on exit. */
+const temporary = mkdtempSync(join(canUseSharedMemory() ? '/dev/shm' : tmpdir(), 'hw-'));
+process.on('exit', () => rmSync(temporary, { recursive: true, force: true }));
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(130));
+
+/** Tests run faster in Linux's /dev/shm, because clusters sync often and create hundreds of directories. */
+function canUseSharedMemory() {
+  const requiredBytes = 8 * 2 ** 30;
+  if (!existsSync('/dev/shm') || freemem() < requiredBytes) return false;
+  const { bavail, bsize } = statfsSync('/dev/shm');
+  // Some tests write executables and run them.
+  const isExecutable = !/ \/dev\/shm \S+ \S*noexec/.test(readFileSync('/proc/mounts', 'utf8'));
+  return bavail * bsize > requiredBytes && isExecutable;
+}
+
+/** The command for an executable that a dependency installs. */
+export function bin(name) {
+  return join(root, 'node_modules/.bin', process.platform === 'win32' ? `${name}.cmd` : name);
+}
+
+/**
+ * Resolves with the command's exit code. A background command runs at low priority, and its output is printed when it
+ * ends, so that stages which run in parallel do not interleave.
+ */
+async function run(title, command, args, { env = {}, isBackground = false }) {
+  if (!isBackground) console.log(`\n── ${title}`);
+  const stdio = isBackground ? 'pipe' : 'inherit';
+  const child = spawn(command, args, {
+    cwd: root,
+    stdio: ['ignore', stdio, stdio],
+    env: { ...process.env, TMPDIR: temporary, PWTEST_CACHE_DIR: join(root, 'node_modules/.cache/playwright'), ...env },
+    shell: command.endsWith('.cmd'),
+  });
+  // Set the priority before the command starts child processes, which inherit it.
+  if (isBackground && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  const output = [];
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (part) => output.push(part));
+  const code = await new Promise((resolve) => {
+    child.on('error', () => resolve(127));
+    child.on('close', (exitCode) => resolve(exitCode ?? 1));
+  });
+  if (isBackground) console.log(`\n── ${title}\n${Buffer.concat(output).toString().trimEnd()}`);
+  return code;
+}
+
+function fail(name) {
+  failures.push({ name, cause: [] });
+}
+
+/** Runs a command in the background and counts it as one test. */
+export async function check(title, command, args) {
+  if ((await run(title, command, args, { isBackground: true })) === 0) passed += 1;
+  else fail(title);
+}
+
+/** Runs a test runner and counts the tests in its JSON report. A crash or an empty report counts as one failure. */
+async function suite(title, command, args, reportFile, parseReport, options) {
+  const code = await run(title, command, args, options);
+  if (!existsSync(reportFile)) return fail(`${title}: no report`);
+  const outcome = parseReport(JSON.parse(readFileSync(reportFile, 'utf8')), root);
+  passed += outcome.passed;
+  failures.push(...outcome.failures);
+  if (outcome.failures.length > 0) return;
+  if (code !== 0) fail(`${title}: exit code ${code}`);
+  if (outcome.passed === 0) fail(`${title}: no test ran`);
+}
+
+export function vitest(title, reportName, args, { isBackground = false } = {}) {
+  const report = join(results, `${reportName}.json`);
+  const all = ['run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+  return suite(title, bin('vitest'), all, report, vitestOutcome, { isBackground });
+}
+
+export function playwright(title, reportName, args) {
+  const report = join(results, `${reportName}.json`);
+  const all = ['test', ...args, `--output=${join(results, reportName)}`, '--reporter=line,json'];
+  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+  return suite(title, bin('playwright'), all, report, playwrightOutcome, { env });
+}
+
+/**
+ * Runs the stages, prints the summary and exits. `steps` run one after another. A step is a list of lanes that run in
+ * parallel, and a lane is a list of stage names that run in order.
+ * @param {Record<string, () => Promise<unknown>>} stages
+ * @param {string[][][]} steps
+ */
+export async function runStages(stages, steps) {
+  rmSync(results, { recursive: true, force: true });
+  mkdirSync(results, { recursive: true });
+  const durations = [];
+  const runLane = async (names) => {
+    for (const name of names) {
+      const startMs = performance.now();
+      await stages[name]();
+      durations.push(`${name} ${((performance.now() - startMs) / 1000).toFixed(0)} s`);
+    }
+  };
+  for (const lanes of steps) await Promise.all(lanes.map(runLane));
+  console.log(`\ntook: ${durations.join(', ')}`);
+  if (failures.length > 0) console.log('\nfailed:');
+  for (const { name, cause } of failures.slice(0, listedFailuresMax))
+    console.log([`  ${name}`, ...cause].join('\n      '));
+  if (failures.length > listedFailuresMax) console.log(`  and ${failures.length - listedFailuresMax} more`);
+  console.log(`\n${passed} passed, ${failures.length} failed`);
+  process.exit(failures.length === 0 ? 0 : 1);
+}
