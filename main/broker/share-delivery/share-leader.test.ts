@@ -17,7 +17,7 @@ import { ShareLeader } from './share-leader.ts';
 const groupId = 'workers';
 const asked = { topicId: testTopicId, partition: 0 };
 const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
-const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
+const never = (): Promise<never> => Promise.reject(new Error('unexpected call'));
 const agreeable: ShareStateStore = {
   initialize: never,
   delete: never,

@@ -13,7 +13,7 @@ const fine = { partition: 0, errorCode: ErrorCode.NONE, errorMessage: null };
 
 it('an acknowledgement fails if the share partition is fenced while it is being written', async () => {
   const answers: ((response: WriteShareGroupStateResponse) => void)[] = [];
-  const never = (): Promise<never> => Promise.reject(new Error('not asked for'));
+  const never = (): Promise<never> => Promise.reject(new Error('unexpected call'));
   const stored = { ...fine, stateEpoch: 1, startOffset: 0, stateBatches: [] };
   const state: ShareStateStore = {
     initialize: never,

@@ -8,7 +8,7 @@ import { GroupHarness, topicIdOf } from '../coordinators.test-kit.ts';
 const partitionCount = 6;
 const topicId = topicIdOf('orders');
 
-/** A minimal client: `assigned` is the assignment it last received, and `held` is what it reports as owned. */
+/** A minimal client: `assigned` is its latest assignment, and `held` lists the partitions it reports as owned. */
 type Client = { readonly memberId: string; epoch: number; held: number[]; assigned: number[] };
 
 function owned(partitions: readonly number[]) {

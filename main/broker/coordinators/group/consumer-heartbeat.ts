@@ -166,7 +166,9 @@ export class ConsumerHeartbeat {
     const hash = this.#hashes.of(subscription.topicNames, this.#context.image());
     const hasNewEpoch = isDue || hash !== group.metadataHash;
     if (hasNewEpoch) {
-      const why = isDue ? `member ${after.memberId} joined or changed its subscription` : 'the topics changed';
+      const why = isDue
+        ? `member ${after.memberId} joined or changed its subscription`
+        : 'the subscribed topics changed';
       records.push(this.#membership.newEpoch(group, hash, why));
     }
     // This is set in memory only. A new group is recreated when its records are replayed, so it refreshes again at its

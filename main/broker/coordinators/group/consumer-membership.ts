@@ -102,10 +102,10 @@ export class ConsumerMembership {
     group: ConsumerGroup,
     { memberId, memberEpoch, instanceId }: Pick<MemberLookup, 'memberId' | 'memberEpoch' | 'instanceId'>,
   ): GroupDecision<null> {
-    if (instanceId === null) return this.fence(group, [group.member(memberId)], 'it left');
+    if (instanceId === null) return this.fence(group, [group.member(memberId)], 'the member left');
     const member = requireStaticMember(group.staticMember(instanceId), instanceId);
     refuseFencedInstance(member, memberId, instanceId);
-    if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'it left');
+    if (memberEpoch !== leaveStaticEpoch) return this.fence(group, [member], 'the member left');
     // A static member that leaves temporarily keeps its slot and target assignment until its session expires.
     const away = { ...member, memberEpoch: leaveStaticEpoch, pendingRevocation: noPartitions };
     return { records: [currentAssignmentRecord(group.groupId, away)], response: null };
@@ -176,7 +176,7 @@ export class ConsumerMembership {
     this.#timers.rebalance(groupId, memberId, rebalanceTimeoutMs, () => {
       const member = this.#context.groups.consumer(groupId)?.members.get(memberId);
       if (member?.memberEpoch !== memberEpoch) return;
-      this.#fenceLater(groupId, memberId, `did not give up its partitions within ${rebalanceTimeoutMs} ms`);
+      this.#fenceLater(groupId, memberId, `did not revoke its partitions within ${rebalanceTimeoutMs} ms`);
     });
   }
 

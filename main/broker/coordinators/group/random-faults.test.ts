@@ -175,7 +175,7 @@ async function play(seed: number): Promise<void> {
     if (random.below(3) > 0) await harness.world.runFor(random.below(20) === 0 ? 7000 : random.below(3));
   }
   await script.heal();
-  expect(script.openCount, `seed ${seed}: requests without an answer`).toBe(0);
+  expect(script.openCount, `seed ${seed}: requests without a response`).toBe(0);
   for (const groupId of groupIds) expect(await harness.settle(harness.commit(1_000_000, { groupId }))).toBe(0);
   expect(script.problems, `seed ${seed}`).toEqual([]);
   expect(await harness.state()).toMatch(/Empty|Dead/);

@@ -1,11 +1,13 @@
-// EndTxn and the aborts that the coordinator decides on its own: which errors, which next state. Pure.
-// Version 1 and below: the epoch stays. Version 2 (KIP-890): every end bumps it, so a repeated request is told by its
-// epoch, one below the stored one:
+// Pure decision functions for EndTxn and for the aborts that the coordinator initiates. They return the next state or
+// throw the error code.
 //
-//                    abort, repeated   abort      commit, repeated   commit
-//   Empty            fenced            bumps      fenced             invalid state
-//   CompleteAbort    answered again    bumps      invalid state      invalid state
-//   CompleteCommit   invalid state     bumps      answered again     invalid state
+// Before transaction version 2, ending a transaction keeps the producer epoch. From version 2 on (KIP-890), every
+// commit or abort bumps it, so a retry is recognized by an epoch that is one below the stored one:
+//
+//                    retried abort    abort         retried commit   commit
+//   Empty            fenced           bumps epoch   fenced           invalid state
+//   CompleteAbort    succeeds again   bumps epoch   invalid state    invalid state
+//   CompleteCommit   invalid state    bumps epoch   succeeds again   invalid state
 
 import { AssertionFailure, unreachable } from '../../../core/assert.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';

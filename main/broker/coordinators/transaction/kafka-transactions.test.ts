@@ -42,7 +42,7 @@ it('reproduces each of Kafka’s records byte for byte from the previous state',
       for (const { key, value } of recordsOf(batch)) {
         const record = key === null ? null : transactionCoordinatorRecords.decode(key, value);
         const theirs = record === null ? null : metadataOf(record);
-        if (theirs === null) throw new Error('Kafka left a record that is none');
+        if (theirs === null) throw new Error('Kafka’s log contains a record without transaction metadata');
         const ours = step(latest.get(theirs.transactionalId) ?? null, theirs);
         const encoded = transactionCoordinatorRecords.encode(transactionRecord(ours, 2));
         expect(encoded.key.toString('hex')).toBe(key?.toString('hex'));

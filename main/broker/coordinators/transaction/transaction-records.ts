@@ -89,7 +89,7 @@ export function metadataOf(record: TransactionCoordinatorRecord): TransactionMet
   if (state === null) {
     throw new CoordinatorError(
       ErrorCode.UNKNOWN_SERVER_ERROR,
-      `transactional id ${transactionalId} is stored in state ${value.transactionStatus}, which there is not`,
+      `transactional id ${transactionalId} is stored with the invalid state ${value.transactionStatus}`,
     );
   }
   const partitions = new Map<string, Set<number>>();

@@ -96,7 +96,7 @@ export class ShareHeartbeat {
 
   #leave({ groupId, memberId, memberEpoch }: ShareGroupHeartbeatRequest): GroupDecision<ShareHeartbeatOutcome> {
     const group = this.#existing(groupId, 'Group');
-    const { records } = this.#membership.remove(group, group.member(memberId), 'it left');
+    const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch }, initialize: null } };
   }
 
@@ -180,7 +180,7 @@ export class ShareHeartbeat {
       return { epoch: group.epoch, isNewEpoch: false, subscription };
     }
     const epoch = group.epoch + 1;
-    const reason = isDue ? 'its members or their partitions changed' : 'its topics changed';
+    const reason = isDue ? 'a subscription changed or partitions were initialized' : 'the subscribed topics changed';
     const entry = { kind: 'group.rebalancing', groupId: group.groupId, generation: epoch, reason } as const;
     group.lastEvent = this.#context.journal.record(entry, group.lastEvent);
     records.push(shareEpochRecord(group.groupId, epoch, metadataHash));

@@ -78,7 +78,7 @@ export class StreamsHeartbeat {
   #leave({ groupId, memberId, memberEpoch, shutdownApplication }: Request): GroupDecision<StreamsHeartbeatOutcome> {
     const group = this.#existing(groupId);
     if (shutdownApplication) group.shutdownRequestedBy = memberId;
-    const { records } = this.#membership.remove(group, group.member(memberId), 'it left');
+    const { records } = this.#membership.remove(group, group.member(memberId), 'the member left');
     return { records, response: { response: { memberId, memberEpoch, status: [] }, missingTopics: [] } };
   }
 
@@ -140,15 +140,15 @@ export class StreamsHeartbeat {
     const reasons: string[] = [];
     if (!group.members.has(after.memberId) || !isSameMetadata(before, after)) {
       records.push(streamsMemberRecord(groupId, after));
-      reasons.push('a member came or changed');
+      reasons.push('a member joined or changed its metadata');
     }
     const topology = this.#topologyAfter(progress, requested);
     const { configured, metadataHash } = this.#configure(group, topology);
-    if (metadataHash !== group.metadataHash) reasons.push('its topics changed');
+    if (metadataHash !== group.metadataHash) reasons.push('the topics of the topology changed');
     if (configured.problem === null) refuseUnknownTasks(reported, configured);
     const validatedTopologyEpoch = configured.problem === null ? topology.epoch : notValidated;
-    if (validatedTopologyEpoch !== group.validatedTopologyEpoch) reasons.push('whether its topology can run changed');
-    if (!sameConfigs(configs, group.assignmentConfigs)) reasons.push('how it assigns changed');
+    if (validatedTopologyEpoch !== group.validatedTopologyEpoch) reasons.push('the readiness of the topology changed');
+    if (!sameConfigs(configs, group.assignmentConfigs)) reasons.push('the assignment configs changed');
     const [reason] = reasons;
     if (reason === undefined) return { epoch: group.epoch, configured };
     const epoch = this.#membership.nextEpoch(group, reason);

@@ -75,7 +75,7 @@ export class StreamsMembership {
       const group = this.#context.groups.get(groupId);
       const member = group instanceof StreamsGroup ? group.members.get(memberId) : undefined;
       if (member?.memberEpoch !== memberEpoch) return;
-      this.#removeLater(groupId, memberId, `did not give up its tasks within ${rebalanceTimeoutMs} ms`);
+      this.#removeLater(groupId, memberId, `did not revoke its tasks within ${rebalanceTimeoutMs} ms`);
     });
   }
 
