@@ -1,5 +1,5 @@
-// Limits the number of replicas to what fits in a broker's heap. Beyond that, Node.js would terminate the broker, and
-// would do so again on every restart.
+// Limits the number of replicas so that they fit in a broker's heap. Above the limit, Node.js would terminate the
+// broker, and would do so again on every restart.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';

@@ -1,5 +1,5 @@
-// Rebalances of classic groups: which members the group waits for, how long it waits, and what happens to members that
-// do not rejoin. All timers of classic groups are set here.
+// Rebalances of classic groups: waiting for members to rejoin and sync, and removing those that time out. All timers of
+// classic groups are set here.
 
 import { assert } from '../../../core/assert.ts';
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';

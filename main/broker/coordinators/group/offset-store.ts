@@ -1,6 +1,6 @@
 // The committed offsets of all groups in one partition, kept in two layers. `newest` includes records that are not
-// replicated yet, and is used for decisions. `committed` includes only records below the high watermark, and is what
-// clients read.
+// replicated yet, and is used for decisions. `committed` includes only records below the high watermark, and serves
+// client reads.
 
 import { assert } from '../../../core/assert.ts';
 import type { OffsetAndMetadata } from './group-records.ts';
