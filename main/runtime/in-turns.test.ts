@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { inTurns } from './in-turns.ts';
 import { SimulatedWorld } from './simulated/simulated-world.ts';
 
-/** A clock by which each step of work takes `stepMs`. */
+/** Sets up a clock on which each step of work takes `stepMs`. */
 function setUp(stepMs: number) {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock: simulated } = world.runtimeFor(1);
@@ -18,13 +18,13 @@ function setUp(stepMs: number) {
   return { world, clock, done, work };
 }
 
-test('what takes one turn is done at once', () => {
+test('work that fits in one time slice completes synchronously', () => {
   const { clock, done, work } = setUp(1);
   expect(inTurns(clock, work('a', 3))).toBeUndefined();
   expect(done).toEqual(['a1', 'a2', 'a3']);
 });
 
-test('long work lets others go on in between, and shares its turns with other long work', async () => {
+test('long work yields to other callbacks and shares its time slices with other long work', async () => {
   const { world, clock, done, work } = setUp(4);
   const first = inTurns(clock, work('a', 5));
   clock.soon(() => done.push('somebody else'));
@@ -34,7 +34,7 @@ test('long work lets others go on in between, and shares its turns with other lo
   expect(done).toEqual(['a1', 'a2', 'b1', 'a3', 'a4', 'somebody else', 'b2', 'b3', 'a5']);
 });
 
-test('where time stands still a turn ends after so many steps', async () => {
+test('a time slice ends after stepsPerTurn steps if the clock does not advance', async () => {
   const { world, clock, done, work } = setUp(0);
   const rest = inTurns(clock, work('a', 5), 2);
   expect(done).toEqual(['a1', 'a2']);
@@ -42,7 +42,7 @@ test('where time stands still a turn ends after so many steps', async () => {
   expect(done).toHaveLength(5);
 });
 
-test('work that fails tells whoever waits for it, and the rest goes on', async () => {
+test('failing work rejects its own promise without affecting other work', async () => {
   const { world, clock, done, work } = setUp(10);
   const failing = function* (): Generator {
     yield* work('a', 2);

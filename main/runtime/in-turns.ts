@@ -1,10 +1,10 @@
-// Long work in short turns of the event loop: heartbeats, clients and the quorum are answered in between. All long work of one
-// clock takes turns with each other, so that together it never holds up a round for longer than one alone.
+// Runs long work in short time slices (turns), so that the event loop can serve heartbeats, clients and the quorum in
+// between. All work on one clock shares the same time budget, so several tasks block the loop no longer than one.
 
 import type { Clock } from './runtime.ts';
 
 const turnMs = 8;
-/** What begins while other work waits gets so much at once: most of it is short, and done by then. */
+/** The first time slice of work that starts while other work is queued. Most work is short enough to finish in it. */
 const crowdedTurnMs = 2;
 
 type Work = {
@@ -17,8 +17,9 @@ type Work = {
 const waitingOf = new WeakMap<Clock, Work[]>();
 
 /**
- * Carries out the steps of an iterator. What they look at may change between two turns. Undefined when all is done: what takes one
- * turn only needs no promise. `stepsPerTurn` ends a turn where time stands still, as in a simulation.
+ * Runs an iterator's steps in time slices. Any state that the steps read may change between slices. Returns undefined
+ * if the work finished in the first slice, which avoids a promise. `stepsPerTurn` ends a slice even if the clock does
+ * not advance, as in a simulation.
  */
 export function inTurns(clock: Clock, steps: Iterable<unknown>, stepsPerTurn = Infinity): Promise<void> | undefined {
   const left = steps[Symbol.iterator]();
@@ -35,7 +36,7 @@ function wait(clock: Clock, work: Work): void {
   clock.soon(() => takeRound(clock));
 }
 
-/** One piece of work after another until the time is over; what is not done goes to the end of the queue. */
+/** Runs queued work until the time budget is spent. Unfinished work moves to the back of the queue. */
 function takeRound(clock: Clock): void {
   const waiting = waitingOf.get(clock) ?? [];
   const endMs = clock.monotonicMs() + turnMs;
@@ -53,7 +54,7 @@ function takeRound(clock: Clock): void {
   else clock.soon(() => takeRound(clock));
 }
 
-/** True: there are no more steps. */
+/** Runs one time slice. Returns true if the iterator has finished. */
 function takeTurn(clock: Clock, steps: Iterator<unknown>, stepsMax: number, endMs: number): boolean {
   let count = 0;
   do {

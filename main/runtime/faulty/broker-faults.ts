@@ -1,13 +1,14 @@
-// What one broker does to itself while faults are on: plain data that its supervisor sends whenever it changes, always
-// whole. main/cluster/faults/ computes it from the faults that people name (core/faults.ts).
+// The faults that one broker injects into itself, as plain data. The supervisor sends the complete set whenever it
+// changes. main/cluster/faults/ computes it from the user-facing faults (core/faults.ts).
 
 import type { DiskOperation, FaultPeer, MessagePart } from '../../core/faults.ts';
 import type { LinkCondition, LinkEnd } from '../../core/link-conditions.ts';
 
 /**
- * For a peer: acts on the connections that this broker opened to it (`out` what this broker sends, `in` what it would
- * receive); the peer does the same on those it opened, so that together they cover the link. For clients: acts on the
- * connections that they opened.
+ * Faults on the link to a peer broker or to clients. `out` affects what this broker sends, and `in` what it receives.
+ *
+ * For a peer, they apply to the connections that this broker opened. The peer does the same for the connections that it
+ * opened, so together they cover the link. For clients, they apply to the connections that clients opened.
  */
 export type LinkFaults = {
   readonly peer: LinkEnd;
@@ -16,7 +17,7 @@ export type LinkFaults = {
 };
 
 export type DiskFaults = {
-  /** null: as many as the device has. */
+  /** The simulated free space, or null to use the device's real free space. */
   readonly freeBytes: number | null;
   readonly syncDelayMs: number;
   readonly writeDelayMs: number;
@@ -29,12 +30,12 @@ export type ClockFaults = readonly {
   readonly sinceMonotonicMs: number;
 }[];
 
-/** One message that this broker is to be sent, or that it answers with, stops on its way once it comes. */
+/** A hold: intercepts the next matching request to this broker, or the response to it. */
 export type WantedMessage = {
   readonly holdId: string;
-  /** Who asks. */
+  /** The sender of the request. */
   readonly peer: FaultPeer;
-  /** null: any. */
+  /** Null matches any client id. */
   readonly clientId: string | null;
   readonly apiKey: number;
   readonly message: MessagePart;
@@ -47,7 +48,7 @@ export type BrokerFaults = {
   readonly clock: ClockFaults;
 };
 
-/** Where the other brokers listen: this is how a broker knows whom it connects to. */
+/** The ports of the other brokers, which identify the peer of an outgoing connection. */
 export type NeighbourPorts = readonly { readonly brokerId: number; readonly ports: readonly number[] }[];
 
 export const noFaults: BrokerFaults = {

@@ -1,14 +1,14 @@
-// A connection over a link that may be faulty. While the link is well it costs one comparison per call; otherwise what
-// is sent and received travels in flows. Whoever uses it sees what a real network would show: silence, not errors.
+// A connection over a link that may have faults. On a healthy link it costs one comparison per call. Otherwise, data in
+// each direction passes through a `Flow`. As on a real network, a fault shows up as delay or silence, not as an error.
 
 import type { Clock, Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { Flow, type Piece } from './flow.ts';
 import type { Line } from './line.ts';
 
-/** More than this under way and the sender is asked to wait, as with a full socket buffer. */
+/** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
 const outHeldBytesMax = 64 * 1024;
-/** More than this received and not yet delivered, and nothing more is read. */
+/** Beyond this many undelivered incoming bytes, the socket is paused. */
 const inHeldBytesMax = 256 * 1024;
 
 type Receivers = Parameters<Connection['handle']>[0];
@@ -28,12 +28,15 @@ export class FaultyConnection implements Connection {
   #isPaused = false;
   #isBasePaused = false;
   #isDrainAwaited = false;
-  /** The user has let go of it: nothing is delivered any more but the close. */
+  /** The owner has destroyed the connection, so only the close event is still delivered. */
   #isAbandoned = false;
   #isCloseTold = false;
   #endWatch: () => void = () => undefined;
 
-  /** `lines`: of the peer it leads to, or a function that finds them by the first bytes received (null: no faults). */
+  /**
+   * `lines` is either the link to a known peer, or a function that selects the link from the first bytes received and
+   * returns null if no faults apply.
+   */
   constructor(clock: Clock, base: Connection, lines: Lines | ((firstBytes: Buffer) => Lines | null)) {
     this.#clock = clock;
     this.#base = base;
@@ -52,7 +55,8 @@ export class FaultyConnection implements Connection {
     this.#receivers = receivers;
     this.#base.handle({
       onData: (chunk) => this.#onData(chunk, receivers),
-      // What is held back may be delivered before the next bytes come, and would be overwritten by them.
+      // Withhold the receiver's buffer while data is delayed. Delayed data may be delivered into it before the next
+      // read, which would then overwrite that data.
       roomForNext: () => (this.#in?.isOpen === false ? null : (receivers.roomForNext?.() ?? null)),
       onClose: (reason) => this.#onBaseClose(reason),
       onDrain: () => {
@@ -103,7 +107,7 @@ export class FaultyConnection implements Connection {
       this.#base.destroy();
       return;
     }
-    // The other end hears of it once the reset gets through; here the connection is gone.
+    // The connection closes locally right away. The peer finds out only when the reset gets through.
     out.clear();
     out.sendClose('reset', null);
     this.#clock.soon(() => this.#tellClose(null));
@@ -136,7 +140,7 @@ export class FaultyConnection implements Connection {
     this.#out?.stop();
     const incoming = this.#in;
     if (incoming === null || this.#isAbandoned || incoming.isOpen) this.#tellClose(reason);
-    // That the other end is gone is news that has to come through as well.
+    // The peer's close also has to travel over the faulty link.
     else incoming.sendClose('end', reason);
   }
 
@@ -158,7 +162,7 @@ export class FaultyConnection implements Connection {
     this.#steerBase();
   }
 
-  /** Reads from the socket only while there is a way on for what comes: a cut fills the other end's buffers. */
+  /** Pauses the socket while incoming data cannot be delivered, so that a cut link fills the peer's send buffer. */
   #steerBase(): void {
     const incoming = this.#in;
     const mustPause = this.#isPaused || (incoming !== null && (incoming.isCut || incoming.heldBytes >= inHeldBytesMax));

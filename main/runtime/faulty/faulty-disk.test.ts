@@ -41,14 +41,14 @@ function written(name: string, ...parts: readonly (string | 'sync')[]): void {
   file.close();
 }
 
-describe('a power loss', () => {
-  it('takes what was appended after the last sync, and tells how much', () => {
+describe('FaultyDisk on power loss', () => {
+  it('discards data appended since the last sync, and reports the amount', () => {
     written('log', 'safe', 'sync', 'gone');
     expect(disk.losePower(null)).toEqual({ lostFiles: 1, lostBytes: 4 });
     expect(text('log')).toBe('safe');
   });
 
-  it('takes the power marks that this process wrote or went by, though the machine runs on', () => {
+  it('removes the power marks that this process wrote or checked, although the real machine keeps running', () => {
     nodeDisk().markPower(at('former'));
     expect(disk.hasKeptPower(at('former'))).toBe(true);
     disk.markPower(at('mark'));
@@ -56,10 +56,10 @@ describe('a power loss', () => {
     expect([text('former'), text('mark')]).toEqual([null, null]);
   });
 
-  it('takes and leaves the same of thousands of files, written to again or not', () => {
+  it('rolls back thousands of files correctly, whether or not they were reopened', () => {
     for (let n = 0; n < 3000; n++) {
       const file = disk.open(at(`log-${n}`), 'create');
-      // Room that was never written to is nothing to lose.
+      // Preallocated space that was never written does not count as lost.
       file.truncate(10_000);
       file.write(bytes('gone'), 0);
       file.close();
@@ -70,7 +70,7 @@ describe('a power loss', () => {
     expect([text('log-0'), text('log-1')?.length, text('log-2'), text('log-2999')]).toEqual(['', 10_000, '', '']);
   });
 
-  it('keeps what a sync without blocking had been asked for, and not what came during it', async () => {
+  it('keeps data written before an asynchronous sync, but not data written during it', async () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('before'), 0);
     const syncing = file.sync();
@@ -80,7 +80,7 @@ describe('a power loss', () => {
     expect(text('log')).toBe('before');
   });
 
-  it('brings back synced bytes that were overwritten or cut, whatever the order', () => {
+  it('restores synced bytes that were overwritten or truncated, in any order', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123456789'), 0);
     file.syncNow();
@@ -93,14 +93,14 @@ describe('a power loss', () => {
     expect(text('log')).toBe('0123456789');
   });
 
-  it('counts what was there at the start as safe', () => {
+  it('treats content that existed at startup as synced', () => {
     writeFileSync(at('log'), 'old');
     written('log', '+new');
     disk.losePower(null);
     expect(text('log')).toBe('old');
   });
 
-  it('takes back names that nothing was synced after: made, renamed, removed', () => {
+  it('undoes creations, renames and removals that no sync followed', () => {
     written('kept', 'kept', 'sync');
     written('renamed', 'r', 'sync');
     written('removed', 'm', 'sync', 'unsynced');
@@ -113,7 +113,7 @@ describe('a power loss', () => {
     expect(text('removed')).toBe('m');
   });
 
-  it('leaves names once anything after them was synced, as journalling file systems do', () => {
+  it('keeps name changes that any later sync followed, like a journaling file system', () => {
     written('made', '');
     disk.rename(at('made'), at('named'));
     written('other', 'x', 'sync');
@@ -121,14 +121,14 @@ describe('a power loss', () => {
     expect(nodeDisk().list(directory)).toEqual(['named', 'other']);
   });
 
-  it('never takes a file that was replaced atomically, nor splits it', () => {
+  it('never loses or tears a file that was replaced atomically', () => {
     disk.writeFileAtomic(at('state'), bytes('one'));
     disk.writeFileAtomic(at('state'), bytes('two'));
     disk.losePower(null);
     expect(text('state')).toBe('two');
   });
 
-  it('follows a file and a directory under their new names', () => {
+  it('tracks an open file through a rename of its directory', () => {
     disk.makeDirectory(at('topic-0'));
     const file = disk.open(at('topic-0/log'), 'create');
     file.write(bytes('safe'), 0);
@@ -140,7 +140,7 @@ describe('a power loss', () => {
     expect(text('topic-0-delete/log')).toBe('safe');
   });
 
-  it('may leave some of the unsynced bytes when it is torn, and never takes synced ones', () => {
+  it('may keep some unsynced bytes when torn, and never loses synced ones', () => {
     const lengths = new Set<number>();
     for (let seed = 0; seed < 20; seed++) {
       const each = new FaultyDisk({ base: nodeDisk(), clock: nodeClock(), block: () => undefined });
@@ -156,7 +156,7 @@ describe('a power loss', () => {
     expect(lengths.size).toBeGreaterThan(10);
   });
 
-  it('leaves a disk on which nothing can be done', () => {
+  it('fails all later operations', () => {
     const file = disk.open(at('log'), 'create');
     disk.losePower(null);
     expect(() => file.write(bytes('x'), 0)).toThrow(code('io'));
@@ -164,8 +164,8 @@ describe('a power loss', () => {
   });
 });
 
-describe('a full disk', () => {
-  it('takes what fits, then refuses growth, and still overwrites, reads, syncs and removes', () => {
+describe('FaultyDisk when full', () => {
+  it('writes what fits and rejects further growth, but still overwrites, syncs and removes', () => {
     const file = disk.open(at('log'), 'create');
     file.write(bytes('0123'), 0);
     give({ freeBytes: 2 });
@@ -184,8 +184,8 @@ describe('a full disk', () => {
   });
 });
 
-describe('a slow disk', () => {
-  it('delays writes and blocking syncs in place, and other syncs without blocking', async () => {
+describe('FaultyDisk with delays', () => {
+  it('blocks on writes and synchronous syncs, and delays asynchronous syncs without blocking', async () => {
     give({ syncDelayMs: 30, writeDelayMs: 7 });
     const file = disk.open(at('log'), 'create');
     blockedMs = 0;
@@ -200,8 +200,8 @@ describe('a slow disk', () => {
   });
 });
 
-describe('a failing disk', () => {
-  it('fails the operations that were named, on the files that were named', async () => {
+describe('FaultyDisk with I/O errors', () => {
+  it('fails only the configured operations on the configured files', async () => {
     written('good', 'g');
     written('bad', 'b');
     give({ errors: [{ operations: ['sync'], path: 'bad' }] });

@@ -1,5 +1,5 @@
-// A disk that can be full, slow, failing, or lose its power. What a power loss would take is tracked all the time: it
-// costs a comparison per write (see README), and a fault that had to be armed first would come too late.
+// A disk that can be full, slow or failing, or can lose power. Unsynced data is tracked at all times, because tracking
+// that began only with the fault would miss earlier writes. This costs one comparison per write (see the README).
 
 import type { DiskOperation } from '../../core/faults.ts';
 import type { Clock, Disk, File, OpenMode, Random } from '../runtime.ts';
@@ -12,13 +12,15 @@ import { UnsyncedFile } from './unsynced-file.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
 import { UnsyncedNames } from './unsynced-names.ts';
 
-/** A removed or replaced file of up to this size can come back; a larger one counts as gone for good. */
+/**
+ * A power loss can restore a removed or replaced file up to this size. The removal of a larger file counts as durable.
+ */
 const contentsBytesMax = 1024 * 1024;
 
 export type FaultyDiskOptions = {
   readonly base: Disk;
   readonly clock: Clock;
-  /** Stops the whole process for so long, as a call of the operating system does. */
+  /** Blocks the whole process for `ms`, like a slow system call. */
   readonly block: (ms: number) => void;
 };
 
@@ -34,7 +36,7 @@ export class FaultyDisk implements Disk {
   #hasFaults = false;
   #usedBytes = 0;
   #isDead = false;
-  /** Power marks that this process has written or relied on. */
+  /** Power marks that this process has written or checked. */
   readonly #powerMarks = new Set<string>();
 
   constructor(options: FaultyDiskOptions) {
@@ -57,7 +59,7 @@ export class FaultyDisk implements Disk {
     this.#hasFaults = JSON.stringify(faults) !== JSON.stringify(noFaults.disk);
   }
 
-  /** Rolls everything back to what was synced; nothing can be done with this disk afterwards. */
+  /** Rolls the disk back to its synced state. All later operations fail. */
   losePower(torn: Random | null): { lostFiles: number; lostBytes: number } {
     this.#isDead = true;
     let lostFiles = 0;
@@ -74,7 +76,7 @@ export class FaultyDisk implements Disk {
       file.close();
     }
     this.#names.rollBack(this.#base, torn);
-    // The machine itself has run on.
+    // The real machine did not reboot, so the marks would still be valid unless they are removed.
     for (const path of this.#powerMarks) this.#base.remove(path);
     return { lostFiles, lostBytes };
   }
@@ -134,7 +136,7 @@ export class FaultyDisk implements Disk {
     const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
     this.#base.remove(path);
     this.#files.delete(path);
-    // An empty directory or a large file does not come back; then neither does anything from before.
+    // A directory or a large file cannot be restored. Name changes are ordered, so all earlier ones become durable too.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
   }
@@ -153,7 +155,7 @@ export class FaultyDisk implements Disk {
     if (!this.#base.exists(path)) return;
     const contents = this.#base.isDirectory(path) ? null : this.#safeContents(path);
     this.#files.delete(path);
-    // Noted before it is done: renames of what is around it come later.
+    // Record the removal before awaiting it, so that it is ordered before any later rename.
     if (contents === null) this.#names.settle(this.#names.mark);
     else this.#names.add({ kind: 'removed', path, contents });
     await this.#base.discard(path);
@@ -244,7 +246,7 @@ export class FaultyDisk implements Disk {
     if (operation === 'write') this.#block(this.#faults.writeDelayMs);
   }
 
-  /** How many of `bytes` more there is room for; counts them as taken. Throws when there is none at all. */
+  /** Reserves space for up to `bytes` and returns how many fit. Throws if the disk is already full. */
   #room(path: string, bytes: number): number {
     const { freeBytes } = this.#faults;
     if (freeBytes === null) return bytes;
@@ -263,7 +265,7 @@ export class FaultyDisk implements Disk {
     };
   }
 
-  /** What a power loss would leave of a file, or null when it is too large to be kept. */
+  /** Returns the contents that would survive a power loss, or null if the file is too large to keep in memory. */
   #safeContents(path: string): Uint8Array | null {
     const file = this.#base.open(path, 'read');
     let contents: Buffer;

@@ -1,19 +1,19 @@
-// An open file of a faulty disk.
+// An open file on a `FaultyDisk`.
 
 import type { DiskOperation } from '../../core/faults.ts';
 import { DiskError, type File } from '../runtime.ts';
 import type { UnsyncedFile } from './unsynced-file.ts';
 
-/** What a file asks of its disk. */
+/** The services that a file needs from its disk. */
 export type FileHost = {
-  /** Throws when the operation fails by a fault. */
+  /** Throws if an active fault fails the operation. */
   check(operation: DiskOperation, path: string): void;
-  /** How many of so many more bytes there is room for. */
+  /** Reserves space for up to `bytes` more bytes and returns how many fit. */
   room(path: string, bytes: number): number;
   syncDelay(): { block(): void; wait(): Promise<void> | null };
   beginNames(): number;
   finishNames(mark: number): void;
-  /** Synced bytes were kept because they are being overwritten. */
+  /** Accounts for synced bytes that were saved in memory before being overwritten. */
   noteKept(bytes: number): void;
 };
 
@@ -29,7 +29,7 @@ export class FaultyFile implements File {
     return bytes.subarray(0, count);
   };
 
-  /** `unsynced` is null for a file that is only read. */
+  /** `unsynced` is null for a read-only file. */
   constructor(base: File, unsynced: UnsyncedFile | null, host: FileHost) {
     this.path = base.path;
     this.#base = base;
@@ -65,7 +65,7 @@ export class FaultyFile implements File {
     this.#host.check('write', this.path);
     const unsynced = this.#unsynced;
     if (unsynced !== null) {
-      // Room that is given to a file but not written takes none on the disk.
+      // Extending a file creates a hole, which uses no disk space.
       const keptBefore = unsynced.keptBytes;
       unsynced.beforeTruncate(length, this.#read);
       this.#host.noteKept(unsynced.keptBytes - keptBefore);
@@ -98,7 +98,7 @@ export class FaultyFile implements File {
     this.#base.close();
   }
 
-  /** Returns how many of the bytes there is room for. */
+  /** Checks faults and records a write before it happens. Returns how many of its bytes fit on the disk. */
   #prepare(position: number, length: number): number {
     this.#host.check('write', this.path);
     const unsynced = this.#unsynced;
@@ -111,7 +111,7 @@ export class FaultyFile implements File {
     return fitting;
   }
 
-  /** A disk that fills up in the middle of a write takes what fits. */
+  /** Writes the part that fits and then fails, like a real disk that fills up during a write. */
   #writePart(sources: readonly Uint8Array[], position: number, length: number): never {
     this.#base.write(Buffer.concat(sources).subarray(0, length), position);
     throw new DiskError(

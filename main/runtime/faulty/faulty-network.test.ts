@@ -1,4 +1,5 @@
-// On real sockets: node 1 connects to a peer (its port is known) and is connected to by a peer and by a client.
+// Tests FaultyNetwork on real sockets. The broker under test connects to a peer with a known port, and accepts
+// connections from a peer and a client.
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { clearLink, type LinkCondition } from '../../core/link-conditions.ts';
 import { nodeClock } from '../node/node-clock.ts';
@@ -12,7 +13,7 @@ const host = '127.0.0.1';
 const clock = nodeClock();
 const peerId = 2;
 let listener: Listener;
-/** Answers each text in capitals. */
+/** The peer's connections, which echo all text in upper case. */
 let echoes: Connection[];
 let network: FaultyNetwork;
 let opened: Connection[];
@@ -80,11 +81,11 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-/** Long enough for anything that was going to arrive on loopback. */
+/** Long enough for any undelayed data to arrive over loopback. */
 const quietMs = 60;
 
-describe('a cut', () => {
-  it('holds what is sent, resets nobody, and lets it through in order once it heals', async () => {
+describe('a cut link', () => {
+  it('holds outgoing data without resetting the connection, and delivers it in order after healing', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
     side.say('one ');
@@ -96,7 +97,7 @@ describe('a cut', () => {
     await until(() => side.text === 'ONE TWO THREE');
   });
 
-  it('overwrites nothing of what it held, also where the receiver gives the memory', async () => {
+  it('does not corrupt held data when the receiver supplies the read buffer', async () => {
     const connection = await network.connect({ host, port: listener.port, timeoutMs: 2000 });
     opened.push(connection);
     const received = Buffer.alloc(300_000);
@@ -125,7 +126,7 @@ describe('a cut', () => {
     expect(received.equals(Buffer.concat(parts))).toBe(true);
   });
 
-  it('of the way in holds the answers and lets the questions out', async () => {
+  it('holds responses but passes requests when only the incoming direction is cut', async () => {
     const side = await connect();
     let heard = '';
     await until(() => echoes.length === 1);
@@ -146,7 +147,7 @@ describe('a cut', () => {
     await until(() => side.text === 'answer');
   });
 
-  it('keeps the news that the other end is gone, too', async () => {
+  it('delays the peer’s close until it heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
     link({ in: { isCut: true }, out: { isCut: true } });
@@ -157,7 +158,7 @@ describe('a cut', () => {
     await until(() => side.isClosed);
   });
 
-  it('tells the other end of a close only when it heals', async () => {
+  it('delays a local close from reaching the peer until it heals', async () => {
     const side = await connect();
     await until(() => echoes.length === 1);
     let isToldThere = false;
@@ -172,16 +173,19 @@ describe('a cut', () => {
     await until(() => isToldThere);
   });
 
-  it.each(['in', 'out'] as const)('of the way %s alone lets no connection come about', async (direction) => {
-    link({ [direction]: { isCut: true } });
-    await expect(connect(80)).rejects.toMatchObject({ name: 'NetworkError', code: 'timeout' });
-    const connecting = connect(5000);
-    await sleep(20);
-    link({});
-    await connecting;
-  });
+  it.each(['in', 'out'] as const)(
+    'prevents new connections even if only the %s direction is cut',
+    async (direction) => {
+      link({ [direction]: { isCut: true } });
+      await expect(connect(80)).rejects.toMatchObject({ name: 'NetworkError', code: 'timeout' });
+      const connecting = connect(5000);
+      await sleep(20);
+      link({});
+      await connecting;
+    },
+  );
 
-  it('asks a writer to wait once too much is held, and tells it when that is over', async () => {
+  it('applies backpressure when too much data is held, and signals drain after healing', async () => {
     const side = await connect();
     link({ out: { isCut: true } });
     expect(side.say('x'.repeat(1000))).toBe(true);
@@ -191,9 +195,9 @@ describe('a cut', () => {
     await until(() => side.drains > 0 && side.text.length === 71_000);
   });
 
-  it('that comes and goes lets through what waited, again and again, until it is taken away', async () => {
+  it('delivers held data in each up phase while flapping, until the fault is removed', async () => {
     const side = await connect();
-    // The first turn is over in a moment, and the second is whole.
+    // Start halfway through the first down phase. The up phase that follows has its full length.
     link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: clock.monotonicMs() - 100 }] } });
     side.say('one');
     await sleep(quietMs / 2);
@@ -207,7 +211,7 @@ describe('a cut', () => {
     await until(() => side.text === 'ONE TWO');
   });
 
-  it('leaves other peers alone', async () => {
+  it('does not affect other peers', async () => {
     const side = await connect();
     link({ out: { isCut: true } }, 'clients');
     side.say('hello');
@@ -216,7 +220,7 @@ describe('a cut', () => {
 });
 
 describe('a slow link', () => {
-  it('delays both ways and the handshake, and keeps the order under jitter', async () => {
+  it('delays both directions and the handshake, and preserves order despite jitter', async () => {
     link({ out: { delayMs: 40, jitterMs: 30 }, in: { delayMs: 40 } });
     const beginMs = clock.monotonicMs();
     const side = await connect();
@@ -237,10 +241,10 @@ describe('a slow link', () => {
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(199);
   });
 
-  it('that loses segments delivers them late, by TCP’s retransmission, and all of them', async () => {
+  it('delivers all data despite packet loss, delayed by retransmissions', async () => {
     const side = await connect();
     link({ out: { loss: 0.9 } });
-    // Ten segments, of which hardly one makes it at once.
+    // Ten segments, of which almost certainly at least one is lost.
     side.say('x'.repeat(14_600));
     await sleep(150);
     expect(side.text).toBe('');
@@ -251,8 +255,8 @@ describe('a slow link', () => {
   });
 });
 
-describe('a fault for clients', () => {
-  it('acts on those who do not introduce themselves as a broker, from their first bytes on', async () => {
+describe('a link fault for clients', () => {
+  it('applies to connections whose first bytes do not identify a broker', async () => {
     const served: Side[] = [];
     const door = await network.listen({ host, port: 0 }, (connection) => {
       opened.push(connection);

@@ -1,6 +1,6 @@
-// The network of a broker whose links may be faulty. Each broker answers for the connections that it opened itself, in
-// both directions, and for those that clients opened to it: so both ends of a link between brokers do their part, and
-// no root rights or other processes are needed.
+// The network of a broker whose links may have faults. Each broker injects faults, in both directions, into the
+// connections that it opened and those that clients opened to it. The two ends of an inter-broker link therefore cover
+// it together, without root privileges or a proxy process.
 
 import { clearLink } from '../../core/link-conditions.ts';
 import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Network, Random } from '../runtime.ts';
@@ -12,7 +12,7 @@ import { GatedConnection } from './gated-connection.ts';
 import { Line } from './line.ts';
 import type { MessageGate } from './message-gate.ts';
 
-/** Tells by the first bytes on an accepted connection whether another broker opened it. */
+/** Determines from the first bytes of an accepted connection whether another broker opened it. */
 export type IsFromBroker = (firstBytes: Buffer) => boolean;
 
 export type FaultyNetworkOptions = {
@@ -21,7 +21,7 @@ export type FaultyNetworkOptions = {
   readonly random: Random;
   readonly neighbours: NeighbourPorts;
   readonly isFromBroker: IsFromBroker;
-  /** Stops single messages of the connections that others open. */
+  /** Holds individual messages on accepted connections. */
   readonly gate: MessageGate;
 };
 
@@ -37,7 +37,9 @@ export class FaultyNetwork implements Network {
     this.meet(options.neighbours);
   }
 
-  /** Who is known keeps the lines that it has; whoever left and comes back as another gets its ports anew. */
+  /**
+   * Replaces the port-to-peer mapping. Known brokers keep the state of their links, even if their ports have changed.
+   */
   meet(neighbours: NeighbourPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
@@ -81,7 +83,7 @@ export class FaultyNetwork implements Network {
     return new FaultyConnection(clock, await base.connect({ ...options, timeoutMs }), lines);
   }
 
-  /** TCP needs both directions before there is a connection, so that a cut of either one is enough to prevent it. */
+  /** Simulates the TCP handshake. It needs both directions, so cutting either one prevents the connection. */
   async #handshake({ out, in: incoming }: Lines, deadlineMs: number, { host, port, timeoutMs }: ConnectOptions) {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
@@ -94,7 +96,7 @@ export class FaultyNetwork implements Network {
           endIn();
           resolve(isDone);
         };
-        // The line has changed: the handshake is tried again, as TCP does.
+        // Restart the handshake when the link changes, as a TCP retransmission would.
         const endOut = out.watch(() => end(false));
         const endIn = incoming.watch(() => end(false));
       });

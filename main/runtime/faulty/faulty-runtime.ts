@@ -1,4 +1,4 @@
-// A Runtime whose network, disk and clock can be given faults while a broker runs on it.
+// A Runtime that can inject network, disk and clock faults while a broker runs on it.
 
 import type { Runtime } from '../runtime.ts';
 import type { BrokerFaults, NeighbourPorts } from './broker-faults.ts';
@@ -10,20 +10,20 @@ import { MessageGate, type MessageGateOptions } from './message-gate.ts';
 export type FaultyRuntimeOptions = {
   readonly neighbours: NeighbourPorts;
   readonly isFromBroker: IsFromBroker;
-  /** Stops the whole process for so long. */
+  /** Blocks the whole process for `ms`. */
   readonly block: (ms: number) => void;
   readonly messages: MessageGateOptions;
 };
 
 export type FaultyRuntime = {
   readonly runtime: Runtime;
-  /** All faults from now on. */
+  /** Replaces the set of active faults. */
   apply(faults: BrokerFaults): void;
-  /** All neighbours from now on. */
+  /** Replaces the ports of the other brokers. */
   meet(neighbours: NeighbourPorts): void;
-  /** The message that a hold has never arrives. */
+  /** Drops the held message and breaks its connection. */
   dropMessage(holdId: string): void;
-  /** What was not synced is gone; the process must end without doing anything else. */
+  /** Discards all unsynced data. The process must then exit without doing anything else. */
   losePower(how: { readonly torn: boolean }): { lostFiles: number; lostBytes: number };
 };
 

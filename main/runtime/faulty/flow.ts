@@ -1,5 +1,5 @@
-// What one connection has under way in one direction of a faulty link: pieces in order, each with the time at which
-// it arrives. Nothing overtakes, as in TCP; while the line is cut everything waits.
+// The data that one connection has in flight in one direction of a faulty link: an ordered queue of pieces, each with
+// an arrival time. As in TCP, pieces never overtake each other, and all of them wait while the link is cut.
 
 import type { Clock, Timer } from '../runtime.ts';
 import type { Line } from './line.ts';
@@ -9,7 +9,7 @@ export type Piece =
 
 type Travelling = { readonly piece: Piece; arrivalMs: number };
 
-/** Larger writes travel in parts, so that a slow link delivers steadily. */
+/** Larger writes are split, so that a slow link delivers them gradually. */
 const pieceBytesMax = 16 * 1024;
 
 export class Flow {
@@ -30,7 +30,7 @@ export class Flow {
     this.#endWatch = line.watch(() => this.#replan());
   }
 
-  /** Nothing is under way and the line does nothing: bytes may pass beside the flow. */
+  /** True if nothing is in flight and the link has no faults, so that data may bypass the flow. */
   get isOpen(): boolean {
     return this.#line.isClear && this.#travelling.length === 0;
   }
@@ -55,21 +55,21 @@ export class Flow {
     this.#push({ kind, error }, 1);
   }
 
-  /** Takes back what has not arrived. */
+  /** Discards the pieces that have not arrived yet. */
   clear(): void {
     this.#travelling = [];
     this.#heldBytes = 0;
     this.#schedule();
   }
 
-  /** Nothing will be delivered any more. */
+  /** Stops all delivery permanently. */
   stop(): void {
     this.#isStopped = true;
     this.#endWatch();
     this.clear();
   }
 
-  /** Stops deliveries until `proceed`; arrival times go on. */
+  /** Suspends delivery until `proceed` is called. Arrival times are unaffected. */
   hold(): void {
     this.#isHeld = true;
   }
@@ -87,7 +87,10 @@ export class Flow {
     if (this.#travelling.length === 1) this.#schedule();
   }
 
-  /** The line has changed: what is under way keeps its place, and never comes later than if it were sent now. */
+  /**
+   * Recomputes arrival times after the link has changed. Pieces keep their order, and none arrives later than it would
+   * if sent now.
+   */
   #replan(): void {
     let before = 0;
     for (const each of this.#travelling) {

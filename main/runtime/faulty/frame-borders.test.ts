@@ -9,7 +9,7 @@ const frames = [3, 0, 260, 1].map((size, index) => {
 const stream = Buffer.concat(frames);
 const starts = frames.map((_, index) => Buffer.concat(frames.slice(0, index)).length);
 
-test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('frames are found in chunks of %i bytes', (chunkBytes) => {
+test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chunks of %i bytes', (chunkBytes) => {
   const borders = new FrameBorders();
   const found: number[] = [];
   for (let at = 0; at < stream.length; at += chunkBytes) {
@@ -21,7 +21,7 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('frames are found in chunks of
   expect(found).toEqual(starts);
 });
 
-test('it stops where it is told to, and begins there again', () => {
+test('stops at the requested frame and resumes from there', () => {
   const borders = new FrameBorders();
   const third = starts[2] ?? 0;
   expect(borders.pass(stream, (from) => from === third)).toBe(third);
@@ -31,7 +31,7 @@ test('it stops where it is told to, and begins there again', () => {
   expect(seen).toEqual([0, (starts[3] ?? 0) - third]);
 });
 
-test('a request says who asks for what, once enough of it is there', () => {
+test('requestStartAt parses a request header once enough bytes have arrived', () => {
   const request = Buffer.from([0, 0, 0, 12, 0, 1, 0, 17, 0, 0, 0, 9, 0, 2, 0x6d, 0x65]);
   for (let length = 0; length < request.length; length++) {
     expect(requestStartAt(request.subarray(0, length), 0)).toBe('more');

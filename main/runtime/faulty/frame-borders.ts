@@ -1,12 +1,12 @@
-// Follows where frames begin in a stream of bytes, and reads how a request begins. Nothing is kept.
+// Tracks frame boundaries in a byte stream and parses request headers, without buffering any data.
 
 import { int16At, int32At, uint32At } from '../../core/big-endian.ts';
 
 const prefixBytes = 4;
-/** Length, API key, API version, correlation id, length of the client id. */
+/** The size of the frame length, API key, API version, correlation id and client id length. */
 const bytesBeforeClientId = 14;
 
-/** What every request says first of itself. */
+/** The header fields that every request starts with. */
 export type RequestStart = {
   readonly apiKey: number;
   readonly apiVersion: number;
@@ -15,13 +15,16 @@ export type RequestStart = {
 };
 
 export class FrameBorders {
-  /** Bytes until the next frame begins. */
+  /** The number of bytes until the next frame begins. */
   #left = 0;
-  /** A length that came in parts. */
+  /** Accumulates a length prefix that is split across chunks. */
   #length = 0;
   #lengthBytes = 0;
 
-  /** Goes on to the end of the chunk, or to the first frame that `stopsAt` wants; returns where it stands then. */
+  /**
+   * Advances to the end of the chunk, or to the first frame for which `stopsAt` returns true. Returns the position
+   * reached.
+   */
   pass(chunk: Buffer, stopsAt: ((from: number) => boolean) | null): number {
     let at = this.#left;
     while (at < chunk.length) {
@@ -46,7 +49,10 @@ export class FrameBorders {
   }
 }
 
-/** Of the frame that begins there. `more`: too little of it is there; null: it is no request. */
+/**
+ * Parses the header of the frame at `from`. Returns `more` if it is incomplete, or null if the frame is too short to be
+ * a request.
+ */
 export function requestStartAt(bytes: Buffer, from: number): RequestStart | 'more' | null {
   const there = bytes.length - from;
   if (there < prefixBytes) return 'more';

@@ -1,4 +1,4 @@
-// On real sockets: clients and brokers ask a broker whose gate waits for messages.
+// Tests GatedConnection on real sockets, with clients and brokers that send requests to a server with active holds.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
@@ -15,7 +15,7 @@ let gate: MessageGate;
 let caught: CaughtMessage[];
 let givenUp: string[];
 let listener: Listener;
-/** What the broker was asked, as `client:correlation`, and who left. */
+/** The requests that the server received, as `client:correlationId`, and its disconnect events. */
 let heard: string[];
 let dialled: Connection[];
 
@@ -39,9 +39,9 @@ afterEach(async () => {
   await listener.close();
 });
 
-/** Answers each request with its correlation id. */
+/** Responds to each request with its correlation id. */
 function serve(connection: Connection): void {
-  // Who leaves after its test is over is not heard by the next.
+  // Capture this test's array, so that a late disconnect is not recorded in the next test.
   const told = heard;
   let unread = Buffer.alloc(0);
   let name = '';
@@ -62,7 +62,7 @@ function serve(connection: Connection): void {
 }
 
 class Asker {
-  /** Correlation ids. */
+  /** The correlation ids of the responses received. */
   answers: number[] = [];
   isClosed = false;
   readonly connection: Connection;
@@ -114,7 +114,7 @@ const wanted = (change: Partial<WantedMessage> = {}): WantedMessage => ({
   ...change,
 });
 
-test('a request stops, with all behind it on its connection; the others go on, and so does it in the end', async () => {
+test('holds a request and those behind it until released, without affecting other connections', async () => {
   const [shop, billing] = [await dial('shop'), await dial('billing')];
   gate.apply([wanted()]);
   shop.ask(metadata, 1);
@@ -123,7 +123,7 @@ test('a request stops, with all behind it on its connection; the others go on, a
   await until(() => caught.length === 1 && heard.length === 1);
   expect(caught[0]).toMatchObject({ holdId: 'one', from: 'clients', request: { clientId: 'shop', correlationId: 2 } });
   expect(caught[0]?.frame.length).toBe(caught[0]?.frameBytes);
-  // One hold, one message.
+  // A hold catches only one message.
   billing.ask(fetch, 4);
   await until(() => billing.answers.length === 1);
   expect(heard).toEqual(['shop:1', 'billing:4']);
@@ -132,7 +132,7 @@ test('a request stops, with all behind it on its connection; the others go on, a
   expect(shop.answers).toEqual([1, 2, 3]);
 });
 
-test('a request that comes byte by byte is recognised all the same', async () => {
+test('recognizes a request that arrives byte by byte', async () => {
   const shop = await dial('shop');
   gate.apply([wanted()]);
   shop.ask(metadata, 1, 1);
@@ -143,7 +143,7 @@ test('a request that comes byte by byte is recognised all the same', async () =>
   expect(heard).toEqual(['shop:1', 'shop:2']);
 });
 
-test('an answer stops where its request was done, and later answers wait behind it', async () => {
+test('holds a response after its request was handled, and queues later responses behind it', async () => {
   const shop = await dial('shop');
   gate.apply([wanted({ message: 'answer' })]);
   shop.ask(metadata, 1);
@@ -156,7 +156,7 @@ test('an answer stops where its request was done, and later answers wait behind 
   await until(() => shop.answers.length === 3);
 });
 
-test('dropped, a message never arrives and its connection breaks', async () => {
+test('a dropped message never arrives, and its connection breaks', async () => {
   const shop = await dial('shop');
   gate.apply([wanted()]);
   shop.ask(fetch, 1);
@@ -164,13 +164,13 @@ test('dropped, a message never arrives and its connection breaks', async () => {
   gate.drop('one');
   await until(() => shop.isClosed && heard.length === 1);
   expect(heard).toEqual([' left']);
-  // Spent: the next one passes.
+  // The hold is used up, so the next request passes.
   const again = await dial('shop');
   again.ask(fetch, 2);
   await until(() => again.answers.length === 1);
 });
 
-test('whose sender gave up arrives late all the same, as in any network', async () => {
+test('a held request is still delivered after its sender has disconnected', async () => {
   const shop = await dial('shop');
   gate.apply([wanted()]);
   shop.ask(fetch, 1);
@@ -182,7 +182,7 @@ test('whose sender gave up arrives late all the same, as in any network', async 
   expect(heard).toEqual(['shop:1', 'shop left']);
 });
 
-test('who asks decides: a broker, its clients, one client; this app only where it is named', async () => {
+test('matches holds by peer or client id, and holds Highwater’s own clients only when named', async () => {
   const [broker, shop, app] = [await dial('broker-2-fetcher'), await dial('shop'), await dial('app')];
   gate.apply([wanted({ holdId: 'broker', peer: 2 }), wanted({ holdId: 'shop', clientId: 'shop' })]);
   app.ask(fetch, 1);

@@ -1,16 +1,19 @@
-// A connection that the broker accepted, of which single messages can be held. Like TCP it keeps the order: what comes
-// behind a held message waits for it. While nobody waits for a message it costs a look at where frames begin.
+// An accepted connection on which individual messages can be held. Like TCP, it preserves order, so everything behind a
+// held message waits too. When no hold is waiting for a message, it only tracks frame boundaries.
 
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { FrameBorders, requestStartAt, type RequestStart } from './frame-borders.ts';
 import type { Holder, MessageGate } from './message-gate.ts';
 
-/** More than this waits behind a held message, and nothing more is read. */
+/** Beyond this many bytes queued behind a held request, the socket is paused. */
 const unreadBytesMax = 8 * 1024 * 1024;
-/** The same of answers: the broker is asked to wait, as with a full socket buffer. */
+/** Beyond this many bytes queued behind a held response, `write` signals backpressure. */
 const unsentBytesMax = 64 * 1024;
-/** Requests whose answers are wanted; those without an answer would stay for ever. */
+/**
+ * The limit on remembered requests whose responses may be held. Requests that get no response would otherwise
+ * accumulate.
+ */
 const askedMax = 100;
 const prefixBytes = 4;
 
@@ -23,16 +26,16 @@ export class GatedConnection implements Connection {
   readonly #gate: MessageGate;
   readonly #borders = new FrameBorders();
   #receivers: Receivers | null = null;
-  /** The hold that has a request of this connection, and all that came from it on. */
+  /** The id of the hold that has a request of this connection. `#unread` holds that request and all later data. */
   #heldRequest: string | null = null;
   #unread: Buffer[] = [];
-  /** The hold that has an answer, and all that was written from it on. */
+  /** The id of the hold that has a response. `#unsent` holds that response and all later writes. */
   #heldAnswer: string | null = null;
   #unsent: Buffer[] = [];
   #asked: RequestStart[] = [];
   #isPaused = false;
   #mustEnd = false;
-  /** The other side has gone while a request of it was held. */
+  /** Set if the peer closed the connection while one of its requests was held. */
   #closed: { readonly reason: Error | null } | null = null;
 
   constructor(base: Connection, gate: MessageGate) {
@@ -65,7 +68,7 @@ export class GatedConnection implements Connection {
       if (from === chunks.length) return this.#base.write(chunks);
       if (from > 0) this.#base.write(chunks.slice(0, from));
     }
-    // Copies: what they refer to may change once the write has returned.
+    // Copy the chunks, because the caller may reuse them after `write` returns.
     this.#unsent.push(Buffer.concat(chunks.slice(from)));
     return bytesOf(this.#unsent) < unsentBytesMax;
   }
@@ -109,7 +112,10 @@ export class GatedConnection implements Connection {
     else if (bytesOf(this.#unread) >= unreadBytesMax) this.#base.pause();
   }
 
-  /** What came, up to the next request that is wanted. `passesFirst`: the first one has been held already. */
+  /**
+   * Delivers buffered data up to the next request to hold. With `passesFirst`, the first request has just been released
+   * and passes unchecked.
+   */
   #deliver(passesFirst: boolean): void {
     const bytes = Buffer.concat(this.#unread);
     const end = this.#borders.pass(bytes, (from) => (from > 0 || !passesFirst) && this.#stopsAt(bytes, from));
@@ -120,7 +126,7 @@ export class GatedConnection implements Connection {
   #stopsAt(bytes: Buffer, from: number): boolean {
     const request = requestStartAt(bytes, from);
     if (request === null) return false;
-    // What it asks is not there yet: it waits for the rest.
+    // The header is incomplete, so wait for more data.
     if (request === 'more') return true;
     if (this.#gate.wants(request, 'answer')) this.#asked = [...this.#asked.slice(1 - askedMax), request];
     const frameBytes = bytes.readUInt32BE(from);
@@ -134,13 +140,16 @@ export class GatedConnection implements Connection {
     if (this.#heldRequest === null) return;
     this.#heldRequest = null;
     this.#deliver(true);
-    // Another one behind it may have been wanted, too.
+    // A later request may have been caught by another hold.
     if (this.#heldRequest !== null) return;
     if (this.#closed !== null) this.#tellClose(this.#closed.reason);
     else if (!this.#isPaused) this.#base.resume();
   }
 
-  /** Where the first answer begins that is wanted; whole answers are written, each in chunks of its own. */
+  /**
+   * Returns the index of the chunk that starts the first response to hold, or `chunks.length` if there is none.
+   * Responses are always written whole, and never share a chunk.
+   */
   #wantedAnswer(chunks: readonly Uint8Array[]): number {
     let index = 0;
     while (index < chunks.length) {
@@ -171,18 +180,18 @@ export class GatedConnection implements Connection {
     this.#unsent = [];
     const isTaken = this.#base.write(unsent);
     if (this.#mustEnd) this.#base.end();
-    // Otherwise the drain of the connection itself comes.
+    // If the write hit backpressure, the underlying connection signals drain later.
     else if (isTaken) this.#receivers?.onDrain();
   }
 
-  /** A message that TCP can't deliver takes its connection with it. */
+  /** TCP cannot skip a message, so dropping one breaks the connection. */
   #break(): void {
     if (this.#heldRequest !== null || this.#heldAnswer !== null) this.destroy();
   }
 
   #onClose(reason: Error | null, receivers: Receivers): void {
     for (const holdId of [this.#heldRequest, this.#heldAnswer]) if (holdId !== null) this.#gate.givenUp(holdId);
-    // What was sent before the end still arrives, once it may.
+    // Data sent before the close must still be delivered on release, so defer the close event.
     if (this.#heldRequest !== null) this.#closed = { reason };
     else receivers.onClose(reason);
   }

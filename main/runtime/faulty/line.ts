@@ -1,12 +1,12 @@
-// One direction of the link to one peer: when bytes that are sent now arrive. All connections over it share it, so
-// that a limited bandwidth is limited for all of them together.
+// One direction of the link to one peer. It computes when bytes sent now will arrive. All connections to that peer
+// share it, and therefore share any bandwidth limit.
 
 import { clearLink, type LinkCondition } from '../../core/link-conditions.ts';
 import type { Clock, Random, Timer } from '../runtime.ts';
 
-/** Ethernet's largest TCP segment. */
+/** The maximum TCP segment size on Ethernet. */
 const segmentBytes = 1460;
-/** TCP's least retransmission timeout (Linux); each further loss of the same segment doubles it. */
+/** The minimum TCP retransmission timeout on Linux. It doubles with each further loss of the same segment. */
 const retransmissionMs = 200;
 const retransmissionMsMax = 60_000;
 
@@ -17,9 +17,9 @@ export class Line {
   #condition: LinkCondition = clearLink;
   #isClear = true;
   #isCut = false;
-  /** Set while the link flaps: its next turn. */
+  /** While the link is flapping, the timer for its next phase. */
   #turn: Timer | null = null;
-  /** Until then the link is busy with what was sent before. */
+  /** The time until which earlier data occupies the bandwidth. */
   #busyUntilMs = 0;
 
   constructor(clock: Clock, random: Random) {
@@ -27,7 +27,7 @@ export class Line {
     this.#random = random;
   }
 
-  /** Nothing is to be done to what passes. */
+  /** True if the link currently has no faults. */
   get isClear(): boolean {
     return this.#isClear;
   }
@@ -42,7 +42,7 @@ export class Line {
     this.#settle();
   }
 
-  /** Begins a turn of a link that flaps; of any other there is one. */
+  /** Recomputes the link's state and notifies the watchers. A flapping link does this at the start of every phase. */
   #settle(): void {
     const { isCut, delayMs, jitterMs, loss, bytesPerSecond, flapping } = this.#condition;
     const nowMs = this.#clock.monotonicMs();
@@ -58,13 +58,13 @@ export class Line {
     for (const notify of [...this.#watchers]) notify();
   }
 
-  /** Returns the function that ends the watch. */
+  /** Calls `notify` whenever the link changes. Returns a function that unsubscribes. */
   watch(notify: () => void): () => void {
     this.#watchers.add(notify);
     return () => this.#watchers.delete(notify);
   }
 
-  /** Monotonic time at which bytes sent now are at the other end; Infinity while the line is cut. */
+  /** Returns the monotonic time at which bytes sent now reach the other end, or Infinity while the link is cut. */
   arrivalMs(byteCount: number): number {
     const { delayMs, jitterMs, loss, bytesPerSecond } = this.#condition;
     if (this.#isCut) return Infinity;
@@ -77,22 +77,23 @@ export class Line {
     return sentMs + Math.max(0, delayMs + jitter) + this.#retransmissionMs(byteCount, loss);
   }
 
-  /** A connection is there one round trip after it is asked for. */
+  /** The round-trip time, which is how long a connection takes to establish. */
   static roundTripMs(out: Line, incoming: Line): number {
     const now = out.#clock.monotonicMs();
     return out.arrivalMs(1) - now + (incoming.arrivalMs(1) - now);
   }
 
   /**
-   * What losses cost an application: the segment is sent again after a timeout, and all that follows waits for it.
-   * (A fast retransmission would take one round trip only; on a quiet link there is none.)
+   * The delay that packet loss causes: a lost segment is resent after a timeout, and everything behind it waits. Fast
+   * retransmit, which takes only one round trip, is not modeled because it does not occur on a quiet link.
    */
   #retransmissionMs(byteCount: number, loss: number): number {
     if (loss === 0) return 0;
     const segments = Math.ceil(byteCount / segmentBytes);
     let delayMs = 0;
     let timeoutMs = retransmissionMs;
-    // The chance that at least one of the segments is lost; then of the one that is sent again.
+    // At first, the probability that any of the segments is lost. After that, the probability that the retransmission
+    // is.
     let chance = 1 - (1 - loss) ** segments;
     while (this.#random.next() < chance && delayMs < retransmissionMsMax) {
       delayMs += timeoutMs;

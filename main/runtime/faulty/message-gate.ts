@@ -1,5 +1,5 @@
-// Which messages are to stop on their way, for all connections that a broker accepted. Each hold catches one; it goes on
-// when the hold is taken away.
+// Decides which messages to hold, across all connections that a broker has accepted. Each hold catches one message,
+// which is released when the hold is removed.
 
 import type { MessagePart } from '../../core/faults.ts';
 import { touches, type LinkEnd } from '../../core/link-conditions.ts';
@@ -9,23 +9,26 @@ import type { RequestStart } from './frame-borders.ts';
 export type CaughtMessage = {
   readonly holdId: string;
   readonly from: LinkEnd;
-  /** Of the request, also where its answer is held. */
+  /** The header of the request, even if the held message is its response. */
   readonly request: RequestStart;
   readonly message: MessagePart;
-  /** Without its length prefix, as far as it is there. */
+  /** The part of the frame received so far, without its length prefix. */
   readonly frame: Buffer;
   readonly frameBytes: number;
 };
 
 export type MessageGateOptions = {
-  /** Who asks, by the client id; null: this app itself, whose requests stop only where they are named. */
+  /**
+   * Maps a client id to its sender. Returns null for Highwater's own clients, whose requests are held only if a hold
+   * names their client id.
+   */
   readonly askerOf: (clientId: string | null) => LinkEnd | null;
   readonly onCaught: (message: CaughtMessage) => void;
-  /** Its connection was closed by the other side. */
+  /** Called when the peer closes the connection of a held message. */
   readonly onGivenUp: (holdId: string) => void;
 };
 
-/** The connection that has a message. */
+/** A handle to the connection that is holding a message. */
 export type Holder = { release(): void; drop(): void };
 
 export class MessageGate {
@@ -38,12 +41,12 @@ export class MessageGate {
     this.#options = options;
   }
 
-  /** There is a message that has not come yet. */
+  /** True if some hold has not caught its message yet. */
   get isWaiting(): boolean {
     return this.#isWaiting;
   }
 
-  /** All holds from now on: what others have caught goes on. */
+  /** Replaces the set of holds, and releases the messages of those that were removed. */
   apply(wanted: readonly WantedMessage[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
@@ -51,7 +54,7 @@ export class MessageGate {
     for (const [, holder] of released) holder.release();
   }
 
-  /** It never arrives: its connection breaks. */
+  /** Drops the held message and breaks its connection. */
   drop(holdId: string): void {
     const holder = this.#holders.get(holdId);
     if (holder === undefined) return;
@@ -60,12 +63,12 @@ export class MessageGate {
     holder.drop();
   }
 
-  /** Whether this message is to stop, or the answer to this request once it comes. */
+  /** Whether a hold is waiting for this request or for its response, as selected by `message`. */
   wants(request: RequestStart, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }
 
-  /** The hold that the message was given to; null: none wants it. */
+  /** Offers a message to the waiting holds. Returns the id of the hold that caught it, or null if none matches. */
   catch(
     request: RequestStart,
     message: MessagePart,

@@ -1,5 +1,5 @@
-// The directory that was made last, and what was put into it since: its names are known without asking the system. Making a
-// partition asks ten times whether one of its files is there.
+// Caches the entries of the most recently created directory, so that existence checks in it need no system call.
+// Creating a partition makes about ten such checks.
 
 export class NewDirectory {
   #path: string | null = null;
@@ -15,18 +15,18 @@ export class NewDirectory {
     if (name !== null) this.#names.add(name);
   }
 
-  /** Something was renamed or removed: the system knows better from now on. */
+  /** Invalidates the cache, for example after a rename or removal. */
   forget(): void {
     this.#path = null;
   }
 
-  /** Null: only the system can tell. */
+  /** Whether the path exists, or null if the cache does not cover it. */
   holds(path: string): boolean | null {
     const name = this.#nameOf(path);
     return name === null ? null : this.#names.has(name);
   }
 
-  /** Null for what lies elsewhere, or deeper. */
+  /** Returns null unless the path is a direct child of the cached directory. */
   #nameOf(path: string): string | null {
     if (this.#path === null || !path.startsWith(this.#path)) return null;
     const end = this.#path.length;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { seededRandom } from '../simulated/seeded-random.ts';
 import { PathTree } from './path-tree.ts';
 
-it('moves and forgets files and whole directories as a plain list of paths would', () => {
+it('moves and deletes files and directories exactly like a flat map of paths', () => {
   const random = seededRandom(1, 'paths');
   const names = ['a', 'b', 'c'];
   const anyPath = (): string => Array.from({ length: 1 + random.below(3) }, () => names[random.below(3)]).join('/');
@@ -15,7 +15,7 @@ it('moves and forgets files and whole directories as a plain list of paths would
   for (let step = 0; step < 2000; step++) {
     const [path, other] = [anyPath(), anyPath()];
     const choice = random.below(4);
-    // A file system has no file inside a file, and moves no directory into itself.
+    // A file system never nests a file inside a file, or moves a directory into itself.
     const isFree = ![...list.keys()].some((each) => isWithin(each, path) || isWithin(path, each));
     if (choice <= 1 && isFree) {
       tree.set(path, step);

@@ -1,16 +1,16 @@
-// What a disk knows of its files, by path. A directory with all below it moves or goes in one step: with tens of thousands of
-// files a search for their common beginning would hold up the broker at every rename.
+// A map from file paths to values, stored as a tree so that a whole directory can be moved or deleted in one step. With
+// tens of thousands of files, a prefix search would stall the broker on every rename.
 
 type Branch<T> = Map<string, Branch<T> | T>;
 
-/** Names of files repeat in every directory of a log. So many are kept once for all. */
+/** File names repeat in every partition directory, so up to this many are interned. */
 const sharedNamesMax = 256;
 
-/** `T` is no Map: that is a directory. */
+/** `T` must not be a Map, because a Map represents a directory. */
 export class PathTree<T extends number | object> {
   readonly #root: Branch<T> = new Map();
   readonly #sharedNames = new Map<string, string>();
-  /** The directory that was looked up last: the files of one log come one after another. */
+  /** The most recently used directory. The files of one log are usually accessed consecutively. */
   #last: { readonly path: string; readonly branch: Branch<T> } | null = null;
 
   get(path: string): T | undefined {
@@ -25,7 +25,7 @@ export class PathTree<T extends number | object> {
     this.#made(parent).set(this.#shared(name), value);
   }
 
-  /** The file, or the directory with all below it. */
+  /** Deletes a file, or a directory with everything below it. */
   delete(path: string): void {
     const { parent, name } = placeOf(path);
     const branch = this.#find(parent);
@@ -33,7 +33,7 @@ export class PathTree<T extends number | object> {
     if (branch instanceof Map) branch.delete(name);
   }
 
-  /** What was at `to` is gone, also when nothing is known of `from`. */
+  /** Moves a file or directory. Any entry at `to` is removed, even if there is none at `from`. */
   move(from: string, to: string): void {
     const moved = this.#find(from);
     this.delete(from);
@@ -42,7 +42,10 @@ export class PathTree<T extends number | object> {
     if (moved !== undefined) this.#made(parent).set(ownText(name), moved);
   }
 
-  /** Puts something else in the place of each file; null forgets it, and directories that are left empty. Returns how many stay. */
+  /**
+   * Replaces every file's value. A null result deletes the file, and empty directories are deleted too. Returns the
+   * number of remaining files.
+   */
   replaceAll(replacement: (value: T) => T | null): number {
     this.#last = null;
     return replaceIn(this.#root, replacement);
@@ -62,7 +65,7 @@ export class PathTree<T extends number | object> {
     return found;
   }
 
-  /** The directory, known from now on. */
+  /** Returns the directory's node, creating it and its parents if necessary. */
   #made(path: string): Branch<T> {
     if (this.#last?.path === path) return this.#last.branch;
     let branch = this.#root;
@@ -90,7 +93,7 @@ export class PathTree<T extends number | object> {
   }
 }
 
-/** A part of a text keeps all of it in memory: here the path of each file. */
+/** Copies a substring. In V8, a slice would otherwise keep the whole path string alive. */
 function ownText(part: string): string {
   return Buffer.from(part).toString();
 }

@@ -1,16 +1,17 @@
-// What of one file would not survive a power loss: how far it is synced, and the synced bytes that were overwritten or
-// cut since. An append costs two comparisons; only bytes that were safe before are read and kept.
+// Tracks what a power loss would do to one file: how much of it is synced, and the original contents of synced ranges
+// that have since been overwritten or truncated. An append costs two comparisons, because only synced bytes are ever
+// read and saved.
 
 import type { Random } from '../runtime.ts';
 
 type Kept = { readonly position: number; readonly bytes: Buffer };
 
-/** One for all files of which nothing is kept: a broker has tens of thousands. */
+/** Shared by all files without saved ranges, of which a broker can have tens of thousands. */
 const nothing: readonly Kept[] = [];
 
 export type SyncMark = { readonly size: number; readonly changeCount: number };
 
-/** A file as far as rolling it back needs one. */
+/** The file operations that a rollback needs. */
 export type RollbackTarget = {
   size(): number;
   write(source: Uint8Array, position: number): void;
@@ -18,33 +19,33 @@ export type RollbackTarget = {
 };
 
 /**
- * Where more than this is cut or overwritten at once, it counts as gone for good. An index has room for ten megabytes that are
- * never written: to keep them would make recovery read them.
+ * A single overwrite or truncation larger than this is treated as durable. An index preallocates ten megabytes that are
+ * never written, and saving them would force recovery to read them.
  */
 const keptBytesMax = 1024 * 1024;
 
-/** A torn page is of this size: what devices and page caches write at once. */
+/** The granularity of torn writes: the unit that devices and page caches write at once. */
 const pageBytes = 4096;
 
 export class UnsyncedFile {
   size: number;
-  /** Openings that write to it now. */
+  /** The number of handles that have the file open for writing. */
   openCount = 0;
   #syncedSize: number;
-  /** Where what was written ends; room behind it that was only given to the file holds nothing to lose. */
+  /** The end of the written data. Preallocated space beyond it has nothing to lose. */
   #dataEnd: number;
   #kept = nothing;
   #keptBytes = 0;
   #changeCount = 0;
 
-  /** What is in the file when it is met first counts as safe: the system has had time to write it. */
+  /** The contents of a file when it is first opened count as synced, since the OS has had time to write them. */
   constructor(size: number) {
     this.size = size;
     this.#syncedSize = size;
     this.#dataEnd = size;
   }
 
-  /** Nothing of it is safe; `writtenBytes` without room behind them. */
+  /** Creates the state of a file that was never synced. `writtenBytes` excludes preallocated space. */
   static neverSynced(size: number, writtenBytes: number): UnsyncedFile {
     const file = new UnsyncedFile(0);
     file.size = size;
@@ -68,12 +69,12 @@ export class UnsyncedFile {
     return this.#keptBytes;
   }
 
-  /** Bytes that a power loss takes, or puts back. */
+  /** The number of bytes that a power loss would discard or revert. */
   get lostBytes(): number {
     return Math.max(0, this.#dataEnd - this.#syncedSize) + this.#keptBytes;
   }
 
-  /** Call before a write. `read` gives the bytes as they are. */
+  /** Call before a write. `read` returns the file's current contents. */
   beforeWrite(position: number, end: number, read: (position: number, length: number) => Buffer): void {
     if (position < this.#syncedSize) this.#keep(position, Math.min(end, this.#syncedSize), read);
     if (end > this.size) this.size = end;
@@ -95,18 +96,19 @@ export class UnsyncedFile {
   }
 
   finishSync(mark: SyncMark): void {
-    // Overwritten or cut meanwhile: which image reached the device is open, and the later one is allowed.
+    // If the file was overwritten or truncated during the sync, either version may have reached the device. Assume the
+    // later one.
     this.#syncedSize = mark.changeCount === this.#changeCount ? Math.max(this.#syncedSize, mark.size) : this.size;
     this.#kept = nothing;
     this.#keptBytes = 0;
   }
 
-  /** The system wrote everything by itself. */
+  /** Marks the whole file as durable, as if the OS had written it back. */
   settle(): void {
     this.finishSync(this.beginSync());
   }
 
-  /** Puts the file back to what survives; `torn`: some of the unsynced pages do, too. */
+  /** Reverts the file to its synced state. With `torn`, a random part of the unsynced changes survives. */
   rollBack(file: RollbackTarget, torn: Random | null): void {
     const size = file.size();
     const survives = (): boolean => torn !== null && torn.below(2) === 0;
@@ -114,7 +116,7 @@ export class UnsyncedFile {
     if (torn !== null && size > end) end += torn.below(size - end + 1);
     file.truncate(end);
     if (torn !== null && end - this.#syncedSize > pageBytes && torn.below(4) === 0) {
-      // The size made it to the device and a page before it did not: it reads as zeros.
+      // The new file size reached the device but one of the pages did not, so that page reads as zeros.
       const firstPage = Math.ceil(this.#syncedSize / pageBytes);
       const pages = Math.floor(end / pageBytes) - firstPage;
       if (pages > 0) file.write(Buffer.alloc(pageBytes), (firstPage + torn.below(pages)) * pageBytes);

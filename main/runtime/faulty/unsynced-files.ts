@@ -1,30 +1,34 @@
-// The files of which a power loss would take something, by path. A broker with ten thousand partitions has fifty thousand that no sync
-// has covered, and writes to few of them: one at rest is no more than a number here.
+// Tracks the files that a power loss would affect, by path. A broker with ten thousand partitions has fifty thousand
+// files that were never synced, and writes to few of them. To save memory, such an idle file is stored as just a
+// number.
 
 import { PathTree } from './path-tree.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 
-/** Synced bytes kept because they were overwritten or cut; beyond it the system counts as having written them. */
+/**
+ * The limit on saved copies of overwritten or truncated bytes. Beyond it, the OS is assumed to have written everything
+ * back.
+ */
 const keptBytesMax = 64 * 1024 * 1024;
-/** From so many files on, those that are closed are looked at. */
+/** Closed files are first compacted when this many files are tracked. */
 const tidyFilesMin = 1024;
-/** Then again when there are so many times as many. */
+/** They are compacted again whenever the count has grown by this factor. */
 const tidyGrowth = 1.25;
 
 export class UnsyncedFiles {
-  /** A number: no sync has covered anything of the file, and so many bytes were written. */
+  /** A number represents a file that was never synced, and is its count of written bytes. */
   readonly #files = new PathTree<UnsyncedFile | number>();
-  /** At least as many as there are: removed ones count until the next look. */
+  /** An upper bound on the number of files. Removed files are counted until the next compaction. */
   #count = 0;
   #tidyAt = tidyFilesMin;
-  /** At least what all files keep. */
+  /** An upper bound on the saved bytes of all files. */
   #keptBytes = 0;
 
   has(path: string): boolean {
     return this.#files.get(path) !== undefined;
   }
 
-  /** Undefined: nothing is known of it. `size` tells how long the file is. */
+  /** Returns undefined if the file is not tracked. `size` supplies the file's current length. */
   get(path: string, size: () => number): UnsyncedFile | undefined {
     const known = this.#files.get(path);
     if (typeof known !== 'number') return known;
@@ -34,7 +38,7 @@ export class UnsyncedFiles {
   }
 
   add(path: string, file: UnsyncedFile): void {
-    // Before it is there: nobody has written to it yet, and it would be taken for safe.
+    // Compact before adding. The new file has no writes yet, so compaction would discard it as safe.
     if (++this.#count >= this.#tidyAt) this.#tidy();
     this.#files.set(path, file);
   }
@@ -47,12 +51,12 @@ export class UnsyncedFiles {
     this.#files.move(from, to);
   }
 
-  /** The paths of those that a power loss changes. */
+  /** Yields the paths of the files that a power loss would change. */
   *unsafe(): Generator<string> {
     for (const [path, file] of this.#files.entries()) if (typeof file === 'number' || !file.isSafe) yield path;
   }
 
-  /** Synced bytes were kept because they are being overwritten: not without end. */
+  /** Accounts for saved bytes. If the limit is exceeded, all files are treated as synced. */
   noteKept(addedBytes: number): void {
     this.#keptBytes += addedBytes;
     if (this.#keptBytes <= keptBytesMax) return;

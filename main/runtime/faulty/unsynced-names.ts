@@ -1,6 +1,6 @@
-// The names in directories that a power loss would take back: made, renamed and removed since the last sync of
-// anything. Journalling file systems (ext4, XFS, APFS) write name changes in order, so that every sync makes all of
-// those before it safe, and a power loss takes an end of the list.
+// Tracks the directory entries that a power loss would undo: everything created, renamed or removed since the last sync
+// of any file. Journaling file systems (ext4, XFS, APFS) commit name changes in order, so every sync makes all earlier
+// ones durable, and a power loss undoes a suffix of the list.
 
 import type { Disk, Random } from '../runtime.ts';
 
@@ -9,7 +9,7 @@ type NameChange =
   | { readonly kind: 'renamed'; readonly from: string; readonly to: string; readonly replaced: Uint8Array | null }
   | { readonly kind: 'removed'; readonly path: string; readonly contents: Uint8Array };
 
-/** More than this since the last sync, and the oldest count as written by the system itself. */
+/** Beyond these limits, the OS is assumed to have written the pending changes back. */
 const changesMax = 10_000;
 const keptBytesMax = 16 * 1024 * 1024;
 
@@ -18,7 +18,7 @@ export class UnsyncedNames {
   #settledCount = 0;
   #keptBytes = 0;
 
-  /** Marks what a sync that begins now makes safe. */
+  /** The position up to which a sync that starts now makes changes durable. */
   get mark(): number {
     return this.#settledCount + this.#changes.length;
   }
@@ -29,7 +29,7 @@ export class UnsyncedNames {
     if (this.#changes.length > changesMax || this.#keptBytes > keptBytesMax) this.settle(this.mark);
   }
 
-  /** All changes before the mark are safe. */
+  /** Makes all changes before the mark durable. */
   settle(mark: number): void {
     const count = mark - this.#settledCount;
     if (count <= 0) return;
@@ -38,7 +38,7 @@ export class UnsyncedNames {
     this.#settledCount = mark;
   }
 
-  /** Takes the changes back, newest first; `torn`: an end of them only. Returns how many. */
+  /** Undoes the changes, newest first, and returns how many. With `torn`, only a random suffix is undone. */
   rollBack(disk: Disk, torn: Random | null): number {
     const kept = torn === null ? 0 : torn.below(this.#changes.length + 1);
     const lost = this.#changes.slice(kept).reverse();

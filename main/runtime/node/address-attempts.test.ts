@@ -2,7 +2,7 @@ import { createServer, getDefaultAutoSelectFamilyAttemptTimeout, Socket, type Ad
 import { expect, test, vi } from 'vitest';
 import { nodeNetwork } from './node-network.ts';
 
-test('each address of a name has time enough for a line around the world', async () => {
+test('each address of a host name gets enough time for a high-latency link', async () => {
   const server = createServer((socket) => socket.end());
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const connect = vi.spyOn(Socket.prototype, 'connect');
@@ -12,7 +12,7 @@ test('each address of a name has time enough for a line around the world', async
     connection.destroy();
     const [options] = connect.mock.calls[0] as unknown as [{ autoSelectFamilyAttemptTimeout: number }];
     expect(options.autoSelectFamilyAttemptTimeout).toBe(2000);
-    // What it would be otherwise.
+    // Node's default is much shorter.
     expect(getDefaultAutoSelectFamilyAttemptTimeout()).toBeLessThan(1000);
   } finally {
     connect.mockRestore();

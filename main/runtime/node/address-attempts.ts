@@ -1,7 +1,7 @@
-// Of a name with several addresses Node tries one after another, and gives each a quarter of a second. Over a line around the
-// world none answers in that time, and what is left is the error of the last one, often an IPv6 address without a way there.
+// Node tries the addresses of a host name in turn, and allows each 250 ms by default. On a high-latency link, none
+// responds in time, and the connection fails with the error of the last address, often an unroutable IPv6 one.
 
-/** As options of a socket: three addresses have their turn within the time of the whole connection. */
+/** Returns socket options that let three addresses be tried within the overall connection timeout. */
 export function attemptsWithin(timeoutMs: number): { readonly autoSelectFamilyAttemptTimeout: number } {
   return { autoSelectFamilyAttemptTimeout: Math.max(usualMs, Math.floor(timeoutMs / 3)) };
 }

@@ -1,10 +1,10 @@
-// The operating system's error codes in the engine's words, with a message that says what to do.
+// Translates operating system errors into DiskErrors with actionable messages.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DiskErrorCode } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 
-/** The code of a Node system error (`ENOENT`), or null for anything else. */
+/** Returns the code of a Node system error, such as `ENOENT`, or null for any other value. */
 export function systemCode(error: unknown): string | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null;
   return typeof error.code === 'string' ? error.code : null;

@@ -15,7 +15,7 @@ const types = {
 const namesOf = (isRight: (type: number) => boolean): string[] =>
   Object.entries(types).flatMap(([name, type]) => (isRight(type) ? [name] : []));
 
-test('trusts no server behind a file system', () => {
+test('classifies network and FUSE file systems as neither device-backed nor local', () => {
   expect(namesOf(isOnDeviceType)).toEqual(['ext4', 'btrfs']);
   expect(namesOf(isHereType)).toEqual(['ext4', 'btrfs', 'zfs', 'overlay']);
 });

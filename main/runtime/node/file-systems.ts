@@ -1,21 +1,22 @@
-// What stands behind a file: a device of this machine, or a server (FUSE, 9P, NFS, folders shared with a virtual machine) that
-// may lose what this machine has written, and need not have it on a device when a sync of the whole file system ends. Linux only.
+// Detects whether a file is stored on a local device or on a server (FUSE, 9P, NFS, or a folder shared with a virtual
+// machine). A server may lose what this machine has written, and a file-system-wide sync does not guarantee that the
+// data has reached its device. Linux only.
 
 import { statfsSync } from 'node:fs';
 
-/** As Linux numbers them. */
+/** Linux's magic numbers for file system types. */
 const kinds = { ext4: 0xef53, xfs: 0x58465342, btrfs: 0x9123683e, f2fs: 0xf2f52010, tmpfs: 0x01021994 };
 const zfs = 0x2fc12fc1;
-/** Of containers. Whether it learns of failed writes depends on what is below. */
+/** Used by containers. Whether it reports failed writes depends on the underlying file system. */
 const overlay = 0x794c7630;
 
 const onDevice = new Set(Object.values(kinds));
 const here = new Set([...onDevice, zfs, overlay]);
 
-/** A sync of all of it makes what was written safe, and tells when something could not be. */
+/** Whether a sync of the whole file system makes all writes durable and reports any failure. */
 export const isOnDeviceType = (type: number): boolean => onDevice.has(type);
 
-/** What was written stays while this machine runs. */
+/** Whether written data is retained for as long as this machine keeps running. */
 export const isHereType = (type: number): boolean => here.has(type);
 
 export const isOnDevice = (descriptor: number): boolean => isOnDeviceType(typeOf(descriptor));

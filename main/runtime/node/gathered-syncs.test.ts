@@ -6,7 +6,7 @@ import { GatheredSyncs, systemSyncs } from './gathered-syncs.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-/** Files have the device of their tens. What is under way ends when the test says so. */
+/** A file's device is its descriptor divided by 1000. Syncs complete only when the test ends them. */
 function setUp() {
   const alone: number[] = [];
   const ends: (() => void)[] = [];
@@ -38,7 +38,7 @@ function setUp() {
 
 const numbers = (from: number, count: number): number[] => Array.from({ length: count }, (_, index) => from + index);
 
-test('a few files are synced one by one', async () => {
+test('syncs a small number of files individually', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of numbers(0, 20)) sync(file);
   await turn();
@@ -48,7 +48,7 @@ test('a few files are synced one by one', async () => {
   expect(safe).toEqual([...numbers(0, 13), -13, ...numbers(14, 6)]);
 });
 
-test('many are made safe by one sync of each file system; what comes meanwhile waits for the next', async () => {
+test('syncs many files with one call per file system, and makes later files wait for the next call', async () => {
   const { alone, systems, safe, sync, endAll } = setUp();
   for (const file of [...numbers(0, 300), ...numbers(1000, 300)]) sync(file);
   await turn();
@@ -68,7 +68,7 @@ test('many are made safe by one sync of each file system; what comes meanwhile w
   expect(safe).toHaveLength(850);
 });
 
-test("where a file system can't be synced, or not all of it, each file tells how it fared", async () => {
+test('falls back to individual syncs, each with its own result, if a file system sync fails', async () => {
   const { systems, safe, sync, endAll } = setUp();
   for (const file of numbers(0, 300)) sync(file);
   await turn();
@@ -81,7 +81,7 @@ test("where a file system can't be synced, or not all of it, each file tells how
   expect(systems).toHaveLength(1);
 });
 
-test('a file that was closed fails alone, and later ones are synced', async () => {
+test('a closed file fails without affecting other or later syncs', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-syncs-'));
   const files = numbers(0, 300).map((index) => openSync(join(directory, String(index)), 'w'));
   const [closed = -1, ...open] = files.toReversed();
@@ -93,7 +93,7 @@ test('a file that was closed fails alone, and later ones are synced', async () =
   rmSync(directory, { recursive: true });
 });
 
-test('hundreds of real files', async () => {
+test('syncs hundreds of real files', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-syncs-'));
   const files = numbers(0, 300).map((index) => openSync(join(directory, String(index)), 'w'));
   try {

@@ -1,26 +1,27 @@
-// Many files are safe sooner by one sync of their whole file system than each by its own: every single one waits for the device to
-// empty its cache. A broker that stops syncs some files for each of its partitions; for 300 that took twelve seconds instead of three.
+// Batches file syncs. Each individual sync waits for the device to flush its cache, so one sync of the whole file
+// system is faster for many files. A stopping broker syncs several files per partition. With 300 partitions, that took
+// 12 s individually and takes 3 s batched.
 
 import { spawn } from 'node:child_process';
 import { fstatSync } from 'node:fs';
 import { release } from 'node:os';
 import { isOnDevice } from './file-systems.ts';
 
-/** The system's call for one file. */
+/** The system call that syncs a single file. */
 type SyncAlone = (descriptor: number, done: (error: Error | null) => void) => void;
 
 type Waiting = { readonly descriptor: number; readonly alone: SyncAlone; resolve(): void; reject(error: Error): void };
 
 export type FileSystems = {
-  /** All that was written to the file system of this file; false: that can't be done here, or something could not be written. */
+  /** Syncs the whole file system that contains the file. Resolves to false if that is unsupported or a write failed. */
   syncFileSystem(descriptor: number): Promise<boolean>;
-  /** Files of one file system have the same. */
+  /** Returns an id that is equal for all files on the same file system. */
   deviceOf(descriptor: number): number;
 };
 
-/** As many as Node has threads for. */
+/** The size of Node's thread pool. */
 const atOnceMax = 4;
-/** So many that wait are worth a program's start, which holds up this one for some milliseconds. */
+/** This many queued syncs justify spawning the `sync` program, which blocks this process for a few milliseconds. */
 const manyMin = 200;
 
 export class GatheredSyncs {
@@ -34,12 +35,12 @@ export class GatheredSyncs {
     this.#fileSystems = fileSystems;
   }
 
-  /** The descriptor must stay open until then. */
+  /** Syncs a file. The descriptor must stay open until the promise settles. */
   sync(descriptor: number, alone: SyncAlone): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ descriptor, alone, resolve, reject });
       if (this.#runningCount < atOnceMax) this.#goOn();
-      // All that come in this turn are counted.
+      // Defer, so that the batch includes every sync requested in this event-loop iteration.
       else if (this.#waiting.length === manyMin) setImmediate(() => this.#goOn());
     });
   }
@@ -67,18 +68,21 @@ export class GatheredSyncs {
     });
   }
 
-  /** Who comes meanwhile waits for the next: what they wrote may have come too late for this one. */
+  /**
+   * Syncs a batch. Syncs requested in the meantime wait for the next one, because their writes may have missed this
+   * one.
+   */
   async #syncAll(files: readonly Waiting[]): Promise<void> {
     this.#isGathering = true;
     const unsafe = await this.#syncFileSystems(files).catch(() => files);
     this.#mayGather = unsafe.length === 0;
     this.#isGathering = false;
-    // One by one each learns what is wrong with it.
+    // Sync the rest individually, so that each file gets its own result.
     for (const each of unsafe) this.#syncOne(each);
     this.#goOn();
   }
 
-  /** Returns those that are not safe yet. */
+  /** Returns the files that are not durable yet. */
   async #syncFileSystems(files: readonly Waiting[]): Promise<readonly Waiting[]> {
     const byDevice = new Map<number, Waiting[]>();
     for (const file of files) {
@@ -96,7 +100,7 @@ export class GatheredSyncs {
   }
 }
 
-/** Linux tells from 5.8 on whether all of a file system could be written. */
+/** Linux reports write failures from a file-system-wide sync only since version 5.8. */
 function tellsOfFailures(): boolean {
   const [major = 0, minor = 0] = release().split('.').map(Number);
   return process.platform === 'linux' && (major > 5 || (major === 5 && minor >= 8));
@@ -105,7 +109,7 @@ function tellsOfFailures(): boolean {
 export const systemSyncs = new GatheredSyncs({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
-    // Elsewhere, and without the program, each file is synced.
+    // On other systems, or without the `sync` program, fall back to individual syncs.
     if (!tellsOfFailures() || !isOnDevice(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { onceFree } from './held-files.ts';
 
-/** Fails so many times with that code. */
+/** Returns an action that fails `times` times with the given error code. */
 function heldFor(times: number, code = 'EPERM'): { tries: number; action: () => void } {
   const held = {
     tries: 0,
@@ -12,14 +12,14 @@ function heldFor(times: number, code = 'EPERM'): { tries: number; action: () => 
   return held;
 }
 
-test('on Windows a file that another program looks at is renamed as soon as it is free', () => {
+test('on Windows, retries until another program has released the file', () => {
   const held = heldFor(4);
   let waitedMs = 0;
   onceFree(held.action, true, (ms) => (waitedMs += ms));
   expect([held.tries, waitedMs]).toEqual([5, 18]);
 });
 
-test('a refusal that lasts, any other error, and every error elsewhere is told', () => {
+test('rethrows persistent failures, other error codes, and all errors on other platforms', () => {
   const waits: number[] = [];
   const wait = (ms: number): void => void waits.push(ms);
   expect(() => onceFree(heldFor(100).action, true, wait)).toThrow('not permitted');

@@ -1,18 +1,23 @@
-// Windows refuses to open, rename or remove what another program holds, and virus scanners and search engines open every new file
-// for a moment. What is refused for that reason is tried again; a refusal that lasts is the caller's.
+// Windows refuses to open, rename or remove a file that another program has open, and virus scanners and search
+// indexers briefly open every new file. Such failures are retried, and are thrown to the caller only if they persist.
 
 import { block } from './block.ts';
 import { systemCode } from './disk-errors.ts';
 
 const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
 
-/** EPERM and EACCES are final elsewhere: only owner and mode lie behind them. */
+/**
+ * Whether the error means that the file is in use on Windows. On other platforms, EPERM and EACCES are permanent
+ * permission errors.
+ */
 export function isHeld(error: unknown): boolean {
   const code = systemCode(error);
   return code === 'EPERM' || code === 'EACCES' || code === 'EBUSY';
 }
 
-/** Blocks this process while it waits, a second at most. */
+/**
+ * Runs the action, retrying on Windows while the file is in use. Blocks the process while it waits, for up to a second.
+ */
 export function onceFree<Result>(action: () => Result, isWindows = process.platform === 'win32', wait = block): Result {
   for (const waitMs of isWindows ? waitsMs : []) {
     try {

@@ -1,21 +1,24 @@
-// Gives memory back while nothing happens. V8 collects when it needs room, and a process that is idle needs none: what
-// its start or its last load left behind would stay for as long as it rests. For processes that are ours alone.
+// Returns memory to the OS while the process is idle. V8 collects garbage only when it needs space, so an idle process
+// would keep the garbage from its startup or last load indefinitely. Use this only in processes that Highwater owns.
 
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const lookMs = 3000;
-/** Of a core. Above it a collection could be in somebody's way. */
+/** The fraction of one core below which the process counts as idle. Above it, a collection could delay real work. */
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
-/** A collection costs by what it keeps: a quarter of a CPU second with ten thousand partitions. */
+/**
+ * The heap must have grown by this factor, because a collection's cost depends on the live data: 0.25 CPU seconds with
+ * ten thousand partitions.
+ */
 const growthMin = 1.25;
-/** V8 shrinks its space for young objects only in a collection that follows five seconds with few of them. */
+/** V8 shrinks the young generation only in a collection that follows five seconds of low allocation. */
 const shrinkAfterLooks = 2;
-/** The supervisor of a cluster with a few topics holds less, and has nothing to give back. */
+/** The supervisor of a cluster with few topics stays below this, and has nothing to release. */
 export const supervisorFloorBytes = 48 * 1024 * 1024;
 
-/** `floorBytes`: a process that holds less is left alone. */
+/** Starts the periodic check. No collection is forced while the process holds less than `floorBytes`. */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {
   let keptBytes = 0;
   let looksUntilShrink = 0;
@@ -32,7 +35,8 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
     }
     if (heldBytes() < Math.max(floorBytes, keptBytes + growthBytesMin, keptBytes * growthMin)) return;
     collect ??= exposedCollector();
-    // Pages that are a third empty stay as they are otherwise: a quarter of all memory after ten thousand partitions were made.
+    // Force compaction. V8 otherwise keeps pages that are a third empty, which wasted a quarter of all memory after
+    // creating ten thousand partitions.
     setFlagsFromString('--compact-on-every-full-gc');
     void collect();
     setFlagsFromString('--no-compact-on-every-full-gc');
@@ -42,13 +46,13 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
   setInterval(look, lookMs).unref();
 }
 
-/** With the bytes of Buffers, which lie outside the heap. */
+/** The heap size plus the Buffer memory outside the heap. */
 function heldBytes(): number {
   const { total_heap_size: heap, external_memory: buffers } = getHeapStatistics();
   return heap + buffers;
 }
 
-/** In a process that was started without --expose-gc. */
+/** Obtains `gc` in a process that was started without --expose-gc. */
 function exposedCollector(): NodeJS.GCFunction {
   setFlagsFromString('--expose-gc');
   return runInNewContext('gc') as NodeJS.GCFunction;

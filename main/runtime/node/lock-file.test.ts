@@ -1,4 +1,4 @@
-// The lock on a file system without hard links. With them: node-disk.test.ts.
+// Tests the lock on a file system without hard links. node-disk.test.ts covers the case with hard links.
 
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,7 +23,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('it is taken, refused to a second taker, and leaves nothing behind', () => {
+test('the lock is exclusive and leaves no files after release', () => {
   const lock = takeLock(path, noLinks);
   expect(lockHolder(path)).toBe(process.pid);
   expect(() => takeLock(path, noLinks)).toThrow(`locked by process ${process.pid}`);
@@ -31,13 +31,13 @@ test('it is taken, refused to a second taker, and leaves nothing behind', () => 
   expect(readdirSync(directory)).toEqual([]);
 });
 
-test('one that another process is about to fill is not taken from it', () => {
+test('does not take over an empty lock file that another process is about to write', () => {
   writeFileSync(path, '');
   const wait = () => writeFileSync(path, `${process.ppid} -\n`);
   expect(() => takeLock(path, { ...noLinks, wait })).toThrow(`locked by process ${process.ppid}`);
 });
 
-test('one that stays empty is taken over', () => {
+test('takes over a lock file that stays empty', () => {
   writeFileSync(path, '');
   const lock = takeLock(path, noLinks);
   expect(lockHolder(path)).toBe(process.pid);

@@ -11,7 +11,10 @@ import { guardPath, guardPathIn, livingHolder, ownLockContent, type HolderChecks
 import { cachedStartedMs, startedMs } from './process-table.ts';
 
 const takeOverTriesMax = 5;
-/** Between making a lock and filling it, where that takes two steps. One that stays empty is left by a crash. */
+/**
+ * How long to wait for an empty lock file to be written, where creating it takes two steps. If it stays empty, its
+ * creator has crashed.
+ */
 const fillingMs = 300;
 
 function readIfPresent(path: string): string | null {
@@ -23,13 +26,13 @@ function readIfPresent(path: string): string | null {
   }
 }
 
-/** The living process that holds the lock; null: nobody does. */
+/** Returns the pid of the live process that holds the lock, or null if there is none. */
 export function lockHolder(path: string): number | null {
   const content = readIfPresent(path);
   return content === null ? null : livingHolder(content, path, { guards: systemGuards, startedMs: cachedStartedMs });
 }
 
-/** Tests replace these. */
+/** The system operations that tests replace. */
 export type LockMeans = HolderChecks & {
   readonly link: (from: string, to: string) => void;
   readonly wait: (ms: number) => void;
@@ -78,7 +81,10 @@ function linkIfFree(own: string, path: string, means: LockMeans): boolean {
   }
 }
 
-/** exFAT and many shared folders have no hard links, and each system has its own error for that. */
+/**
+ * Falls back to an exclusive create. exFAT and many shared folders have no hard links, and each platform reports that
+ * with a different error.
+ */
 function linkOrCopy(own: string, path: string, means: LockMeans): void {
   try {
     means.link(own, path);
@@ -95,13 +101,14 @@ function readOnceFilled(path: string, means: LockMeans): string | null {
   return readIfPresent(path);
 }
 
-/** Removes a lock whose holder is dead; throws 'busy' when it lives. */
+/** Removes the lock if its holder is dead. Throws a 'busy' DiskError if the holder is alive. */
 function removeIfStale(path: string, means: LockMeans): void {
   const content = readOnceFilled(path, means);
   if (content === null) return;
   const pid = livingHolder(content, path, means);
   if (pid !== null) throw new DiskError('busy', path, `${path}: locked by process ${pid}, which is running`);
-  // Another process may do the same at this moment: what was moved away must be what was judged.
+  // Another process may take over the lock at the same time. Move the file aside, and put it back if it is not the one
+  // judged stale.
   const aside = `${path}.stale.${process.pid}`;
   try {
     onceFree(() => renameSync(path, aside));

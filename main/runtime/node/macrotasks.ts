@@ -1,11 +1,13 @@
-// Runs steps one by one with every microtask drained in between: what the simulated scheduler stands on.
+// Runs steps one at a time and drains all microtasks between them. The simulation's scheduler is built on this.
 
-/** So many immediates are queued per turn of the event loop; a turn costs more than the step itself. */
+/**
+ * The number of immediates queued per event-loop iteration. An iteration costs more than a step, so steps are batched.
+ */
 const stepsPerTurn = 64;
 
 /**
- * Calls `step` until it returns false, each call in a macrotask of its own. Node drains promises and ticks between
- * two immediates of one turn, so that each step sees all consequences of the one before.
+ * Calls `step` until it returns false, each time in its own macrotask. Node drains promises and ticks between
+ * immediates, so each step sees all effects of the previous one.
  */
 export function repeatInMacrotasks(step: () => boolean): Promise<void> {
   return new Promise((resolve, reject) => {

@@ -1,11 +1,11 @@
-// A directory with those that are missing above it. Node's own recursive mkdir never ends where a parent exists and takes no
-// children: below /proc, or in a working directory that was deleted.
+// Creates a directory and its missing parents. Node's own recursive mkdir loops forever if a parent exists but cannot
+// have children, as under /proc or in a deleted working directory.
 
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { systemCode } from './disk-errors.ts';
 
-/** Returns the first directory that it made; null when all were there. Throws the system's errors. */
+/** Returns the first directory that it created, or null if all of them existed. Throws Node's system errors. */
 export function makeDirectories(path: string, mode = 0o777): string | null {
   try {
     return makeOne(path, mode);
@@ -22,7 +22,8 @@ function makeOne(path: string, mode: number): string | null {
     mkdirSync(path, mode);
     return path;
   } catch (error) {
-    // Not only EEXIST: a drive's root, or a directory on a volume that is read-only, is refused for other reasons first.
+    // EEXIST is not the only error for an existing directory. A drive root or a read-only volume fails with other codes
+    // first.
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === true) return null;
     throw error;
   }

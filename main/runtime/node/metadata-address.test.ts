@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isMetadataAddress } from './metadata-address.ts';
 
-test('link-local addresses are told from those of servers', () => {
+test('distinguishes link-local and metadata addresses from ordinary hosts', () => {
   for (const host of ['169.254.0.1', '[::ffff:169.254.0.1]', 'fe80::1', 'metadata']) {
     expect(isMetadataAddress(host)).toBe(true);
   }

@@ -1,6 +1,7 @@
-// Addresses at which a cloud machine tells whoever asks who it is, with credentials. Nothing here asks there. Pure.
+// Recognizes cloud instance metadata endpoints, which hand out the machine's credentials to any caller. Highwater's
+// HTTP client refuses to contact them.
 
-/** Link-local addresses, those of metadata services beside them, and the names they are known by. */
+/** Matches link-local addresses, other known metadata service addresses, and their host names. */
 export function isMetadataAddress(host: string): boolean {
   const address = host
     .toLowerCase()

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nodeClock } from './node-clock.ts';
 
-test('the monotonic clock is the machine’s own, so that times of several processes compare', () => {
+test('the monotonic clock is machine-wide, so that times are comparable across processes', () => {
   const machineMs = () => {
     const [seconds, nanoseconds] = process.hrtime();
     return seconds * 1000 + nanoseconds / 1e6;

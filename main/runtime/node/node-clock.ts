@@ -1,17 +1,17 @@
-// Real time. A Node timer may fire up to a millisecond early against the monotonic clock; the engine must never
-// see a deadline before its time, so such a timer goes round once more. Long ones are set a millisecond later
-// instead: nobody sees the difference, and an idle broker wakes up a quarter less often.
+// The real clock. A Node timer may fire up to a millisecond early relative to the monotonic clock. An action must never
+// run before its deadline, so such a timer is set again. Long timers get an extra millisecond up front instead, which
+// is imperceptible and cuts an idle broker's wake-ups by a quarter.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock, Timer } from '../runtime.ts';
 
-/** setTimeout takes 31 bits; a later deadline is reached in several steps. */
+/** setTimeout's delay is limited to 31 bits, so later deadlines are reached in several steps. */
 const timeoutMsMax = 0x7fffffff;
 const longFromMs = 50;
 
 export function nodeClock(): Clock {
-  // performance.now() counts from the start of its process. Events of several processes are put in order by this
-  // clock, so it counts from where the machine's own monotonic clock does.
+  // performance.now() counts from the start of the process. This clock orders events across processes, so it uses the
+  // origin of the machine's monotonic clock instead.
   const [seconds, nanoseconds] = process.hrtime();
   const originMs = seconds * 1000 + nanoseconds / 1e6 - performance.now();
   const monotonicMs = (): number => originMs + performance.now();

@@ -1,11 +1,11 @@
-// A TCP socket as a Connection. Received bytes land in a buffer of ours that is used again and again: 0.23 CPU
-// seconds per GB against 0.47 for a buffer of the stream's own per event.
+// A Connection over a TCP socket. Data is read into a reused buffer, which costs 0.23 CPU seconds per GB, compared with
+// 0.47 when the stream allocates a buffer per event.
 
 import type { Socket } from 'node:net';
 import type { Connection } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 
-/** More than this waiting in the process and `write` asks to wait for the drain. */
+/** Beyond this many buffered bytes, `write` returns false and the caller should wait for the drain event. */
 export const writeBufferBytesMax = 64 * 1024;
 
 type Receivers = Parameters<Connection['handle']>[0];
@@ -19,10 +19,10 @@ export class NodeConnection implements Connection {
   #isClosed = false;
   #isDrainAwaited = false;
 
-  /** `lossOf`: what an error of the socket means. */
+  /** `lossOf` converts a socket error into a NetworkError. */
   constructor(socket: Socket, lossOf: (error: Error) => NetworkError = lost) {
     this.#socket = socket;
-    // Private sockets have no address: who comes by them is on this machine.
+    // Private (Unix domain) sockets have no remote address, and their peer is always local.
     this.remoteAddress = socket.remoteAddress ?? '127.0.0.1';
     this.remotePort = socket.remotePort ?? 0;
     socket.setNoDelay(true);
@@ -41,7 +41,7 @@ export class NodeConnection implements Connection {
     });
   }
 
-  /** Bytes from the socket; valid during the call only. */
+  /** Delivers bytes from the socket. The chunk is valid only during the call. */
   receive(chunk: Buffer): void {
     if (this.#receivers === null) {
       this.#error = new NetworkError('closed', 'bytes arrived before anyone took charge of the connection');
@@ -51,7 +51,7 @@ export class NodeConnection implements Connection {
     this.#receivers.onData(chunk);
   }
 
-  /** Where the next bytes are to land; null: anywhere. */
+  /** The receiver's buffer for the next read, or null to use the default one. */
   roomForNext(): Buffer | null {
     return this.#receivers?.roomForNext?.() ?? null;
   }
@@ -72,7 +72,8 @@ export class NodeConnection implements Connection {
       for (const chunk of chunks) socket.write(chunk);
       socket.uncork();
     }
-    // The stream's own answer looks at the bytes before the system took them, which it mostly does at once.
+    // Ignore the result of `socket.write`. It counts the bytes before the kernel takes them, which usually happens
+    // immediately.
     if (socket.writableLength < writeBufferBytesMax) return true;
     this.#isDrainAwaited = true;
     return false;

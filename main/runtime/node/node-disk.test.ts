@@ -30,10 +30,10 @@ afterEach(() => {
 
 const code = (value: string): unknown => expect.objectContaining({ name: 'DiskError', code: value });
 
-describe.skipIf(process.platform === 'win32')('what is made is its owner’s alone', () => {
+describe.skipIf(process.platform === 'win32')('file permissions', () => {
   const mode = (path: string): string => (statSync(path).mode & 0o777).toString(8);
 
-  it('directories 700, files 600, whatever a file left behind had', () => {
+  it('directories get mode 700 and files 600, even if a leftover temporary file had another mode', () => {
     disk.makeDirectory(join(directory, 'a/b'));
     expect([mode(join(directory, 'a')), mode(join(directory, 'a/b'))]).toEqual(['700', '700']);
     disk.open(join(directory, 'a/f'), 'create').close();
@@ -44,14 +44,17 @@ describe.skipIf(process.platform === 'win32')('what is made is its owner’s alo
   });
 });
 
-/** Windows renames no directory in which a file is open, and a sync keeps a file open after its owner has let go. */
+/**
+ * Windows cannot rename a directory that contains an open file, and a pending sync keeps a file open after its owner
+ * has released it.
+ */
 it.skipIf(process.platform !== 'linux')(
-  'a directory is renamed without waiting for the syncs of its files',
+  'renames a directory without waiting for pending syncs of its files',
   async () => {
     const windows = nodeDisk(true);
     const from = join(directory, 'orders-0');
     windows.makeDirectory(from);
-    // More than are synced at once: the last ones wait for their turn.
+    // Use more files than are synced concurrently, so that some syncs are still queued.
     const files = Array.from({ length: 20 }, (_, index) => windows.open(`${from}/${index}`, 'create'));
     for (const file of files) file.write(Buffer.alloc(100_000, 1), 0);
     const syncs = Promise.all(files.map((file) => file.sync()));
@@ -72,7 +75,7 @@ function linkOf(path: string): string {
 }
 
 describe('files', () => {
-  it('keep what is written where it is written', async () => {
+  it('store data at the given positions, and fail after being closed', async () => {
     const path = join(directory, 'f');
     const file = disk.open(path, 'create');
     file.write(Buffer.from('hello'), 0);
@@ -91,7 +94,7 @@ describe('files', () => {
     expect(Buffer.from(disk.readFile(path)).toString()).toBe('hello');
   });
 
-  it('more chunks than one system call takes arrive in order', () => {
+  it('write more chunks than fit in one system call, in order', () => {
     const file = disk.open(join(directory, 'many'), 'create');
     const chunks = Array.from({ length: 3000 }, (_, index) => Buffer.from(`${index},`));
     file.writeAll(chunks, 0);
@@ -99,7 +102,7 @@ describe('files', () => {
     expect(Buffer.from(disk.readFile(join(directory, 'many'))).toString()).toBe(Buffer.concat(chunks).toString());
   });
 
-  it('open modes: read and write need the file, create makes it', () => {
+  it('must exist for the read and write modes, and are created by the create mode', () => {
     const path = join(directory, 'f');
     expect(() => disk.open(path, 'read')).toThrow(code('not-found'));
     expect(() => disk.open(path, 'write')).toThrow(code('not-found'));
@@ -111,7 +114,7 @@ describe('files', () => {
 });
 
 describe('directories', () => {
-  it('are made with parents, listed sorted, removed with all in them', () => {
+  it('are created with their parents, listed in sorted order, and removed recursively', () => {
     expect(disk.makeDirectory(join(directory, 'a/b/c'))).toBe(join(directory, 'a'));
     expect(disk.makeDirectory(join(directory, 'a/b'))).toBeNull();
     disk.remove(join(directory, 'a/b/c'));
@@ -129,7 +132,7 @@ describe('directories', () => {
     expect(() => disk.list(join(directory, 'a'))).toThrow(code('not-found'));
   });
 
-  it('writeFileAtomic replaces and leaves nothing beside', () => {
+  it('writeFileAtomic replaces the file and leaves no temporary file', () => {
     const path = join(directory, 'f');
     disk.writeFileAtomic(path, Buffer.from('a longer content'));
     disk.writeFileAtomic(path, Buffer.from('short'));
@@ -137,19 +140,19 @@ describe('directories', () => {
     expect(readdirSync(directory)).toEqual(['f']);
   });
 
-  it.skipIf(process.platform !== 'linux')('are refused below a parent that takes none', () => {
+  it.skipIf(process.platform !== 'linux')('cannot be created under a parent that allows no children', () => {
     expect(() => disk.makeDirectory('/proc/highwater/certificates')).toThrow(code('not-found'));
   });
 
-  it('are not made in the place of a file, nor below one', () => {
+  it('cannot be created in place of a file or below one', () => {
     writeFileSync(join(directory, 'f'), '');
     expect(() => disk.makeDirectory(join(directory, 'f'))).toThrow(code('exists'));
     expect(() => disk.makeDirectory(join(directory, 'f/below'))).toThrow(DiskError);
   });
 
-  it('times can be set and volumes measured', () => {
+  it('modification times can be set, and volume sizes read', () => {
     const path = join(directory, 'f');
-    // Not an empty file: a volume in memory may hold nothing else.
+    // Write real data, because an in-memory volume may otherwise be empty.
     disk.writeFileAtomic(path, Buffer.alloc(64 * 1024, 1));
     disk.setModifiedMs(path, 1_700_000_000_000);
     expect(disk.modifiedMs(path)).toBe(1_700_000_000_000);
@@ -159,7 +162,7 @@ describe('directories', () => {
 });
 
 describe('lock', () => {
-  it('is exclusive, names its holder and is free after release', () => {
+  it('is exclusive, identifies its holder, and is free after release', () => {
     const path = join(directory, 'node.lock');
     const lock = disk.lock(path);
     expect(readFileSync(path, 'utf8').split(' ')[0]).toBe(`${process.pid}`);
@@ -170,7 +173,7 @@ describe('lock', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('of a living other process is respected, of a dead one taken over', async () => {
+  it('is respected while its holder is alive, and taken over once it is dead', async () => {
     const path = join(directory, 'node.lock');
     const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { stdio: 'ignore' });
     writeFileSync(path, `${child.pid} -\n`);
@@ -182,18 +185,18 @@ describe('lock', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  it('whose pid was given to another program is stale', () => {
+  it('is stale if its pid now belongs to another process', () => {
     const path = join(directory, 'node.lock');
-    // Only where the start of a process is cheap to know.
+    // This can be detected only where /proc provides process start times.
     const isKnown = existsSync(`/proc/${process.pid}/stat`);
     writeFileSync(path, `${process.pid} 1\n`);
     if (isKnown) disk.lock(path).release();
     else expect(() => disk.lock(path)).toThrow(code('busy'));
   });
 
-  it.skipIf(process.platform === 'win32')('of a process that began after its holder is stale', () => {
+  it.skipIf(process.platform === 'win32')('is stale if the process with its pid started after the holder', () => {
     const path = join(directory, 'node.lock');
-    // As Windows and macOS note it. This process has the pid, and is younger.
+    // This is the format used on Windows and macOS. The current process has the same pid but started later.
     writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin) - 60_000}\n`);
     disk.lock(path).release();
     writeFileSync(path, `${process.pid} @${Math.round(performance.timeOrigin)}\n`);
@@ -210,7 +213,7 @@ describe('lock', () => {
 });
 
 describe.skipIf(process.platform === 'win32')('a power mark', () => {
-  it('is true while the machine runs on, for the file itself and not for a copy', () => {
+  it('is valid until the machine reboots, and is not valid when copied', () => {
     const path = join(directory, 'mark');
     expect(disk.hasKeptPower(path)).toBe(false);
     disk.markPower(path);
@@ -220,7 +223,7 @@ describe.skipIf(process.platform === 'win32')('a power mark', () => {
     expect(disk.hasKeptPower(join(directory, 'copy'))).toBe(false);
   });
 
-  it('of another run of the machine, and one cut short, are not', () => {
+  it('is invalid if it is from another boot or truncated', () => {
     const path = join(directory, 'mark');
     disk.markPower(path);
     const text = readFileSync(path, 'utf8');

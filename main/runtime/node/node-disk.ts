@@ -1,4 +1,5 @@
-// The real disk, synchronously. Every failure becomes a DiskError that names the path and what was tried.
+// The real disk, mostly through synchronous calls. Every failure becomes a DiskError that names the path and the
+// operation.
 
 import {
   closeSync,
@@ -36,10 +37,10 @@ const openFlags: Readonly<Record<OpenMode, number>> = {
   create: constants.O_RDWR | constants.O_CREAT,
 };
 
-/** As `onceFree`, by Node itself. */
+/** Node's built-in retry options for files that are in use on Windows. */
 const heldRetries = { maxRetries: process.platform === 'win32' ? 8 : 0, retryDelay: 20 };
 
-/** Records, tokens and configs are their owner's. */
+/** Records, tokens and configs are accessible only to their owner. */
 const privateFile = 0o600;
 const privateDirectory = 0o700;
 
@@ -103,7 +104,7 @@ function remove(path: string): void {
   else unlinkSync(path);
 }
 
-/** What another program has open for longer is 'busy', and can be removed later. */
+/** Removes a tree asynchronously. On Windows, a file that stays in use fails with 'busy', and can be removed later. */
 async function discard(path: string, isWindows: boolean): Promise<void> {
   try {
     await rm(path, { recursive: true, force: true, ...heldRetries });
@@ -113,7 +114,7 @@ async function discard(path: string, isWindows: boolean): Promise<void> {
   }
 }
 
-/** Windows can't open a directory; its file system journals names by itself. */
+/** Does nothing on Windows, which cannot open a directory and journals name changes itself. */
 function syncDirectory(path: string): void {
   if (process.platform === 'win32') return;
   const descriptor = openSync(path, constants.O_RDONLY);
@@ -138,7 +139,7 @@ async function settleDirectory(path: string): Promise<void> {
   }
 }
 
-/** Some network and container file systems can't sync a directory. */
+/** Some network and container file systems cannot sync a directory. */
 function hasNoDirectorySync(error: unknown): boolean {
   return systemCode(error) === 'EINVAL';
 }
@@ -147,7 +148,7 @@ function writeFileAtomic(path: string, bytes: Uint8Array): void {
   const temporary = `${path}.tmp`;
   const descriptor = onceFree(() => openSync(temporary, openFlags.create, privateFile));
   try {
-    // One that was left behind keeps the mode that it had.
+    // A leftover temporary file would otherwise keep its old mode.
     if (process.platform !== 'win32') fchmodSync(descriptor, privateFile);
     ftruncateSync(descriptor, 0);
     writeFully(descriptor, bytes, 0);

@@ -1,4 +1,4 @@
-// An open file of the real disk. Short reads and writes of the operating system are finished here.
+// An open file on the real disk. Short reads and writes are continued until they are complete.
 
 import {
   closeSync,
@@ -15,12 +15,12 @@ import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
 import { systemSyncs } from './gathered-syncs.ts';
 
-/** IOV_MAX of Linux and macOS. */
+/** IOV_MAX on Linux and macOS. */
 const chunkCountMax = 1024;
 
 /**
- * Files of one disk whose sync is under way, which keeps them open after their owner has let go. Windows renames no directory in
- * which a file is open.
+ * Tracks the files with a sync in progress, which keeps them open after their owner has released them. Windows cannot
+ * rename a directory that contains an open file.
  */
 export class FilesInSync {
   readonly #files = new Set<NodeFile>();
@@ -34,7 +34,7 @@ export class FilesInSync {
     }
   }
 
-  /** Closes those below a directory that is about to be renamed. */
+  /** Closes the tracked files under a directory that is about to be renamed. */
   giveUpBelow(directory: string): void {
     for (const file of this.#files) if (file.path.startsWith(`${directory}/`)) file.giveUp();
   }
@@ -99,7 +99,7 @@ export class NodeFile implements File {
     }
   }
 
-  /** Closes it although it is being synced. Nobody needs that any more. */
+  /** Closes the file and abandons its pending sync, whose result is no longer needed. */
   giveUp(): void {
     this.#isGivenUp = true;
     this.close();
@@ -141,7 +141,7 @@ function writeGroup(descriptor: number, sources: readonly Uint8Array[], position
   let written = writevSync(descriptor, sources, position);
   let next = position;
   for (const source of sources) {
-    // A full system call is the rule; what a short one left is written chunk by chunk.
+    // Normally writev writes everything. After a short write, finish the rest chunk by chunk.
     if (written < source.length) writeFully(descriptor, source.subarray(written), next + written);
     written = Math.max(0, written - source.length);
     next += source.length;

@@ -1,5 +1,5 @@
-// One HTTP request to where a person sent us: a token endpoint, a schema registry. Follows no redirect and asks no cloud
-// machine's metadata service, by whatever name it goes.
+// Sends HTTP requests to user-configured endpoints, such as a token endpoint or a schema registry. It never follows
+// redirects, and never contacts a cloud metadata service, even through a DNS alias.
 
 import { lookup as resolve } from 'node:dns';
 import type { Agent as HttpAgent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
@@ -10,7 +10,7 @@ import { systemCode } from './disk-errors.ts';
 import { loadTls, messageOf } from './node-tls-context.ts';
 import { platformAuthorities } from './system-authorities.ts';
 
-/** PEM texts. Those whom this machine trusts are trusted in any case. */
+/** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
 export type HttpTls = {
   readonly trusted: string | null;
   readonly certificateChain: string | null;
@@ -32,7 +32,10 @@ export type HttpAnswer = { readonly status: number; readonly body: string };
 const connectionsMax = 8;
 const idleMs = 30_000;
 
-/** Used again for the next request, so that TLS is agreed on once. Idle ones end, and keep no process alive. */
+/**
+ * A keep-alive connection pool, which avoids repeated TLS handshakes. Idle connections time out and do not keep the
+ * process alive.
+ */
 export class HttpConnections {
   readonly #tls: HttpTls;
   #plain: HttpAgent | null = null;
@@ -42,7 +45,7 @@ export class HttpConnections {
     this.#tls = tls;
   }
 
-  /** Throws NetworkError. */
+  /** Throws NetworkError if the certificate or key is unusable. */
   agentFor({ protocol }: URL): HttpAgent {
     const options = { keepAlive: true, maxSockets: connectionsMax, timeout: idleMs };
     if (protocol === 'http:') return (this.#plain ??= new (process.getBuiltinModule('node:http').Agent)(options));
@@ -66,7 +69,7 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
   }
 }
 
-/** Throws NetworkError; any status is an answer. */
+/** Resolves for any HTTP status. Rejects with NetworkError if there is no usable response. */
 export async function sendHttp(request: HttpRequest): Promise<HttpAnswer> {
   const { protocol, hostname } = request.url;
   if (protocol !== 'https:' && protocol !== 'http:') {
@@ -79,7 +82,10 @@ export async function sendHttp(request: HttpRequest): Promise<HttpAnswer> {
   }
 }
 
-/** Null: the other side had ended an idle connection just then. The next one may be a new one, which never says so. */
+/**
+ * Resolves to null if the server had just closed the reused connection, so that the caller retries. A new connection
+ * never gives null, which ends the retries.
+ */
 function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpAnswer | null> {
   const options: RequestOptions = {
     ...rest,
@@ -114,7 +120,7 @@ async function textOf(answer: IncomingMessage, bytesMax: number): Promise<string
   return Buffer.concat(chunks).toString('utf8');
 }
 
-/** Names may lead there, too. */
+/** A DNS lookup that rejects names which resolve to a metadata address. */
 const checkedLookup: LookupFunction = (host, options, callback) => {
   resolve(host, options, (error, found, family) => {
     const addresses = typeof found === 'string' ? [found] : (found ?? []).map(({ address }) => address);

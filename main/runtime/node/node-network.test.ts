@@ -57,10 +57,10 @@ async function pair(network: Network): Promise<{
   return { listener, near, far: await accepted, bytesAtFar };
 }
 
-describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s', (receive) => {
+describe.each(['reused-buffer', 'stream'] as const)('nodeNetwork with the %s receive mode', (receive) => {
   const network = nodeNetwork({ receive });
 
-  it('carry bytes both ways in order, and end reports no error at both ends', async () => {
+  it('carries bytes in order in both directions, and ends without an error on either side', async () => {
     const { listener, near, far, bytesAtFar } = await pair(network);
     const sent = Array.from({ length: 200 }, (_, index) => Buffer.alloc(5000, index));
     near.connection.write(sent);
@@ -75,7 +75,7 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
     await listener.close();
   });
 
-  it('bytes land in the memory that the receiver names, and in order', async () => {
+  it('reads in order into the buffer that the receiver supplies', async () => {
     const sent = Buffer.from(Array.from({ length: 3_000_000 }, (_, index) => index % 251));
     const received = Buffer.alloc(sent.length);
     let total = 0;
@@ -101,7 +101,7 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
     await listener.close();
   });
 
-  it('a paused reader makes write say no; once it reads, drain is told', async () => {
+  it('write returns false while the reader is paused, and drain fires after it resumes', async () => {
     const { listener, near, far, bytesAtFar } = await pair(network);
     far.connection.pause();
     const chunk = Buffer.alloc(1024 * 1024);
@@ -118,7 +118,7 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
     await listener.close();
   });
 
-  it('a connection torn down is reported once at the other end', async () => {
+  it('reports a destroyed connection as closed to the peer', async () => {
     const { listener, near, far } = await pair(network);
     far.connection.destroy();
     await Promise.all([near.closed, far.closed]);
@@ -126,7 +126,7 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
     await listener.close();
   });
 
-  it('a closed listener refuses, and its port is free again', async () => {
+  it('a closed listener refuses connections and frees its port', async () => {
     const { listener, near } = await pair(network);
     await listener.close();
     const connecting = network.connect({ host, port: listener.port, timeoutMs: 1000 });
@@ -137,7 +137,7 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
     near.connection.destroy();
   });
 
-  it('a taken port is named', async () => {
+  it('names the port when it is already in use', async () => {
     const other = createServer();
     await new Promise<void>((resolve) => other.listen(0, host, resolve));
     const address = other.address();
@@ -150,8 +150,8 @@ describe.each(['reused-buffer', 'stream'] as const)('sockets that receive by %s'
   });
 });
 
-describe('clock', () => {
-  it('never runs an action before its deadline, nor one that was cancelled', async () => {
+describe('nodeClock', () => {
+  it('never runs an action before its deadline or after it was cancelled', async () => {
     const clock = nodeClock();
     const early: number[] = [];
     const cancelled = clock.at(clock.monotonicMs() + 5, () => early.push(-1));

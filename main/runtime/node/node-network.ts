@@ -1,4 +1,4 @@
-// TCP on the real machine.
+// The real network, over Node's TCP sockets.
 
 import type { OnReadOpts, Server } from 'node:net';
 import { createServer, Socket } from 'node:net';
@@ -14,16 +14,19 @@ import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
 import { pathToConnect, pathToListen, type PrivateSockets } from './private-sockets.ts';
 import { requireUnsharedPort } from './shared-ports.ts';
 
-/** What is larger has its own memory to land in (`roomForNext`): 0.25 to 0.5 CPU seconds per GB instead of 0.6. */
+/**
+ * The size of the default read buffer. Larger frames are read into the receiver's own buffer (`roomForNext`), which
+ * costs 0.25 to 0.5 CPU seconds per GB instead of 0.6.
+ */
 const readBytesMax = 64 * 1024;
 const backlogMax = 511;
 
-/** Gives each socket the buffer into which the operating system reads. */
+/** Supplies the read buffer for each socket. */
 type BufferSource = () => Buffer;
 
 function bufferSource(): BufferSource {
-  // Windows hands a buffer to the kernel before there are bytes, so that sockets can't share one. Elsewhere the read
-  // and its callback are one step.
+  // Windows passes the buffer to the kernel before data arrives, so sockets cannot share one. Elsewhere, a read and its
+  // callback happen in one step.
   if (process.platform === 'win32') return () => Buffer.allocUnsafeSlow(readBytesMax);
   const shared = Buffer.allocUnsafeSlow(readBytesMax);
   return () => shared;
@@ -31,7 +34,10 @@ function bufferSource(): BufferSource {
 
 type Reading = { readonly buffers: BufferSource; readonly onReceive: () => void };
 
-/** `onread` needs its receiver before the socket exists, and a NodeConnection its socket: joined here. */
+/**
+ * Breaks a dependency cycle: a socket needs its `onread` option when it is created, but the NodeConnection that
+ * receives the data needs the socket.
+ */
 function receiving(
   buffers: BufferSource,
   onReceive: () => void,
@@ -40,7 +46,7 @@ function receiving(
   const own = buffers();
   return {
     onread: {
-      // Asked before the first read and after each.
+      // Node calls this before the first read and after every read.
       buffer: () => target?.roomForNext() ?? own,
       callback: (count, buffer) => {
         onReceive();
@@ -55,10 +61,12 @@ function receiving(
 }
 
 export type NodeNetworkOptions = {
-  /** `stream`: accepted sockets read as Node's streams do, which costs more and needs no private handle. */
+  /**
+   * With `stream`, accepted sockets use Node's stream API. It is slower, but does not rely on the private `_handle`.
+   */
   readonly receive?: 'reused-buffer' | 'stream';
   readonly privateSockets?: PrivateSockets;
-  /** Told before each chunk is handed on. */
+  /** Called before each received chunk is delivered. */
   readonly onReceive?: () => void;
 };
 
@@ -109,7 +117,8 @@ async function listen(
     server.once('error', (error) => reject(listenError(error, options)));
     const where = path === null ? { host: options.host, port: options.port } : { path };
     server.listen({ ...where, backlog: backlogMax, exclusive: true }, () => {
-      // From here on an error concerns one accept (out of descriptors): that client fails, the listener stays.
+      // From now on, an error affects only one accept, such as running out of descriptors. That client fails and the
+      // listener stays open.
       server.removeAllListeners('error');
       server.on('error', () => undefined);
       const address = server.address();
@@ -120,7 +129,8 @@ async function listen(
 }
 
 function close(server: Server): Promise<void> {
-  // Closes the door at once; the promise of `server.close` waits for the open connections too, which have owners.
+  // Stop accepting immediately. The callback of `server.close` would also wait for open connections, which their owners
+  // close.
   return new Promise((resolve) => {
     if (server.listening) server.close();
     setImmediate(resolve);
@@ -137,8 +147,8 @@ function listenError(error: Error, { host, port }: { host: string; port: number 
 }
 
 /**
- * Node has no `onread` for accepted sockets. The accepted socket, which has not read yet, gives its handle to one
- * that was made with `onread`, and ends without it. Where the handle can't be had the socket itself is used.
+ * Node does not support `onread` for accepted sockets. This moves the handle of an accepted socket, before its first
+ * read, to a new socket created with `onread`. If the handle is unavailable, the original socket is used.
  */
 function adopt(accepted: Socket, buffers: BufferSource, onReceive: () => void): Connection {
   const holder = accepted as unknown as { _handle: object | null };

@@ -11,7 +11,7 @@ import { entryByPs, processEntry, startedMsByPs } from './process-table.ts';
 let directory = '';
 let script = '';
 
-/** As a broker does: it answers what its parent says, and ends with it. */
+/** A child script that echoes its parent's messages. Like a broker, it can be frozen and exits with its parent. */
 const echo = `
   import { isStandStillCommand, standStill } from './standstill.ts';
   process.on('message', (message) => (isStandStillCommand(message) ? standStill() : process.send(message)));
@@ -27,7 +27,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-/** What the child has said so far, and a promise of the next thing. */
+/** Returns the child's messages so far, and a way to wait for the next one. */
 function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promise<unknown> } {
   const said: unknown[] = [];
   let wake: (value: unknown) => void = () => undefined;
@@ -41,15 +41,15 @@ function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promis
 describe.each([
   ['by signals', true],
   ['by itself, as on Windows', false],
-])('a process that stands still %s', (_how, stopsBySignal) => {
-  it('answers nothing until it is let go on, and can be killed meanwhile', async () => {
+])('a process that is frozen %s', (_how, stopsBySignal) => {
+  it('does not respond until it is resumed, and can be killed while frozen', async () => {
     const processes = nodeProcesses({ stopsBySignal });
     const child = processes.spawn({ script, args: [], outputFile: join(directory, 'log') });
     const { said, next } = listen(child);
     await next();
     expect(child.signal('SIGSTOP')).toBe(true);
     child.send('while it stands still');
-    // Another process lives through a whole start and end in this time.
+    // Starting and killing another process gives the frozen one ample time to respond.
     const other = processes.spawn({ script, args: [], outputFile: null });
     await listen(other).next();
     other.signal('SIGKILL');
@@ -64,7 +64,7 @@ describe.each([
   });
 });
 
-test.skipIf(process.platform === 'win32')('`ps` tells what /proc does', () => {
+test.skipIf(process.platform === 'win32')('`ps` reports the same process details as /proc', () => {
   const byPs = entryByPs(process.pid);
   expect(byPs).toMatchObject({ parent: process.ppid });
   expect(byPs?.commandLine).toBe(processEntry(process.pid)?.commandLine);

@@ -1,5 +1,5 @@
-// Real child processes. A broker is this same executable (Electron's with ELECTRON_RUN_AS_NODE) so that it takes
-// every signal; its channel is Node's IPC pipe, whose closing tells the child that its supervisor is gone.
+// Real child processes. A broker runs in this same executable (under Electron, with ELECTRON_RUN_AS_NODE), so that it
+// receives signals directly. Its channel is Node's IPC pipe, which closes when the supervisor is gone.
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
@@ -11,9 +11,9 @@ import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../proce
 const v8Major = Number.parseInt(process.versions.v8);
 
 /**
- * V8 counts the bytes of Buffers against a limit that it derives from the live heap. A broker's heap is small and its
- * Buffers are many, so that a full collection ran every 20 MB or so: a third of all CPU under load. A larger initial old
- * space only raises that limit; idle memory stays as it is, under load a broker holds about 40 MB more.
+ * V8 counts Buffer memory against a limit derived from the live heap. A broker has a small heap and many Buffers, so a
+ * full collection ran about every 20 MB and took a third of the CPU under load. A larger initial old space raises only
+ * that limit. Idle memory is unchanged, and a loaded broker uses about 40 MB more.
  */
 const engineFlags = [
   '--max-semi-space-size=4',
@@ -25,37 +25,39 @@ const engineFlags = [
 ];
 
 /**
- * Node 20's V8 compiles with all its art whatever ran a few hundred times: a fifth of the CPU that a cluster's first
- * gigabyte took. Four times as patient it compiles only what earns that back (10.5 instead of 12.4 CPU seconds per GB).
- * Later versions have a cheaper compiler in between, and refuse to start with this flag.
+ * Node 20's V8 fully optimizes any code that has run a few hundred times, which took a fifth of the CPU for a cluster's
+ * first gigabyte. A four times higher threshold optimizes only code that pays it back (10.5 instead of 12.4 CPU seconds
+ * per GB). Later versions have a cheaper mid-tier compiler, and refuse to start with this flag.
  */
 function patientCompiler(): readonly string[] {
   return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
 }
 
 /**
- * V8 collects an idle process up to three times, which was a third of the CPU of a cluster's first half minute. A broker does it
- * once by itself (idle-memory.ts). From version 12 on V8 keeps emptied pages until such a collection of its own: 13 MB a broker.
+ * V8's memory reducer collects an idle process up to three times, which took a third of the CPU in a cluster's first 30
+ * seconds. A broker collects once by itself instead (idle-memory.ts). From V8 12 on, the reducer stays enabled, because
+ * only its collections release emptied pages (13 MB per broker).
  */
 function withoutMemoryReducer(): readonly string[] {
   return v8Major < 12 ? ['--no-memory-reducer'] : [];
 }
 
 /**
- * A young space of 4 MB is collected before helper threads pay, and they take cores from the other brokers: 6 % of the CPU while
- * ten thousand partitions are made. A flag that V8 does not know keeps it from starting: only for versions that were tried.
+ * A 4 MB young generation is too small for parallel scavenging to pay off, and the helper threads take cores from other
+ * brokers: 6% of the CPU while creating ten thousand partitions. An unknown flag prevents V8 from starting, so it is
+ * passed only to tested versions.
  */
 function scavengingAlone(): readonly string[] {
   return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];
 }
 
 /**
- * The two native codecs bring an allocator each, which asks for huge pages: 2 MB for what needs 300 KB. And glibc gives
- * each of Node's threads an arena that keeps what V8's compiler needed for a moment.
+ * Each of the two native codecs bundles mimalloc, which would request a 2 MB huge page for 300 KB of data. glibc would
+ * give each Node thread its own arena, which retains the memory that V8's compiler used briefly.
  */
 const engineEnvironment = { MIMALLOC_ALLOW_THP: '0', MALLOC_ARENA_MAX: '1' };
 
-/** `stopsBySignal`: false has children stand still as on Windows. */
+/** With `stopsBySignal` set to false, children are frozen cooperatively, as on Windows. */
 export function nodeProcesses({ stopsBySignal = hasStopSignal } = {}): Processes {
   return {
     pid: process.pid,
@@ -73,7 +75,8 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
   const child = spawn(process.execPath, [...engineFlags, options.script, ...options.args], {
     stdio: [stopsBySignal ? 'ignore' : 'pipe', output, output, 'ipc'],
     env: { ...engineEnvironment, ...process.env, ELECTRON_RUN_AS_NODE: '1' },
-    // A group of its own: Ctrl-C in the terminal reaches the supervisor only, which then shuts the brokers down in order.
+    // Use a separate process group, so that Ctrl-C reaches only the supervisor, which then shuts the brokers down
+    // cleanly.
     detached: true,
     windowsHide: true,
   });
@@ -86,7 +89,7 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
     exited = { code, signal };
     for (const receive of exitReceivers) receive(exited);
   });
-  // A child killed between two messages makes the pipe fail; its exit event says all there is to say.
+  // The pipe fails if the child is killed while messages are being sent. The exit event reports that already.
   child.on('error', () => undefined);
   child.stdin?.on('error', () => undefined);
   const signal = (name: NodeJS.Signals): boolean => {

@@ -1,5 +1,5 @@
-// Starts a person's programs. Each has a process group of its own, so that a signal reaches what a shell or a package
-// manager started in between.
+// Runs the user's programs. Each gets its own process group, so that signals also reach the children of a shell or
+// package manager.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -94,7 +94,7 @@ function signalGroup(child: ChildProcess, name: NodeJS.Signals): boolean {
   try {
     if (!isWindows) return process.kill(-child.pid, name);
     if (!hasStopSignal && (name === 'SIGSTOP' || name === 'SIGCONT')) return false;
-    // Windows has no process groups: its own tool ends a program with all that it started.
+    // Windows has no process groups, so use taskkill to end the whole process tree.
     spawn('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore', windowsHide: true });
     return true;
   } catch {

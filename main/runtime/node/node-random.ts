@@ -1,4 +1,5 @@
-// Chance of the real kind: bytes for ids and tokens are cryptographic, jitter is not.
+// Real randomness. `bytes` is cryptographically secure, for ids and tokens. The others are not, and are meant for
+// jitter.
 
 import { randomBytes } from 'node:crypto';
 import type { Random } from '../runtime.ts';

@@ -1,4 +1,4 @@
-// The real machine as a Runtime: one per broker process.
+// The Runtime of the real machine. Each broker process has one.
 
 import { getHeapStatistics } from 'node:v8';
 import type { Runtime } from '../runtime.ts';
@@ -9,13 +9,16 @@ import { nodeRandom } from './node-random.ts';
 import type { PrivateSockets } from './private-sockets.ts';
 import { TurnWatch } from './turn-watch.ts';
 
-/** EX_SOFTWARE of sysexits.h: the process ended itself because an invariant broke. */
+/** EX_SOFTWARE from sysexits.h: the process terminated itself after a fatal error. */
 const fatalExitCode = 70;
 
 export type NodeRuntimeOptions = {
-  /** Told the error last of all, synchronously (a log, the supervisor); stderr by default. */
+  /**
+   * Called synchronously with the error just before the process exits, to log or report it. Defaults to writing to
+   * stderr.
+   */
   readonly onFatal?: (error: unknown) => void;
-  /** Ports that other accounts of this machine must not reach. */
+  /** Ports that other OS accounts must not be able to reach. */
   readonly privateSockets?: PrivateSockets | undefined;
 };
 
