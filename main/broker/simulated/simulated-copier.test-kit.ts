@@ -2,20 +2,15 @@
 // committing each batch together with its offsets in a transaction. After a fatal error, it restarts from the committed
 // offset.
 
+import { TransactionalProducer, type CoordinatorKey } from '../../wire/net/transactional-producer.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
-import { addOffsetsToTxnApi } from '../../wire/protocol/messages/add-offsets-to-txn.ts';
-import { addPartitionsToTxnApi } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
-import { endTxnApi } from '../../wire/protocol/messages/end-txn.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
-import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-commit.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { readEndTransactionMarker } from '../../wire/records/control-records.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
@@ -67,8 +62,7 @@ export class SimulatedCopier {
   readonly #random: Random;
   readonly #ids: readonly number[];
   readonly #options: CopierOptions;
-  #producerId = -1;
-  #producerEpoch = -1;
+  readonly #producer: TransactionalProducer;
   #asked = 0;
 
   constructor(client: NodeConnections, clock: Clock, random: Random, ids: readonly number[], options: CopierOptions) {
@@ -77,13 +71,22 @@ export class SimulatedCopier {
     this.#random = random;
     this.#ids = ids;
     this.#options = options;
+    this.#producer = new TransactionalProducer(
+      {
+        toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),
+        toLeader: async (topic, partition, request, version) =>
+          this.#send(await this.#leader(topic, partition), produceApi, request, version),
+        retry: (step, attempt) => this.#until(step, attempt),
+      },
+      { ...options, transactionTimeoutMs: 60_000, produceTimeoutMs: 2000 },
+    );
   }
 
   /** Runs until all input has been copied. */
   async run(): Promise<void> {
     for (let isDone = false; !isDone;) {
       try {
-        await this.#begin();
+        await this.#producer.init();
         for (let from = await this.#committedOffset(); from < this.#options.inputCount;) from = await this.#copy(from);
         isDone = true;
       } catch (error) {
@@ -126,25 +129,12 @@ export class SimulatedCopier {
     }
   }
 
-  async #begin(): Promise<void> {
-    const { transactionalId } = this.#options;
-    await this.#until('InitProducerId', async () => {
-      const request = { transactionalId, transactionTimeoutMs: 60_000 };
-      const answer = await this.#coordinated(1, transactionalId, initProducerIdApi, request, 5);
-      if (answer?.errorCode === ErrorCode.NONE) {
-        this.#producerId = answer.producerId;
-        this.#producerEpoch = answer.producerEpoch;
-      }
-      return answer?.errorCode ?? null;
-    });
-  }
-
   async #committedOffset(): Promise<number> {
     let offset = -1;
     await this.#until('OffsetFetch', async () => {
       const topics = [{ name: this.#options.input, partitionIndexes: [0] }];
       const request = { groups: [{ groupId: group, topics }], requireStable: true };
-      const found = (await this.#coordinated(0, group, offsetFetchApi, request, 9))?.groups[0];
+      const found = (await this.#coordinated({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
       const row = found?.topics[0]?.partitions[0];
       offset = row?.committedOffset ?? -1;
       return found === undefined ? null : found.errorCode || (row?.errorCode ?? null);
@@ -153,112 +143,21 @@ export class SimulatedCopier {
   }
 
   async #copy(from: number): Promise<number> {
-    const { inputCount, outputPartitions, version } = this.#options;
+    const { input, inputCount, output, outputPartitions } = this.#options;
     const to = Math.min(inputCount, from + 1 + this.#random.below(4));
-    const identity = this.#identity();
     const isCommit = this.#random.below(4) > 0;
-    if (version === 1) await this.#addPartitions();
-    for (let partition = 0; partition < outputPartitions; partition++) await this.#produce(partition, from, to);
-    if (version === 1) {
-      await this.#step('AddOffsetsToTxn', addOffsetsToTxnApi, { ...identity, groupId: group }, 3);
-    }
-    await this.#commitOffset(to);
-    await this.#end(isCommit);
+    const partitions = Array.from({ length: outputPartitions }, (_, index) => index);
+    const values = Array.from({ length: to - from }, (_, index) => Buffer.from(String(from + index)));
+    await this.#producer.addPartitions(output, partitions);
+    for (const partition of partitions) await this.#producer.produce(output, partition, values, this.#clock.wallMs());
+    await this.#producer.commitOffsets(group, input, [{ partitionIndex: 0, committedOffset: to }]);
+    await this.#producer.end(isCommit);
     if (isCommit) this.commits++;
     else this.aborts++;
     return isCommit ? to : from;
   }
 
-  async #addPartitions(): Promise<void> {
-    const { output, outputPartitions, transactionalId } = this.#options;
-    const partitions = Array.from({ length: outputPartitions }, (_, index) => index);
-    await this.#until('AddPartitionsToTxn', async () => {
-      const request = {
-        v3AndBelowTransactionalId: transactionalId,
-        v3AndBelowProducerId: this.#producerId,
-        v3AndBelowProducerEpoch: this.#producerEpoch,
-        v3AndBelowTopics: [{ name: output, partitions }],
-      };
-      const answer = await this.#coordinated(1, transactionalId, addPartitionsToTxnApi, request, 3);
-      return answer?.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? null;
-    });
-  }
-
-  async #produce(partition: number, from: number, to: number): Promise<void> {
-    const { output, transactionalId, version } = this.#options;
-    const values = Array.from({ length: to - from }, (_, index) => from + index);
-    await this.#until(`Produce to ${partition}`, async () => {
-      const batch = { producerId: this.#producerId, producerEpoch: this.#producerEpoch };
-      const timestamp = this.#clock.wallMs();
-      const records = buildBatch(
-        { ...batch, baseSequence: this.#sequence(partition), isTransactional: true },
-        values.map((value) => ({ key: null, value: Buffer.from(String(value)), timestamp })),
-      );
-      const topicData = [{ name: output, partitionData: [{ index: partition, records }] }];
-      const request = { transactionalId, acks: -1, timeoutMs: 2000, topicData };
-      const answer = await this.#send(
-        await this.#leader(output, partition),
-        produceApi,
-        request,
-        version === 2 ? 12 : 9,
-      );
-      return answer?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
-    });
-    this.#sequences.set(partition, this.#sequence(partition) + values.length);
-  }
-
-  readonly #sequences = new Map<number, number>();
-  #sequencesOf = '';
-
-  /** Returns the next sequence number, which restarts at 0 in every producer epoch. */
-  #sequence(partition: number): number {
-    const producer = `${this.#producerId}/${this.#producerEpoch}`;
-    if (this.#sequencesOf !== producer) this.#sequences.clear();
-    this.#sequencesOf = producer;
-    return this.#sequences.get(partition) ?? 0;
-  }
-
-  async #commitOffset(committedOffset: number): Promise<void> {
-    const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: '' }];
-    await this.#until('TxnOffsetCommit', async () => {
-      const request = { ...this.#identity(), groupId: group, topics: [{ name: this.#options.input, partitions }] };
-      const version = this.#options.version === 2 ? 5 : 3;
-      const answer = await this.#coordinated(0, group, txnOffsetCommitApi, request, version);
-      return answer?.topics[0]?.partitions[0]?.errorCode ?? null;
-    });
-  }
-
-  async #end(committed: boolean): Promise<void> {
-    const { transactionalId, version } = this.#options;
-    await this.#until('EndTxn', async () => {
-      const request = { ...this.#identity(), committed };
-      const answer = await this.#coordinated(1, transactionalId, endTxnApi, request, version === 2 ? 5 : 3);
-      if (answer?.errorCode === ErrorCode.NONE && version === 2) {
-        this.#producerId = answer.producerId;
-        this.#producerEpoch = answer.producerEpoch;
-      }
-      return answer?.errorCode ?? null;
-    });
-  }
-
-  async #step<Q, P extends { readonly errorCode: number }>(
-    what: string,
-    api: Api<Q, P>,
-    request: Writable<Q>,
-    version: number,
-  ): Promise<void> {
-    await this.#until(what, async () => {
-      const answer = await this.#coordinated(1, this.#options.transactionalId, api, request, version);
-      return answer?.errorCode ?? null;
-    });
-  }
-
-  #identity() {
-    const { transactionalId } = this.#options;
-    return { transactionalId, producerId: this.#producerId, producerEpoch: this.#producerEpoch };
-  }
-
-  /** Retries until the attempt succeeds. An attempt returns an error code, or null if there was no response. */
+  /** Null of an attempt: no answer came. */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
@@ -270,8 +169,7 @@ export class SimulatedCopier {
   }
 
   async #coordinated<Q, P>(
-    keyType: 0 | 1,
-    key: string,
+    { keyType, key }: CoordinatorKey,
     api: Api<Q, P>,
     request: Writable<Q>,
     version: number,

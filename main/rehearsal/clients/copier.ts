@@ -2,19 +2,17 @@
 // its offsets before writing (at most once), after (at least once), or in the same transaction (exactly once). A drill
 // can crash or freeze it between the two writes, where the difference shows.
 
+import { produceErrorOf, TransactionalProducer } from '../../wire/net/transactional-producer.ts';
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientMark } from '../../contract/drill-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { ErrorCode, errorName, isRetriable } from '../../wire/protocol/errors.ts';
-import { endTxnApi } from '../../wire/protocol/messages/end-txn.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
-import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import { produceApi } from '../../wire/protocol/messages/produce.ts';
-import { txnOffsetCommitApi } from '../../wire/protocol/messages/txn-offset-commit.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -67,8 +65,7 @@ export class Copier {
   readonly #client: ClusterClient;
   /** By partition of the input. */
   readonly #positions = new Map<number, number>();
-  readonly #sequences = new Map<number, number>();
-  #producer = { id: -1, epoch: -1 };
+  readonly #transactions: TransactionalProducer;
   #state: 'running' | 'stopping' | 'ended' = 'running';
   #dieBetween = false;
   #freezeBetween = false;
@@ -80,7 +77,7 @@ export class Copier {
 
   constructor(options: CopierOptions) {
     this.#options = options;
-    const { runtime, random, bootstrap, name } = options;
+    const { runtime, random, bootstrap, name, plan, identity } = options;
     this.#client = new ClusterClient({
       runtime: { ...runtime, random },
       bootstrap,
@@ -88,6 +85,23 @@ export class Copier {
       connectTimeoutMs: 1000,
       requestTimeoutMs,
     });
+    this.#transactions = new TransactionalProducer(
+      {
+        toCoordinator: async ({ keyType, key }, api, request, version) => {
+          const nodeId = await (keyType === 0 ? this.#client.coordinatorOf(key) : this.#transactionCoordinator());
+          return this.#client.send(nodeId, api, request, { version });
+        },
+        toLeader: (topic, partition, request, version) =>
+          this.#client.send(this.#client.leaderOf(topic, partition), produceApi, request, { version }),
+        retry: (step, attempt) => this.#retried(step, attempt),
+      },
+      {
+        transactionalId: identity,
+        version: 2,
+        transactionTimeoutMs: plan.transactionTimeoutMs,
+        produceTimeoutMs: requestTimeoutMs,
+      },
+    );
   }
 
   get name(): string {
@@ -162,21 +176,9 @@ export class Copier {
 
   /** Its producer id, and where the program got to. */
   async #begin(): Promise<void> {
-    const { from, to, plan, identity } = this.#options;
+    const { from, to, plan } = this.#options;
     await this.#client.refresh([from, to]);
-    this.#sequences.clear();
-    if (plan.mode === 'exactly-once') {
-      await this.#retried('InitProducerId', async () => {
-        const answer = await this.#client.send(await this.#transactionCoordinator(), initProducerIdApi, {
-          transactionalId: identity,
-          transactionTimeoutMs: plan.transactionTimeoutMs,
-        });
-        if (answer.errorCode === ErrorCode.NONE) {
-          this.#producer = { id: answer.producerId, epoch: answer.producerEpoch };
-        }
-        return answer.errorCode;
-      });
-    }
+    if (plan.mode === 'exactly-once') await this.#transactions.init();
     await this.#retried('OffsetFetch', () => this.#fetchPositions());
   }
 
@@ -258,10 +260,9 @@ export class Copier {
         return;
       case 'exactly-once':
         this.#work(turn);
-        await this.#retried('Produce', () => this.#produceOnce(turn));
-        await this.#retried('TxnOffsetCommit', () => this.#commitInTransaction(turn));
+        await this.#writeInTransaction(turn);
         await this.#between();
-        await this.#retried('EndTxn', () => this.#endTransaction());
+        await this.#transactions.end(true);
         return;
     }
   }
@@ -287,28 +288,21 @@ export class Copier {
     this.#tell('frozen', 'resumed: continues where it stopped');
   }
 
-  async #produceOnce(turn: Turn): Promise<number> {
-    const { from, to, plan, identity, runtime } = this.#options;
-    const known = this.#client.topic(to);
-    const index = turn.partition % Math.max(1, known?.partitions.length ?? 1);
-    const isTransactional = plan.mode === 'exactly-once';
-    const timestamp = runtime.clock.wallMs();
-    const baseSequence = this.#sequences.get(index) ?? 0;
-    const records = buildBatch(
-      isTransactional
-        ? { isTransactional, producerId: this.#producer.id, producerEpoch: this.#producer.epoch, baseSequence }
-        : {},
-      turn.offsets.map((offset) => ({ key: null, value: copyName(from, turn.partition, offset), timestamp })),
-    );
-    const answer = await this.#client.send(this.#client.leaderOf(to, index), produceApi, {
-      transactionalId: isTransactional ? identity : null,
-      acks: -1,
-      timeoutMs: requestTimeoutMs,
-      topicData: [{ name: to, topicId: known?.topicId ?? '', partitionData: [{ index, records }] }],
-    });
-    const code = answer.responses[0]?.partitionResponses[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
-    if (code === ErrorCode.NONE) this.#sequences.set(index, baseSequence + turn.offsets.length);
-    return code;
+  #copiesOf({ partition, offsets }: Turn) {
+    const { from, to, runtime } = this.#options;
+    const index = partition % Math.max(1, this.#client.topic(to)?.partitions.length ?? 1);
+    const values = offsets.map((offset) => copyName(from, partition, offset));
+    return { index, values, timestamp: runtime.clock.wallMs() };
+  }
+
+  async #produceOnce(turn: Turn): Promise<number | null> {
+    const { to } = this.#options;
+    const { index, values, timestamp } = this.#copiesOf(turn);
+    const rows = values.map((value) => ({ key: null, value, timestamp }));
+    const partitionData = [{ index, records: buildBatch({}, rows) }];
+    const topicData = [{ name: to, topicId: this.#client.topic(to)?.topicId ?? '', partitionData }];
+    const request = { transactionalId: null, acks: -1, timeoutMs: requestTimeoutMs, topicData };
+    return produceErrorOf(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
   }
 
   /** Without a membership, as a program that assigns its partitions itself. */
@@ -326,35 +320,12 @@ export class Copier {
     });
   }
 
-  async #commitInTransaction(turn: Turn): Promise<number> {
-    const { from, identity } = this.#options;
-    const partitions = [{ partitionIndex: turn.partition, committedOffset: turn.next, committedMetadata: '' }];
-    const answer = await this.#client.send(await this.#client.coordinatorOf(identity), txnOffsetCommitApi, {
-      ...this.#identity(),
-      groupId: identity,
-      generationId: -1,
-      memberId: '',
-      topics: [{ name: from, partitions }],
-    });
-    return answer.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
-  }
-
-  async #endTransaction(): Promise<number> {
-    const answer = await this.#client.send(await this.#transactionCoordinator(), endTxnApi, {
-      ...this.#identity(),
-      committed: true,
-    });
-    if (answer.errorCode === ErrorCode.NONE && answer.producerId >= 0) {
-      // Every end raises the epoch (KIP-890), and sequences begin anew with it.
-      if (answer.producerEpoch !== this.#producer.epoch) this.#sequences.clear();
-      this.#producer = { id: answer.producerId, epoch: answer.producerEpoch };
-    }
-    return answer.errorCode;
-  }
-
-  #identity() {
-    const { id: producerId, epoch: producerEpoch } = this.#producer;
-    return { transactionalId: this.#options.identity, producerId, producerEpoch };
+  async #writeInTransaction(turn: Turn): Promise<void> {
+    const { from, to, identity } = this.#options;
+    const { index, values, timestamp } = this.#copiesOf(turn);
+    await this.#transactions.produce(to, index, values, timestamp);
+    const offsets = [{ partitionIndex: turn.partition, committedOffset: turn.next }];
+    await this.#transactions.commitOffsets(identity, from, offsets);
   }
 
   async #transactionCoordinator(): Promise<number> {
@@ -366,11 +337,11 @@ export class Copier {
   }
 
   /** Again until it is done; throws when it can't be any more. */
-  async #retried(what: string, attempt: () => Promise<number>): Promise<void> {
+  async #retried(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#state !== 'ended') {
       let said: string;
       try {
-        const code = await attempt();
+        const code = (await attempt()) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
         if (code === ErrorCode.NONE) return;
         if (fencing.has(code)) throw new Fenced(`${what} was refused with ${errorName(code)}`);
         if (!isRetriable(code)) throw new Error(`${what}: ${errorName(code)}`);

@@ -2,17 +2,17 @@
 // include the consumed offsets, and restarts from the committed offsets after any fatal error. Another instance with
 // the same transactional id may start at any time. This one is then a zombie and must not be able to commit.
 
+import {
+  produceErrorOf,
+  TransactionalProducer,
+  type CoordinatorKey,
+} from '../../../main/wire/net/transactional-producer.ts';
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
-import { addOffsetsToTxnApi } from '../../../main/wire/protocol/messages/add-offsets-to-txn.ts';
-import { addPartitionsToTxnApi } from '../../../main/wire/protocol/messages/add-partitions-to-txn.ts';
 import { endTxnApi } from '../../../main/wire/protocol/messages/end-txn.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
-import { initProducerIdApi } from '../../../main/wire/protocol/messages/init-producer-id.ts';
 import { offsetFetchApi } from '../../../main/wire/protocol/messages/offset-fetch.ts';
-import { produceApi } from '../../../main/wire/protocol/messages/produce.ts';
-import { txnOffsetCommitApi } from '../../../main/wire/protocol/messages/txn-offset-commit.ts';
+import { produceApi, type ProduceRequest } from '../../../main/wire/protocol/messages/produce.ts';
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
-import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import {
   nameToText,
   type StoredRecord,
@@ -20,7 +20,7 @@ import {
 } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
 import { Fetcher } from './fetcher.ts';
-import { versionWithNames, type SimulatedClient } from './simulated-client.ts';
+import type { SimulatedClient } from './simulated-client.ts';
 
 export type CopierOptions = {
   readonly transactionalId: string;
@@ -70,10 +70,10 @@ export class Copier {
   readonly #history: HistoryRecorder;
   readonly #fetcher: Fetcher;
   readonly #coordinators = new Map<string, number>();
-  readonly #sequences = new Map<number, number>();
+  readonly #producer: TransactionalProducer;
   #queue: Input[] = [];
   #committed = new Map<number, number>();
-  #identity = { producerId: -1, producerEpoch: -1 };
+  #attemptStartMs = 0;
   #open: Open | null = null;
   #nextNumber = 0;
   /** Set once the input has stopped growing, to copy in larger transactions without resting. */
@@ -91,6 +91,14 @@ export class Copier {
     };
     const reading = { topic, reader: client.name, group, isolation: 'read_committed', waitMs: 100, onRead } as const;
     this.#fetcher = new Fetcher(client, reading, history);
+    this.#producer = new TransactionalProducer(
+      {
+        toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),
+        toLeader: (topic, partition, request, version) => this.#toLeader(topic, partition, request, version),
+        retry: (step, attempt) => this.#until(step, attempt),
+      },
+      { ...options, produceTimeoutMs: 1500 },
+    );
     history.producer({ producer: client.name, acks: 'all', isIdempotent: true });
   }
 
@@ -124,18 +132,10 @@ export class Copier {
   }
 
   async #begin(): Promise<void> {
-    const { transactionalId, transactionTimeoutMs, group, input } = this.#options;
+    const { group, input } = this.#options;
     this.#queue = [];
-    this.#sequences.clear();
-    await this.#until('InitProducerId', async () => {
-      const startMs = this.#client.nowMs;
-      const answer = await this.#coordinated(1, transactionalId, initProducerIdApi, {
-        transactionalId,
-        transactionTimeoutMs,
-      });
-      if (answer?.errorCode === ErrorCode.NONE) this.#is(answer, startMs, true);
-      return answer?.errorCode ?? null;
-    });
+    await this.#producer.init();
+    this.#recordEpoch(true);
     while (this.#client.partitionsOf(input).length === 0) await this.#client.refresh(input);
     const partitionIndexes = this.#client.partitionsOf(input);
     await this.#until('OffsetFetch', async () => {
@@ -144,7 +144,7 @@ export class Copier {
         groups: [{ groupId: group, topics: [{ name: input, partitionIndexes }] }],
         requireStable: true,
       };
-      const found = (await this.#coordinated(0, group, offsetFetchApi, request, 9))?.groups[0];
+      const found = (await this.#coordinated({ keyType: 0, key: group }, offsetFetchApi, request, 9))?.groups[0];
       const rows = found?.topics[0]?.partitions ?? [];
       const code = found?.errorCode ?? null;
       const bad = rows.find((row) => row.errorCode !== ErrorCode.NONE)?.errorCode;
@@ -160,10 +160,9 @@ export class Copier {
     this.#goBack();
   }
 
-  #is(given: { readonly producerId: number; readonly producerEpoch: number }, startMs: number, isInitial: boolean) {
-    const { producerId, producerEpoch } = given;
-    this.#identity = { producerId, producerEpoch };
-    this.#history.epochGiven({ producer: this.#client.name, startMs, producerId, producerEpoch, isInitial });
+  #recordEpoch(isInitial: boolean): void {
+    const startMs = this.#attemptStartMs;
+    this.#history.epochGiven({ producer: this.#client.name, startMs, ...this.#producer.identity, isInitial });
   }
 
   /** Rewinds to the committed offsets. */
@@ -186,7 +185,8 @@ export class Copier {
       await this.#commitOffsets(open, inputs);
       const isCommit = random.below(5) > 0;
       hasAskedForCommit = isCommit;
-      await this.#end(isCommit);
+      await this.#producer.end(isCommit);
+      if (this.#options.version === 2) this.#recordEpoch(false);
       this.#settled(open, isCommit ? 'committed' : 'aborted');
       if (isCommit) {
         this.commits++;
@@ -220,11 +220,12 @@ export class Copier {
       const copy = { producer: this.#client.name, number: this.#nextNumber++, topic: output, partition, source };
       byPartition.set(partition, [...(byPartition.get(partition) ?? []), copy]);
     }
-    if (this.#options.version === 1) await this.#addPartitions([...byPartition.keys()]);
+    await this.#producer.addPartitions(output, [...byPartition.keys()]);
     for (const [partition, copies] of byPartition) {
       for (const { number } of copies) this.#history.sent(this.#client.name, number, output, partition);
       open.records.push(...copies);
-      await this.#produce(partition, copies);
+      const values = copies.map((copy) => Buffer.from(nameToText(copy)));
+      await this.#producer.produce(output, partition, values, this.#client.clock.wallMs());
       await this.#maybeDawdle();
     }
   }
@@ -241,87 +242,29 @@ export class Copier {
     if (random.below(4) === 0) await this.#client.sleep(random.below(200));
   }
 
-  async #addPartitions(partitions: readonly number[]): Promise<void> {
-    const { output, transactionalId } = this.#options;
-    await this.#until('AddPartitionsToTxn', async () => {
-      const request = {
-        v3AndBelowTransactionalId: transactionalId,
-        v3AndBelowProducerId: this.#identity.producerId,
-        v3AndBelowProducerEpoch: this.#identity.producerEpoch,
-        v3AndBelowTopics: [{ name: output, partitions: [...partitions] }],
-      };
-      const answer = await this.#coordinated(1, transactionalId, addPartitionsToTxnApi, request, 3);
-      return firstError(answer?.resultsByTopicV3AndBelow[0]?.resultsByPartition.map((each) => each.partitionErrorCode));
-    });
-  }
-
-  async #produce(partition: number, copies: readonly TransactionRecord[]): Promise<void> {
-    const { output, transactionalId, version } = this.#options;
-    const baseSequence = this.#sequences.get(partition) ?? 0;
-    const { producerId, producerEpoch } = this.#identity;
-    const timestamp = this.#client.clock.wallMs();
-    const rows = copies.map((copy) => ({ key: null, value: Buffer.from(nameToText(copy)), timestamp }));
-    await this.#until(`Produce to ${partition}`, async () => {
-      const leader = this.#client.leaderOf(output, partition);
-      if (leader === null) {
-        await this.#client.refresh(output);
-        return null;
-      }
-      const records = buildBatch({ producerId, producerEpoch, baseSequence, isTransactional: true }, rows);
-      const topicData = [{ name: output, partitionData: [{ index: partition, records }] }];
-      const request = { transactionalId, acks: -1, timeoutMs: 1500, topicData };
-      const answer = await this.#client.ask(leader.id, produceApi, request, version === 2 ? versionWithNames : 9);
-      const code = answer?.responses[0]?.partitionResponses[0]?.errorCode ?? null;
-      if (code !== ErrorCode.NONE) await this.#client.refresh(output);
-      return code === ErrorCode.DUPLICATE_SEQUENCE_NUMBER ? ErrorCode.NONE : code;
-    });
-    this.#sequences.set(partition, baseSequence + copies.length);
+  async #toLeader(topic: string, partition: number, request: Writable<ProduceRequest>, version: number) {
+    const leader = this.#client.leaderOf(topic, partition);
+    const response = leader === null ? null : await this.#client.ask(leader.id, produceApi, request, version);
+    if (produceErrorOf(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
+    return response;
   }
 
   async #commitOffsets(open: Open, inputs: readonly Input[]): Promise<void> {
-    const { transactionalId, group, input, version } = this.#options;
     for (const { partition, record } of inputs) open.offsets.set(partition, record.offset + 1);
-    const identity = { transactionalId, ...this.#identity };
-    if (version === 1) {
-      await this.#until('AddOffsetsToTxn', async () => {
-        const request = { ...identity, groupId: group };
-        return (await this.#coordinated(1, transactionalId, addOffsetsToTxnApi, request, 3))?.errorCode ?? null;
-      });
-    }
-    const partitions = [...open.offsets].map(([partitionIndex, committedOffset]) => ({
+    const offsets = [...open.offsets].map(([partitionIndex, committedOffset]) => ({
       partitionIndex,
       committedOffset,
       committedLeaderEpoch: this.#fetcher.epochs.get(partitionIndex) ?? -1,
-      committedMetadata: '',
     }));
-    await this.#until('TxnOffsetCommit', async () => {
-      const request = { ...identity, groupId: group, topics: [{ name: input, partitions }] };
-      const answer = await this.#coordinated(0, group, txnOffsetCommitApi, request, version === 2 ? 5 : 3);
-      return firstError(answer?.topics[0]?.partitions.map((each) => each.errorCode));
-    });
+    await this.#producer.commitOffsets(this.#options.group, this.#options.input, offsets);
     await this.#maybeDawdle();
   }
 
-  async #end(committed: boolean): Promise<void> {
-    const { transactionalId, version } = this.#options;
-    await this.#until('EndTxn', async () => {
-      const request = { transactionalId, ...this.#identity, committed };
-      const startMs = this.#client.nowMs;
-      const coordinator = this.#coordinators.get(`1 ${transactionalId}`);
-      if (coordinator !== undefined) this.#history.onEnding(coordinator);
-      const answer = await this.#coordinated(1, transactionalId, endTxnApi, request, version === 2 ? 5 : 3);
-      if (answer?.errorCode === ErrorCode.NONE && version === 2) {
-        this.#is(answer, startMs, false);
-        this.#sequences.clear();
-      }
-      return answer?.errorCode ?? null;
-    });
-  }
-
-  /** Retries `attempt` until it succeeds. An attempt returns an error code, or null if there was no response. */
+  /** Null of an attempt: no answer came. */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {
+      this.#attemptStartMs = this.#client.nowMs;
       code = await attempt();
       if (code === ErrorCode.NONE) return;
       if (code !== null && !retriable.has(code)) throw new Refused(`${what}: ${errorName(code)}`);
@@ -330,9 +273,11 @@ export class Copier {
     throw new Refused(`${what}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
   }
 
-  async #coordinated<Q, P>(keyType: 0 | 1, key: string, api: Api<Q, P>, request: Writable<Q>, version = 5) {
+  async #coordinated<Q, P>({ keyType, key }: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number) {
     const name = `${keyType} ${key}`;
-    const known = this.#coordinators.get(name) ?? (await this.#findCoordinator(keyType, key));
+    const cached = this.#coordinators.get(name);
+    if (api.name === endTxnApi.name && cached !== undefined) this.#history.onEnding(cached);
+    const known = cached ?? (await this.#findCoordinator(keyType, key));
     if (known === null) return null;
     this.#coordinators.set(name, known);
     const answer = await this.#client.ask(known, api, request, version);
@@ -346,11 +291,6 @@ export class Copier {
     const found = (await this.#client.ask(this.#client.anyBroker(), findCoordinatorApi, request, 4))?.coordinators[0];
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
-}
-
-function firstError(codes: readonly number[] | undefined): number | null {
-  if (codes === undefined) return null;
-  return codes.find((code) => code !== ErrorCode.NONE) ?? ErrorCode.NONE;
 }
 
 function isFlawless(answer: unknown): boolean {
