@@ -4,7 +4,8 @@
 //   or, and, not · == != < <= > >= · contains startsWith endsWith matches in · + - * / % · ( ) [ , ]
 //   key value headers offset partition timestamp size · value.a.b[0] · headers["trace-id"] · exists(x) length(x) lower(x)
 
-import { ExactNumber, numberOf } from '../../serde/json/exact-number.ts';
+import { numberOf } from '../../serde/json/exact-number.ts';
+import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
 import { compareWithSpan, spanOf } from './filter-moments.ts';
 import { FilterError, type Token, tokensOf } from './filter-tokens.ts';
@@ -17,7 +18,7 @@ export type FilterScope = {
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;
   readonly partition: number;
-  readonly timestamp: number | ExactNumber;
+  readonly timestamp: number | JsonNumber;
   /** Bytes of key and value together. */
   readonly size: number;
 };
@@ -50,7 +51,7 @@ export function compileValue(text: string): (scope: FilterScope) => unknown {
   const evaluate = new Parser(tokensOf(text)).whole();
   return (scope) => {
     const value = evaluate(scope);
-    return value instanceof ExactNumber ? value.text : value;
+    return value instanceof JsonNumber ? value.text : value;
   };
 }
 

@@ -1,6 +1,7 @@
 // How values of records are compared in expressions: numbers by all their digits, texts by their characters. Pure.
 
-import { compareNumbers, ExactNumber } from '../../serde/json/exact-number.ts';
+import { compareNumbers } from '../../serde/json/exact-number.ts';
+import { JsonNumber } from '../../serde/json/json-tree.ts';
 
 export const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean>> = {
   '==': equal,
@@ -47,7 +48,7 @@ function digitsOf(value: unknown): string {
 }
 
 function isNumber(value: unknown): boolean {
-  return typeof value === 'number' || value instanceof ExactNumber;
+  return typeof value === 'number' || value instanceof JsonNumber;
 }
 
 export function present(value: unknown): boolean {
@@ -56,7 +57,7 @@ export function present(value: unknown): boolean {
 
 export function memberOf(value: unknown, name: unknown): unknown {
   if (Array.isArray(value)) return value[Number(name)];
-  if (typeof value !== 'object' || value === null || value instanceof ExactNumber) return undefined;
+  if (typeof value !== 'object' || value === null || value instanceof JsonNumber) return undefined;
   return Object.hasOwn(value, String(name)) ? (value as Record<string, unknown>)[String(name)] : undefined;
 }
 
@@ -64,12 +65,12 @@ export const arePresent = (a: unknown, b: unknown): boolean => present(a) && pre
 
 /** For arithmetic; NaN, which is neither more nor less than anything, for what is missing. */
 export function amountOf(value: unknown): number {
-  return present(value) ? Number(value instanceof ExactNumber ? value.text : value) : Number.NaN;
+  return present(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
 }
 
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
-  if (value instanceof ExactNumber) return value.text;
+  if (value instanceof JsonNumber) return value.text;
   if (typeof value !== 'object' || value === null) return String(value);
   const text = texts.get(value) ?? writtenOut(value);
   texts.set(value, text);

@@ -5,7 +5,7 @@ import { readableText } from '../../core/bytes.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
 import { headerNaming, readingById, type RegisteredSchema } from '../../serde/decoders/registry-decoder.ts';
 import { type Decoder, decoderNamed, type DecoderChoice, decoderOf } from '../../serde/decoders/schema-decoders.ts';
-import { ExactNumber } from '../../serde/json/exact-number.ts';
+import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { parseExact, plainCharacters } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
@@ -76,9 +76,9 @@ export class ShownRecord implements FilterScope {
     return this.#record.offset;
   }
 
-  get timestamp(): number | ExactNumber {
+  get timestamp(): number | JsonNumber {
     const { exactTimestamp } = this.#record;
-    return typeof exactTimestamp === 'string' ? new ExactNumber(exactTimestamp) : exactTimestamp;
+    return typeof exactTimestamp === 'string' ? new JsonNumber(exactTimestamp) : exactTimestamp;
   }
 
   get size(): number {

@@ -2,6 +2,8 @@
 // reorder numeric keys. Pure.
 
 import { numberOf } from './exact-number.ts';
+import { jsonExtent } from './json-extent.ts';
+import { isArray, isObject, JsonNumber, parseJson, type Json } from './json-tree.ts';
 
 export type JsonMember = {
   readonly name: string;
@@ -24,7 +26,7 @@ export function jsonMembers(text: string): readonly JsonMember[] | null {
   const members: JsonMember[] = [];
   let at = next(text, text.indexOf('{') + 1);
   while (text[at] !== '}') {
-    const nameEnd = endOfString(text, at);
+    const nameEnd = endOfValue(text, at);
     const from = next(text, next(text, nameEnd) + 1);
     const to = endOfValue(text, from);
     members.push({ name: JSON.parse(text.slice(at, nameEnd)) as string, text: text.slice(from, to) });
@@ -93,11 +95,17 @@ export function indentJson(text: string, lengthMax = Infinity): string {
   return parts.join('');
 }
 
-/** Like JSON.parse, but numbers that it would change are ExactNumbers. Throws when the text is not JSON. */
+/** Like JSON.parse, but numbers that it would change are JsonNumbers. Throws when the text is not JSON. */
 export function parseExact(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
   // Long ones, zeros at the end of a fraction, exponents: most texts have none.
-  return /\d{16}|\.\d*0(?!\d)|\d[eE]/.test(text) ? new ExactReader(text).value() : parsed;
+  return /\d{16}|\.\d*0(?!\d)|\d[eE]/.test(text) ? plainValue(parseJson(text, { depthMax: Infinity })) : parsed;
+}
+
+function plainValue(value: Json): unknown {
+  if (value instanceof JsonNumber) return numberOf(value.text);
+  if (isArray(value)) return value.map(plainValue);
+  return isObject(value) ? Object.fromEntries(Array.from(value, ([name, each]) => [name, plainValue(each)])) : value;
 }
 
 /**
@@ -139,7 +147,7 @@ function startOfPart(text: string, from: number, part: string | number): number 
   for (let index = 0; text[at] !== ']' && text[at] !== '}'; index++) {
     let name: unknown = index;
     if (!isList) {
-      const nameEnd = endOfString(text, at);
+      const nameEnd = endOfValue(text, at);
       name = JSON.parse(text.slice(at, nameEnd));
       at = next(text, next(text, nameEnd) + 1);
     }
@@ -151,7 +159,6 @@ function startOfPart(text: string, from: number, part: string | number): number 
 }
 
 const gap = /[ \t\r\n]*/y;
-const scalar = /[^\s,:[\]{}"]+/y;
 
 function next(text: string, at: number): number {
   gap.lastIndex = at;
@@ -159,82 +166,7 @@ function next(text: string, at: number): number {
   return gap.lastIndex;
 }
 
-/** Behind the closing quote. */
-function endOfString(text: string, at: number): number {
-  let end = at;
-  for (;;) {
-    end = text.indexOf('"', end + 1);
-    let slashes = 0;
-    while (text[end - 1 - slashes] === '\\') slashes += 1;
-    if (slashes % 2 === 0) return end + 1;
-  }
-}
-
 function endOfValue(text: string, from: number): number {
-  let depth = 0;
-  let at = from;
-  do {
-    const sign = text[at];
-    if (sign === '"') at = endOfString(text, at);
-    else if (sign === '{' || sign === '[') {
-      depth += 1;
-      at += 1;
-    } else if (sign === '}' || sign === ']') {
-      depth -= 1;
-      at += 1;
-    } else if (sign === ',' || sign === ':') at += 1;
-    else {
-      scalar.lastIndex = at;
-      scalar.test(text);
-      at = scalar.lastIndex;
-    }
-    if (depth > 0) at = next(text, at);
-  } while (depth > 0);
-  return at;
-}
-
-class ExactReader {
-  readonly #text: string;
-  #at: number;
-
-  constructor(text: string) {
-    this.#text = text;
-    this.#at = next(text, 0);
-  }
-
-  value(): unknown {
-    const from = this.#at;
-    const sign = this.#text[from];
-    if (sign === '{') return this.#object();
-    if (sign === '[') return this.#list();
-    this.#at = endOfValue(this.#text, from);
-    const token = this.#text.slice(from, this.#at);
-    return /^[-\d]/.test(token) ? numberOf(token) : (JSON.parse(token) as unknown);
-  }
-
-  #object(): unknown {
-    const members: [string, unknown][] = [];
-    this.#each('}', () => {
-      const name = this.value() as string;
-      this.#at = next(this.#text, next(this.#text, this.#at) + 1);
-      members.push([name, this.value()]);
-    });
-    return Object.fromEntries(members);
-  }
-
-  #list(): unknown {
-    const items: unknown[] = [];
-    this.#each(']', () => items.push(this.value()));
-    return items;
-  }
-
-  #each(end: string, read: () => void): void {
-    this.#at = next(this.#text, this.#at + 1);
-    while (this.#text[this.#at] !== end) {
-      read();
-      this.#at = next(this.#text, this.#at);
-      if (this.#text[this.#at] === ',') this.#at = next(this.#text, this.#at + 1);
-    }
-    this.#at += 1;
-  }
+  const extent = jsonExtent(text, from, true);
+  return typeof extent === 'object' ? extent.end : text.length;
 }

@@ -1,17 +1,12 @@
 // Numbers with all their digits. JavaScript rounds 1669859068457630241 and drops the zero of 1.10. In such cases the
 // text is kept, and numbers are compared digit by digit. Pure.
 
-export class ExactNumber {
-  readonly text: string;
-  constructor(text: string) {
-    this.text = text;
-  }
-}
+import { JsonNumber } from './json-tree.ts';
 
 /** A number where it is written as JavaScript writes it. */
-export function numberOf(text: string): number | ExactNumber {
+export function numberOf(text: string): number | JsonNumber {
   const number = Number(text);
-  return String(number) === text ? number : new ExactNumber(text);
+  return String(number) === text ? number : new JsonNumber(text);
 }
 
 /** Negative, zero or positive as a is less than b, the same or more; null when one of them is not a number. */

@@ -1,37 +1,40 @@
-// Where JSON values end in a text that holds several, or only the beginning of one. Says nothing of whether they are
-// valid. Pure.
+// Finds where JSON values and strings end, in a text that may hold several values or only the beginning of one. It does
+// not validate them.
 
-/** `open`: the text ends within the value. `broken`: a bracket closes what another one opened. */
+/** `open`: the text ends inside the value. `broken`: a closing bracket does not match the opening one. */
 export type JsonExtent = { readonly end: number } | 'open' | 'broken';
 
-const sign = /["{}[\]]/g;
-const scalarEnd = /[\s,\]]/g;
+const delimiter = /["{}[\]]/g;
+const scalarEnd = /[\s,\]}]/g;
 
-/** Of the value that begins at `from`. `isLast`: there is no more text. */
+/**
+ * The extent of the value that starts at `from`. `isLast` means that no more text will follow. A value has at least one
+ * character, even a stray closing bracket, so a caller that loops over values always advances.
+ */
 export function jsonExtent(text: string, from: number, isLast: boolean): JsonExtent {
   const first = text[from];
   if (first !== '{' && first !== '[' && first !== '"') {
-    scalarEnd.lastIndex = from;
-    const found = scalarEnd.exec(text);
-    return found === null ? (isLast ? { end: text.length } : 'open') : { end: found.index };
+    scalarEnd.lastIndex = from + 1;
+    if (scalarEnd.test(text)) return { end: scalarEnd.lastIndex - 1 };
+    return isLast ? { end: text.length } : 'open';
   }
   const open: string[] = [];
-  for (sign.lastIndex = from; ;) {
-    const found = sign.exec(text);
-    if (found === null) return 'open';
-    const [bracket] = found;
-    if (bracket === '"') {
-      const end = endOfString(text, found.index);
-      if (end === null) return 'open';
-      sign.lastIndex = end;
-    } else if (bracket === '{' || bracket === '[') open.push(bracket);
-    else if (open.pop() !== (bracket === '}' ? '{' : '[')) return 'broken';
-    if (open.length === 0) return { end: sign.lastIndex };
+  for (delimiter.lastIndex = from; delimiter.test(text);) {
+    const at = delimiter.lastIndex - 1;
+    const found = text[at];
+    if (found === '"') {
+      const end = endOfString(text, at);
+      if (end === null) break;
+      delimiter.lastIndex = end;
+    } else if (found === '{' || found === '[') open.push(found);
+    else if (open.pop() !== (found === '}' ? '{' : '[')) return 'broken';
+    if (open.length === 0) return { end: delimiter.lastIndex };
   }
+  return 'open';
 }
 
-/** Behind the closing quote; null when it is not there. */
-function endOfString(text: string, from: number): number | null {
+/** The position after the closing quote of the string that starts at `from`, or null if the string is not closed. */
+export function endOfString(text: string, from: number): number | null {
   for (let at = text.indexOf('"', from + 1); at >= 0; at = text.indexOf('"', at + 1)) {
     let slashes = 0;
     while (text[at - 1 - slashes] === '\\') slashes += 1;

@@ -1,6 +1,8 @@
 // JSON as a tree with its exact numbers and the order of its keys. JSON.parse loses both: 9007199254740993 becomes another number,
 // and the key "1" moves in front of "b". A registry compares schemas by their text, so neither may change. Pure.
 
+import { endOfString } from './json-extent.ts';
+
 /** A number as it was written. */
 export class JsonNumber {
   readonly text: string;
@@ -17,15 +19,18 @@ export class JsonProblem extends Error {
 }
 
 /** Nobody nests schemas this deeply; a parser without a limit would end with a full stack. */
-const depthMax = 500;
+const defaultDepthMax = 500;
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const spacePattern = /[ \t\r\n]*/y;
 const spaceAndCommentsPattern = /[ \t\r\n]*(?:(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)[ \t\r\n]*)*/y;
-const stringPattern = /"[^"\\\u0000-\u001f]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\u0000-\u001f]*)*"/y;
 
 /** Throws JsonProblem. Avro's own parser takes comments, the others do not. */
-export function parseJson(text: string, options: { readonly comments?: boolean } = {}): Json {
-  return new Parser(text, options.comments === true ? spaceAndCommentsPattern : spacePattern).document();
+export function parseJson(
+  text: string,
+  options: { readonly comments?: boolean; readonly depthMax?: number } = {},
+): Json {
+  const { comments = false, depthMax = defaultDepthMax } = options;
+  return new Parser(text, comments ? spaceAndCommentsPattern : spacePattern, depthMax).document();
 }
 
 export function isObject(value: Json | undefined): value is JsonObject {
@@ -39,10 +44,12 @@ export function isArray(value: Json | undefined): value is readonly Json[] {
 class Parser {
   readonly #text: string;
   readonly #space: RegExp;
+  readonly #depthMax: number;
   #at = 0;
   #depth = 0;
 
-  constructor(text: string, space: RegExp) {
+  constructor(text: string, space: RegExp, depthMax: number) {
+    this.#depthMax = depthMax;
     this.#text = text;
     this.#space = space;
   }
@@ -75,7 +82,7 @@ class Parser {
   }
 
   #nested<Value>(read: () => Value): Value {
-    if (++this.#depth > depthMax) this.#fail(`values are nested more than ${depthMax} deep`);
+    if (++this.#depth > this.#depthMax) this.#fail(`values are nested more than ${this.#depthMax} deep`);
     const value = read();
     this.#depth--;
     return value;
@@ -106,8 +113,14 @@ class Parser {
   }
 
   #string(): string {
-    const found = this.#match(stringPattern) ?? this.#fail('a text in quotes is missing or not closed');
-    return JSON.parse(found) as string;
+    const end = this.#text[this.#at] === '"' ? endOfString(this.#text, this.#at) : null;
+    try {
+      const value = JSON.parse(this.#text.slice(this.#at, end ?? this.#at)) as string;
+      this.#at = end ?? this.#at;
+      return value;
+    } catch {
+      return this.#fail('a text in quotes is missing or not closed');
+    }
   }
 
   #word<Value>(word: string, value: Value): Value {
@@ -124,7 +137,8 @@ class Parser {
   }
 
   #skipSpace(): void {
-    this.#match(this.#space);
+    this.#space.lastIndex = this.#at;
+    if (this.#space.test(this.#text)) this.#at = this.#space.lastIndex;
   }
 
   #match(pattern: RegExp): string | null {
