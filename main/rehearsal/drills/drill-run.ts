@@ -56,8 +56,6 @@ const calmMs = { least: 3000, most: 12_000 };
 const onCallMsMax = 1_200_000;
 /** With nobody on call: shorter would be no symptom. */
 const sufferingMs = 2500;
-/** In the end it is looked on until the clients felt it and were well for a while, at most for so long. */
-const closingMs = 8000;
 /** Clients that don't end within this time wait for a cluster that is gone. */
 const endingMs = 10_000;
 
@@ -235,7 +233,7 @@ export class DrillRun {
       for (const step of incident.cure) await this.#step(step);
       await this.#step(waitStep('well', incident));
     } else await this.#clock.until(() => onCall.isClosed, onCallMsMax);
-    await this.#clock.until(() => this.#incident?.isOver === true, closingMs);
+    await this.#incident?.untilDecided(this.#clock, () => onCall?.isRepairing === true);
   }
 
   /** Whatever the run waits for, this goes on: samples, progress, the abort button. */

@@ -4,7 +4,15 @@
 import { cures, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
 import { checkWait, type Facts } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
+import type { RunClock } from './run-clock.ts';
 import { Symptoms } from '../incidents/symptoms.ts';
+
+/** After an incident is closed, clients that are still affected get this long to show progress. */
+const progressTimeoutMs = 15_000;
+/** After an incident is closed, a symptom that has not appeared within this time is taken as prevented. */
+const symptomTimeoutMs = 8000;
+/** The longest wait for a verdict, reached by a large backlog or a repair that hangs. */
+const closingMsMax = 120_000;
 
 export class IncidentWatch {
   readonly #plan: IncidentPlan;
@@ -14,6 +22,8 @@ export class IncidentWatch {
   readonly #seenMs: (number | null)[];
   #brokeMs: number | null = null;
   #places: readonly string[] = [];
+  /** Zero while the clients are well. Otherwise positive, and larger the more their consumer groups lag. */
+  #severity = 0;
 
   constructor(plan: IncidentPlan, originMs: number) {
     this.#plan = plan;
@@ -28,15 +38,37 @@ export class IncidentWatch {
   }
 
   look(facts: Facts): void {
-    this.#symptoms.note(facts.nowMs, checkWait({ kind: 'well', all: this.#plan.well }, facts).isMet);
+    const { well } = this.#plan;
+    const isWell = checkWait({ kind: 'well', all: well }, facts).isMet;
+    const lag = well.reduce((sum, wait) => sum + (wait.kind === 'lag' ? (facts.group(wait.of)?.lag() ?? 0) : 0), 0);
+    this.#severity = isWell ? 0 : 1 + lag;
+    this.#symptoms.note(facts.nowMs, isWell);
     this.#plan.signals.forEach(({ when }, index) => {
       if (this.#seenMs[index] === null && checkWait(when, facts).isMet) this.#seenMs[index] = facts.nowMs;
     });
   }
 
-  /** Clients felt it and have been well for a while since. Until it is felt nobody can say that it is over. */
-  get isOver(): boolean {
-    return this.#symptoms.wellAgain(this.#brokeMs ?? Infinity) !== null;
+  /**
+   * Resolves when the outcome of a closed incident is known. A fix takes effect with a delay: the repair has to finish,
+   * a backlog has to drain, and the clients have to stay well for a while. So the wait has no fixed length. It ends
+   * when the clients have recovered, or are still affected and have stopped making progress.
+   */
+  async untilDecided(clock: RunClock, isRepairing: () => boolean): Promise<void> {
+    const sinceMs = this.#brokeMs ?? Infinity;
+    let progressMs = clock.nowMs;
+    let lowestSeverity = Infinity;
+    await clock.until(() => {
+      // A repair such as a restart may make things worse at first, so progress is measured from its end.
+      if (isRepairing()) lowestSeverity = Infinity;
+      if (this.#severity < lowestSeverity) {
+        lowestSeverity = this.#severity;
+        progressMs = clock.nowMs;
+      }
+      const waitedMs = clock.nowMs - progressMs;
+      if (this.#severity > 0) return waitedMs >= progressTimeoutMs;
+      if (this.#symptoms.feltSince(sinceMs) === null) return waitedMs >= symptomTimeoutMs;
+      return this.#symptoms.isSteady && !isRepairing();
+    }, closingMsMax);
   }
 
   report(call: OnCallView | null): IncidentReport {

@@ -35,6 +35,7 @@ export class OnCall {
   readonly #repairs: RepairDone[] = [];
   #noticedAtMs: number | null = null;
   #isClosed = false;
+  #repairsInProgress = 0;
 
   constructor(options: OnCallOptions) {
     this.#options = options;
@@ -42,6 +43,10 @@ export class OnCall {
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  get isRepairing(): boolean {
+    return this.#repairsInProgress > 0;
   }
 
   view(): OnCallView {
@@ -80,12 +85,15 @@ export class OnCall {
     if (this.#repairs.length >= entriesMax) return;
     const atMs = this.#options.nowMs();
     this.#options.tell(`${choiceText(repairChoices[repair], [place])}`);
+    this.#repairsInProgress += 1;
     try {
       await this.#options.repair(repair, place);
       this.#repairs.push({ atMs, repair, place, refusal: null });
     } catch (error) {
       this.#repairs.push({ atMs, repair, place, refusal: errorMessage(error) });
       throw error;
+    } finally {
+      this.#repairsInProgress -= 1;
     }
   }
 

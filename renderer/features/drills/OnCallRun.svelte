@@ -74,8 +74,7 @@
   {/snippet}
 </PageHead>
 <Narrator>
-  {#if onCall.isClosed || run.state === 'settling'}Closed. Everything is healed and read back; then you are told what it
-    was.
+  {#if onCall.isClosed || run.state === 'settling'}Closed. Checking whether the clients recover. The report follows.
   {:else if run.state === 'preparing'}The topics are made and the clients begin.
   {:else if onCall.noticedAtMs === null}Watch the clients, here or on the other screens. Something will break, if it has
     not yet.
