@@ -37,8 +37,8 @@ function breaches(act: (committed: CommittedMetadata) => void): string[] {
   return found;
 }
 
-describe('what is committed', () => {
-  it('may grow, and differ where it is not committed yet', () => {
+describe('CommittedMetadata', () => {
+  it('allows logs to grow and to differ beyond the high watermark', () => {
     const found = breaches((committed) => {
       committed.collect(1, diskWith(batch(0, 'a'), batch(1, 'b')), 1);
       committed.collect(2, diskWith(batch(0, 'a'), batch(1, 'c')), 2);
@@ -49,7 +49,7 @@ describe('what is committed', () => {
   it.each([
     ['other records', batch(1, 'c')],
     ['the same records of another epoch', batch(1, 'b', 2)],
-  ])('is never replaced by %s', (_what, other) => {
+  ])('reports a committed batch that is replaced by %s', (_what, other) => {
     const found = breaches((committed) => {
       committed.collect(1, diskWith(batch(0, 'a'), batch(1, 'b')), 2);
       committed.collect(2, diskWith(batch(0, 'a'), other), 2);
@@ -58,7 +58,7 @@ describe('what is committed', () => {
   });
 });
 
-it('voters change one at a time', () => {
+it('CommittedMetadata reports a change of more than one voter at a time', () => {
   const disk = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2), batch(2, 'a'), voters(3, 1, 2, 4));
   expect(breaches((committed) => committed.collect(1, disk, 4))).toEqual([]);
   const jumped = diskWith(voters(0, 1, 2, 3), voters(1, 1, 2, 4));

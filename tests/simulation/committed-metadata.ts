@@ -1,5 +1,6 @@
-// What was committed to the metadata log, as far as each node knew, batch by batch: none of it may ever be another one. And
-// who votes: from one voters record to the next one voter comes, goes or moves, never two at once (KIP-853).
+// Tracks every batch that any node considered committed to the metadata log, and checks two invariants:
+// - A committed batch never changes.
+// - Consecutive voters records differ by at most one voter (KIP-853).
 
 import { readControlBatch } from '../../main/broker/raft/control-batches.ts';
 import { batchesIn, type RecordBatch } from '../../main/wire/records/record-batch.ts';
@@ -20,12 +21,12 @@ export class CommittedMetadata {
     this.#report = report;
   }
 
-  /** `highWatermark`: as this node itself knows it. */
+  /** Collects the batches on a node's disk that lie below that node's own high watermark. */
   collect(broker: number, disk: SimulatedDisk, highWatermark: number): void {
     for (const batch of batchesOn(disk)) {
       const { baseOffset, nextOffset, crc, partitionLeaderEpoch } = batch;
       if (nextOffset > highWatermark) return;
-      // The checksum leaves out the epoch.
+      // Include the epoch, because the checksum does not cover it.
       const identity = `${crc} in epoch ${partitionLeaderEpoch}`;
       const known = this.#batches.get(baseOffset);
       if (known === undefined) this.#batches.set(baseOffset, { nextOffset, identity, voters: votersIn(batch) });
@@ -36,14 +37,17 @@ export class CommittedMetadata {
     }
   }
 
-  /** Ids of the voters that the last change left; null: none was seen. */
+  /** The voter ids in the latest committed voters record, or null if there is none. */
   get voterIds(): readonly number[] | null {
     const last = [...this.#batches].sort(([a], [b]) => a - b).findLast(([, { voters }]) => voters !== null);
     const voters = last?.[1].voters ?? null;
     return voters === null ? null : [...voters].map((key) => parseInt(key, 10));
   }
 
-  /** Where a part of the log was trimmed before anybody looked, there is nothing to compare. */
+  /**
+   * Checks for overlapping batches and voter jumps. Voters are not compared across a gap that was trimmed before
+   * collection.
+   */
   check(): void {
     let before: { readonly offset: number; readonly voters: Voters } | null = null;
     let reached = -1;
@@ -70,7 +74,7 @@ function* batchesOn(disk: SimulatedDisk): Generator<RecordBatch> {
   for (const [, file] of logs) if (file.kind === 'file') yield* batchesIn(file.contents());
 }
 
-/** By id and directory: the same id on another disk is another voter. */
+/** Identifies voters by id and directory, because the same id on a different disk is a different voter. */
 function votersIn(batch: RecordBatch): Voters | null {
   if (!batch.isControl) return null;
   const { voters } = readControlBatch(batch);

@@ -1,4 +1,4 @@
-// A broker's journal entry as a line of the story.
+// Formats a broker's journal entry as one line of the trace.
 
 import type { JournalEntry } from '../../main/core/journal.ts';
 

@@ -1,4 +1,4 @@
-// What goes wrong, and when: plain data drawn from a seed, so that a plan can be printed, cut down and run again.
+// Fault plans. A plan is plain data generated from a seed, so it can be printed, shrunk and run again.
 
 import type { JournalKind } from '../../main/core/journal.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
@@ -6,40 +6,40 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { ledgerName, trimmedName } from './side-topics.ts';
 
 export type FaultKind =
-  | 'kill' // the process; what it wrote stays
-  | 'power-loss' // what was not synced is lost, torn or spoilt
-  | 'new-disk' // all of it is gone; the node begins anew, as another voter (KIP-853)
-  | 'blackout' // power loss of all nodes at once
-  | 'quorum-loss' // the processes of so many nodes that the rest is no majority
-  | 'away' // stopped for so long that the metadata log has been trimmed behind it
+  | 'kill' // Kills the process. Everything that it wrote survives.
+  | 'power-loss' // Unsynced data is lost, torn or corrupted.
+  | 'new-disk' // The node restarts with an empty disk, as a different voter (KIP-853).
+  | 'blackout' // All nodes lose power at once.
+  | 'quorum-loss' // Kills enough nodes that the rest have no majority.
+  | 'away' // Kills a node for long enough that the metadata log can be trimmed past its position.
   | 'freeze'
-  | 'stop' // in order
-  | 'stop-all' // in order, all at once
-  | 'isolate' // from all other brokers, both ways
-  | 'lone-controller' // the same, of the active controller: its clients still ask it
-  | 'lone-leader' // the same, of whoever leads the ledger
-  | 'cut' // one way, to one other broker
-  | 'cut-clients' // from all clients, both ways
-  | 'lose-answers' // requests of clients arrive, answers don't; then their connections break
+  | 'stop' // A controlled shutdown.
+  | 'stop-all' // A controlled shutdown of all brokers at once.
+  | 'isolate' // Cuts a broker off from all other brokers, in both directions.
+  | 'lone-controller' // Isolates the active controller. Clients can still reach it.
+  | 'lone-leader' // Isolates the leader of the ledger topic.
+  | 'cut' // Cuts one direction of the link to one other broker.
+  | 'cut-clients' // Cuts a broker off from all clients, in both directions.
+  | 'lose-answers' // Client requests arrive but responses do not. Then the connections break.
   | 'slow-network'
   | 'drop-connections'
   | 'disk-full'
   | 'disk-error'
   | 'slow-disk'
-  | 'no-descriptors' // nothing more can be opened
-  | 'directory-fails' // one of two; the broker goes on without it and is started anew when it is mended
+  | 'no-descriptors' // No more files can be opened.
+  | 'directory-fails' // One of two log directories fails. The broker restarts after the repair.
   | 'skew-clock'
-  | 'split-decision'; // the coordinator dies while one follower, cut off from it, lacks what was just decided
+  | 'split-decision'; // The coordinator dies just after a decision that one cut-off follower lacks.
 
 /**
- * What the world sees and no broker reports: a broker has started, a coordinator is asked to end a transaction, a leader
- * has answered DeleteRecords, the leader of the metadata quorum is asked to take out a voter, a broker has sent such a
- * request to another one.
+ * Events that can trigger a fault but appear in no broker's journal: a broker has started, a coordinator is asked to
+ * end a transaction, a leader has responded to DeleteRecords, the quorum leader is asked to remove a voter, or a broker
+ * has sent one of the requests in `sentMoments`.
  */
 export type Moment = 'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | SentMoment;
 export type SentMoment = (typeof sentMoments)[number];
 
-/** Requests between brokers that are on their way for a fraction of a millisecond, and rare. */
+/** Rare inter-broker requests that are in flight too briefly for a randomly timed fault to hit them. */
 export const sentMoments = [
   'WriteTxnMarkers.sent',
   'AlterPartition.sent',
@@ -48,45 +48,47 @@ export const sentMoments = [
 ] as const;
 
 export type Fault = {
-  /** Since the episode began. */
+  /** The time since the start of the episode. */
   readonly atMs: number;
   readonly forMs: number;
   readonly kind: FaultKind;
   readonly broker: number;
   readonly other: number;
-  /** Not at `atMs` but at the first such event of any broker after it, and to the broker that reports it. */
+  /** If set, the fault waits for the first such event after `atMs` and hits the broker on which it occurs. */
   readonly on: JournalKind | Moment | null;
-  /** So long after the moment that it waited for. */
+  /** The delay between the triggering event and the fault. */
   readonly delayMs?: number;
 };
 
 export type Episode = readonly Fault[];
 
 /**
- * Who is a quorum voter (KIP-853). Fixed: kraft.version 0. Changing: an administrator raises it in the midst of
- * trouble, takes voters out and adds them. Joining: it is raised at the start, and who does not vote joins by itself.
+ * How the quorum's voters behave (KIP-853):
+ * - `fixed`: kraft.version stays 0.
+ * - `changing`: an admin client upgrades kraft.version, then removes and adds voters during the faults.
+ * - `joining`: kraft.version is upgraded at the start, and non-voters join automatically.
  */
 export type VotersPlan = 'fixed' | 'changing' | 'joining';
 
 export type Plan = {
   readonly brokerCount: number;
-  /** How fast each broker's clock goes; quartz is a hundred times better than the worst of these. */
+  /** The rate of each broker's clock. The worst drift here is a hundred times that of a real quartz clock. */
   readonly clockRates: readonly number[];
-  /** Between two episodes everything is mended and the cluster must become whole. */
+  /** After each episode, all faults are cleared and the cluster must recover fully. */
   readonly episodes: readonly Episode[];
   readonly hasBlackout: boolean;
   readonly hasTwoDirectories: boolean;
-  /** Replicas take seconds from one directory to the other. */
+  /** Throttles moves between log directories, so that they take seconds. */
   readonly hasSlowMoves: boolean;
   readonly voters: VotersPlan;
   /**
-   * Whoever is kept waiting for a change of the voters changes nothing more until the cluster is whole: what a deposed
-   * leader believes of them is not mended by the next change.
+   * If true, the voter admin pauses after a slow change until the cluster has recovered. Otherwise its next change
+   * could overwrite a deposed leader's wrong voter set and hide the bug.
    */
   readonly isVoterAdminPatient: boolean;
-  /** Side topics that this run needs, whatever else it draws. */
+  /** Side topics that this run needs in addition to the randomly drawn ones. */
   readonly sideTopics: readonly string[];
-  /** One after another in the end, each when the cluster is whole. */
+  /** Faults applied one at a time after the episodes, each to a fully recovered cluster. */
   readonly exercises: Episode;
 };
 
@@ -114,7 +116,7 @@ const usualKinds: readonly FaultKind[] = [
   'skew-clock',
 ];
 
-/** Moments at which a fault hurts most. */
+/** Events after which a fault is most likely to expose a bug. */
 const triggers: readonly JournalKind[] = [
   'quorum.voteAnswered',
   'quorum.candidate',
@@ -201,7 +203,7 @@ export function planFaults(seed: number): Plan {
   return { brokerCount, clockRates, episodes, ...setting };
 }
 
-/** What a cluster that is whole must take without a loss. */
+/** Plans single faults that a healthy cluster must survive without any loss. */
 function planExercises(
   random: Random,
   brokerCount: number,
@@ -221,7 +223,7 @@ function planExercises(
 }
 
 function planEpisode(random: Random, brokerCount: number): Fault[] {
-  // With two copies needed for an acknowledgement, one disk may lose its tail between two moments of wholeness.
+  // An acknowledgement needs two copies, so only one broker per episode may lose its unsynced data.
   const fragile = 1 + random.below(brokerCount);
   const faultCount = 1 + random.below(faultsMax);
   const faults = Array.from({ length: faultCount }, (): Fault => {
@@ -230,7 +232,7 @@ function planEpisode(random: Random, brokerCount: number): Fault[] {
     const other = 1 + ((broker + random.below(Math.max(1, brokerCount - 1))) % brokerCount);
     const on =
       triggerable.has(kind) && random.below(3) === 0 ? (triggers[random.below(triggers.length)] ?? null) : null;
-    // Short ones matter as much as long ones: a quick restart meets what the others have not noticed.
+    // Short faults matter as much as long ones, because a broker can restart before the others notice that it was gone.
     const forMs = random.below(2) === 0 ? random.below(300) : random.below(faultMsMax);
     return { atMs: random.below(episodeMsMax), forMs, kind, broker, other, on };
   });
@@ -243,7 +245,10 @@ function large(random: Random, kind: FaultKind, brokerCount: number, forMsMax: n
   return { atMs, forMs, kind, broker: 1 + random.below(brokerCount), other: 1, on: null };
 }
 
-/** A stop in order, a start, and a power loss of the same node soon after: what the start undid must stay undone. */
+/**
+ * A controlled shutdown and restart, followed soon by a power loss of the same node. The clean shutdown marker that the
+ * restart removed must not reappear.
+ */
 function stopAndLoss(random: Random, brokerCount: number, others: Episode): Fault[] {
   const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
   const atMs = random.below(1500);
@@ -251,7 +256,7 @@ function stopAndLoss(random: Random, brokerCount: number, others: Episode): Faul
   return [stop, { ...stop, kind: 'power-loss', atMs: atMs + 300 + random.below(800), forMs: random.below(500) }];
 }
 
-/** Faults that hit what takes a millisecond only. */
+/** Plans faults triggered by events that last about a millisecond. */
 function atMoments(random: Random, brokerCount: number, others: Episode): Fault[] {
   if (brokerCount < 3 || random.below(momentsOneIn) > 0) return [];
   const faults: Fault[] = [];
@@ -270,12 +275,12 @@ function atMoments(random: Random, brokerCount: number, others: Episode): Fault[
   return [...faults, { ...stop, on: null }, loss];
 }
 
-/** Connections that break with a request on its way: it never arrives, or its answer doesn't. */
+/** Plans connection drops while an inter-broker request is in flight, so that the request or its response is lost. */
 function atRequests(random: Random, brokerCount: number): Fault[] {
   if (brokerCount < 3 || random.below(requestsOneIn) > 0) return [];
   const faults: Fault[] = [];
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
-    // Half of them before the request can have arrived.
+    // Half of the drops happen before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
     const on = sentMoments[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
     faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on, delayMs });
@@ -283,10 +288,10 @@ function atRequests(random: Random, brokerCount: number): Fault[] {
   return faults;
 }
 
-/** Voters change in the midst of it, and one may come back without anything it had. */
+/** Plans faults around voter changes, including a node that returns with an empty disk. */
 function atVoterChanges(random: Random, brokerCount: number, voters: VotersPlan, others: Episode): Fault[] {
   if (voters === 'joining') {
-    // The same disk as loses its tail otherwise: two copies are promised to stand one of these.
+    // Use the same broker as the power loss, because two copies only tolerate data loss on one disk.
     const broker = others.find(({ kind }) => kind === 'power-loss')?.broker ?? 1 + random.below(brokerCount);
     return random.below(3) === 0 ? [] : [{ ...large(random, 'new-disk', brokerCount, 1500), broker }];
   }

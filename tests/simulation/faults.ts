@@ -1,4 +1,4 @@
-// Carries out a plan's faults on the simulated world, and takes each back when its time is over.
+// Applies a plan's faults to the simulated world, and reverts each when its duration has passed.
 
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
@@ -20,7 +20,7 @@ export type FaultsOptions = {
 const slowDelay = { minMs: 20, maxMs: 250 };
 const slowSyncMs = 150;
 const skewMsMax = 120_000;
-/** Long enough for what is decided to reach those who aren't cut off, too short for anybody to be missed. */
+/** Long enough for a decision to reach the connected followers, but too short for any timeout to fire. */
 const splitMs = 12;
 
 const diskFaults = { 'disk-full': 'no-space', 'disk-error': 'io', 'no-descriptors': 'too-many-files' } as const;
@@ -28,27 +28,27 @@ const diskFaults = { 'disk-full': 'no-space', 'disk-error': 'io', 'no-descriptor
 export class Faults {
   readonly #options: FaultsOptions;
   #timers: Timer[] = [];
-  /** Waiting for their event. */
+  /** Faults that are waiting for their triggering event. */
   #armed: Fault[] = [];
   #undo: (() => void)[] = [];
   #count = 0;
-  /** Brokers that let go of a directory and run on. */
+  /** Brokers that are running with an offline log directory. */
   readonly #withoutDirectory = new Set<number>();
-  /** Who became the active one last. */
+  /** The node that most recently became the active controller. */
   #controller: number | null = null;
-  /** Who leads the ledger. */
+  /** The broker that most recently became the leader of the ledger topic. */
   #leader: number | null = null;
 
   constructor(options: FaultsOptions) {
     this.#options = options;
   }
 
-  /** How many were carried out so far. */
+  /** The number of faults applied so far. */
   get count(): number {
     return this.#count;
   }
 
-  /** It runs without a directory that has failed: an idle one it may not have missed yet. */
+  /** Whether the broker has noticed a failed log directory. It may not notice one that it is not using. */
   hasLetGo(broker: number): boolean {
     return this.#withoutDirectory.has(broker);
   }
@@ -69,7 +69,7 @@ export class Faults {
     this.#strike(broker, entry.kind);
   }
 
-  /** `other`: the one to whom the broker sent something. */
+  /** `other` is the broker that a request was sent to, if any. */
   onMoment(broker: number, moment: Moment, other: number | null = null): void {
     this.#strike(broker, moment, other);
   }
@@ -77,11 +77,11 @@ export class Faults {
   #strike(broker: number, kind: Fault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
-      // One disk at most may lose its tail: such a fault waits for its own broker's event.
+      // Only one disk may lose unsynced data, so a power loss waits for an event on its own broker.
       if (fault.kind === 'power-loss' && fault.broker !== broker) continue;
       this.#armed = this.#armed.filter((each) => each !== fault);
       const { world } = this.#options;
-      // After the event that caused it: what it wrote and sent has happened.
+      // Schedule the fault after the triggering event, so that the event's writes and sends have happened.
       const act = (): void => this.#apply({ ...fault, broker, other: other ?? this.#otherThan(broker, fault) });
       this.#timers.push(world.at(world.nowMs + (fault.delayMs ?? 0), act));
     }
@@ -93,7 +93,7 @@ export class Faults {
     return ids[broker % ids.length] ?? broker;
   }
 
-  /** Everything is mended: nothing is armed, every broker is started. */
+  /** Clears all faults, including armed ones, and starts every broker. */
   end(): void {
     const { world, brokers } = this.#options;
     for (const timer of this.#timers) timer.cancel();
@@ -149,7 +149,7 @@ export class Faults {
           for (const id of brokers.ids) brokers.ensureStarted(id);
         };
       case 'quorum-loss': {
-        // From `broker` on, in a ring: the rest is too few to decide anything.
+        // Kill `broker` and the next ones, wrapping around, until the rest have no majority.
         const gone = Array.from({ length: Math.ceil(brokers.ids.length / 2) }, (_, index) => {
           return brokers.ids[(broker - 1 + index) % brokers.ids.length] ?? broker;
         });
@@ -243,7 +243,7 @@ export class Faults {
     }
   }
 
-  /** What has failed is not taken up again by a broker that runs: it stops, to be started anew. */
+  /** A running broker never brings a failed directory back online, so stop it and let it be restarted. */
   #takeUpDirectories(broker: number): void {
     if (this.#withoutDirectory.delete(broker)) this.#options.brokers.stop(broker);
   }

@@ -1,5 +1,6 @@
-// Where a bit that flips in unsynced bytes can be noticed. Kafka's checksum of a batch leaves out its base offset and
-// its leader epoch, and its small text files have none at all: there nobody could tell, Kafka as little as we.
+// Decides where a flipped bit in unsynced data can be detected. Kafka's batch checksum does not cover the base offset
+// or the leader epoch, and its small text files have no checksum, so neither Kafka nor Highwater could detect flips
+// there.
 
 import { logOverheadBytes } from '../../main/wire/records/record-batch.ts';
 
@@ -9,7 +10,7 @@ const epochBytes = 4;
 export function canFlipBeNoticed(name: string, bytes: Buffer, at: number): boolean {
   if (/\.(index|timeindex|txnindex)$/.test(name)) return true;
   if (!name.endsWith('.log')) return false;
-  // Earlier flips may have spoilt a length: then nothing behind it is read.
+  // An earlier flip may have corrupted a length, in which case nothing after it is read.
   for (let start = 0; start + logOverheadBytes + epochBytes <= bytes.length;) {
     const end = start + logOverheadBytes + bytes.readInt32BE(start + offsetBytes);
     if (end <= start + logOverheadBytes) return true;

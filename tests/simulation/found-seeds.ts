@@ -1,5 +1,5 @@
-// Seeds that once failed, and what was wrong: `npm run simulate -- --seeds found`. The plan of a seed changes when the
-// generator does: what was found is held by a test beside the code that was mended.
+// Seeds that once failed, with the bug that each exposed. Run them with `npm run simulate -- --seeds found`. A seed's
+// plan changes with the generator, so each bug also has a regression test next to the fixed code.
 
 export const foundSeeds: readonly { readonly seed: number; readonly found: string }[] = [
   { seed: 8, found: 'a follower refused an answer that reached over its segment size, and stayed out of the ISR' },

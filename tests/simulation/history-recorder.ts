@@ -1,4 +1,4 @@
-// Writes down what the clients of a simulated run are told: the history for the checker, and the journal's lines.
+// Records the responses that clients receive, both as history events for the checker and as journal lines.
 
 import type { RecordBatch } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
@@ -16,7 +16,7 @@ import {
   type UncleanEnd,
 } from '../../main/rehearsal/delivery-checks/history.ts';
 
-/** What a reader was answered. */
+/** The result of one fetch from one partition. */
 export type ReadAnswer = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
 type CommitAnswer = Omit<Extract<HistoryEvent, { type: 'committed' }>, 'type' | 'atMs'>;
 type OwnedAnswer = Omit<Extract<HistoryEvent, { type: 'owned' }>, 'type' | 'atMs'>;
@@ -26,7 +26,7 @@ type DeletedAnswer = Omit<Extract<HistoryEvent, { type: 'recordsDeleted' }>, 'ty
 type TransactionAnswer = Omit<TransactionEvent, 'type' | 'atMs'>;
 type CommittedAnswer = Omit<Extract<HistoryEvent, { type: 'committedRead' }>, 'type' | 'atMs'>;
 
-/** The leader refused its sequence number. */
+/** A batch that the leader rejected with OUT_OF_ORDER_SEQUENCE_NUMBER. */
 export type RefusedBatch = RecordName & {
   readonly topic: string;
   readonly partition: number;
@@ -43,23 +43,23 @@ export class HistoryRecorder {
   readonly uncleanEnds: UncleanEnd[] = [];
   readonly groupPartitions = new Map<string, number>();
   /**
-   * Idempotent producers that were refused the sequence number that comes next. Not wrong: a snapshot of producers holds
-   * the last batch of each only (Kafka's format), so a restarted leader may not know the batch that is sent again.
+   * Cases in which an idempotent producer's expected sequence number was rejected. This is not a violation: Kafka's
+   * producer snapshots keep only the last batch per producer, so a restarted leader may not recognize a retried batch.
    */
   readonly refusedSequences: string[] = [];
-  /** Readers whose position, handed out as committed, is not there any more. */
+  /** Readers whose position, once served as committed, is now out of range. */
   readonly lostPositions: { topic: string; partition: number; offset: number; message: string }[] = [];
   readonly #highWatermarks = new Map<string, number>();
   readonly uncleanTopics: string[] = [];
-  /** Records of a deleted topic that were shown under the id of its successor. */
+  /** Records of a deleted topic that were served under the id of the recreated topic. */
   readonly ghosts: string[] = [];
-  /** Told as they happen, to whoever can see more than a client. */
+  /** Notifies the cluster-level checks of each acknowledgement as it happens. */
   onAcknowledged: (producer: ProducerFacts, leader: number, partition: string, startMs: number) => void = () =>
     undefined;
-  /** A client asks a coordinator to end a transaction. */
+  /** Called when a client asks a coordinator to end a transaction. */
   onEnding: (coordinator: number) => void = () => undefined;
   onRecordsDeleted: (leader: number) => void = () => undefined;
-  /** A batch is refused that is the next, or was written: its first attempt left at `firstSentMs`. */
+  /** Batches that were rejected as out of order although they were next in sequence, and may already be in the log. */
   readonly refusedBatches: RefusedBatch[] = [];
   readonly #nowMs: () => number;
   readonly #note: (actor: string, text: string) => void;
@@ -136,14 +136,14 @@ export class HistoryRecorder {
     this.#note('trimmer', `${answer.topic}-${answer.partition} begins at ${answer.lowWatermark} now`);
   }
 
-  /** A coordinator handed out an epoch of a transactional id. */
+  /** Records that a coordinator assigned a producer epoch to a transactional id. */
   epochGiven(answer: EpochAnswer): void {
     this.events.push({ type: 'epochGiven', atMs: this.#nowMs(), ...answer });
     const { producer, producerId, producerEpoch } = answer;
     this.#note(producer, `is producer ${producerId} in epoch ${producerEpoch} from now on`);
   }
 
-  /** The newest that any reader was told. */
+  /** The high watermark most recently returned to any reader. */
   highWatermarkOf(topic: string, partition: number): number {
     return this.#highWatermarks.get(`${topic}-${partition}`) ?? 0;
   }
@@ -191,7 +191,7 @@ export class HistoryRecorder {
   }
 }
 
-/** The records of whole batches from `fromOffset` on, by the names in their values. */
+/** Returns the data records from `fromOffset` onward, identified by the producer name and number in their values. */
 export function storedRecords(batches: Iterable<RecordBatch>, fromOffset: number): StoredRecord[] {
   const records: StoredRecord[] = [];
   for (const batch of batches) {
@@ -199,7 +199,7 @@ export function storedRecords(batches: Iterable<RecordBatch>, fromOffset: number
     for (const record of recordsOf(batch)) {
       const { offset } = record;
       if (offset < fromOffset) continue;
-      // A tombstone has no value: its name is in a header.
+      // A tombstone has no value, so its identity is in a header.
       const text = (record.value ?? record.headers[0]?.value)?.toString('latin1') ?? '';
       const name = nameFromText(text) ?? { producer: `unreadable ${text.slice(0, 20)}`, number: 0 };
       const key = record.key === null ? {} : { key: record.key.toString('latin1') };

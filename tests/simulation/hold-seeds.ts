@@ -1,15 +1,18 @@
-// What `npm test` runs of the simulation: whole clusters under trouble from seeds, nothing promised is broken.
+// The simulation tests in `npm test`. Each runs a cluster under one seed's faults and expects no violations.
 
 import { expect, it } from 'vitest';
 import { runSeed } from './run-seed.ts';
 
-/** Seconds a seed on an idle machine; what waits for real time goes first (build/testing/test.mjs). */
+/**
+ * A seed takes seconds on an idle machine, but tests that depend on real time get CPU priority
+ * (build/testing/test.mjs).
+ */
 export const seedsTimeoutMs = 600_000;
 
-/** A test for each. */
+/** Defines one test per seed. */
 export function holdSeeds(seeds: readonly number[]): void {
   it.each(seeds)(
-    'seed %i',
+    'seed %i has no violations',
     async (seed) => {
       const { violations } = await runSeed({ seed });
       expect(violations, `npm run simulate -- --seed ${seed} --trace`).toEqual([]);

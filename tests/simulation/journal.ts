@@ -1,5 +1,5 @@
-// The journal of a simulated run: one line for everything that happened, in order. Its hash tells whether two runs were
-// the same; its text is kept only when somebody wants to read it.
+// The journal of a simulated run, with one line per event in order. Its hash shows whether two runs were identical. The
+// text is kept only when tracing is on.
 
 export class Journal {
   readonly lines: string[] = [];

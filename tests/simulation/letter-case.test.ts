@@ -1,5 +1,5 @@
-// Three brokers on file systems that ignore letter case, as Windows has them and macOS by default, with topics that
-// differ in nothing else: each keeps its own records over a kill of all brokers, and goes alone when it is deleted.
+// Runs three brokers on case-insensitive file systems (the default on Windows and macOS) with topics whose names differ
+// only in case. Each must keep its own records when all brokers are killed, and deleting one must not affect the other.
 
 import { expect, it } from 'vitest';
 import { NodeConnections } from '../../main/wire/net/node-connections.ts';
@@ -89,7 +89,7 @@ class CaseBlindCluster {
 }
 
 it(
-  'Orders and orders are two topics, before and after a kill of all brokers, and one outlives the other',
+  'keeps topics Orders and orders separate across a kill of all brokers and the deletion of one',
   async () => {
     const cluster = new CaseBlindCluster();
     await cluster.start();

@@ -1,17 +1,17 @@
-// The log directories of simulated brokers, and what lies in them.
+// The log directories of simulated brokers, and helpers to inspect their contents.
 
 import type { SimulatedDisk } from '../../main/runtime/simulated/simulated-disk.ts';
 
-/** Holds the metadata log as well: a broker can't go on without it. */
+/** Also holds the metadata log, so a broker cannot run without it. */
 export const mainDirectory = '/data';
-/** May fail while the broker goes on (KIP-112, KIP-858). */
+/** Can fail while the broker keeps running (KIP-112, KIP-858). */
 export const secondDirectory = '/data-b';
 const allDirectories = [mainDirectory, secondDirectory];
 const cleanShutdownName = '.kafka_cleanshutdown';
 
 type Directory = SimulatedDisk['root'];
 
-/** Replicas by name, not those that are on their way in or out. */
+/** Yields the replica directories by name, excluding future replicas and those marked for deletion. */
 export function* partitionDirectories(disk: SimulatedDisk): Generator<[name: string, Directory]> {
   for (const path of allDirectories) {
     const data = disk.find(path);
@@ -22,14 +22,14 @@ export function* partitionDirectories(disk: SimulatedDisk): Generator<[name: str
   }
 }
 
-/** Its directory has failed, and the broker goes on without it. One that was made anew since lies elsewhere. */
+/** Whether the replica exists only in a failed directory. A replica that was since recreated elsewhere is online. */
 export function isReplicaOffline(disk: SimulatedDisk, name: string): boolean {
   const { fault, faultUnder } = disk;
   if (fault === null || faultUnder === null || disk.find(`${faultUnder}/${name}`) === null) return false;
   return allDirectories.every((path) => path === faultUnder || disk.find(`${path}/${name}`) === null);
 }
 
-/** `directory.id` of the directory that holds the metadata log; empty: there is none. */
+/** The `directory.id` of the directory that holds the metadata log, or an empty string if there is none. */
 export function directoryIdOn(disk: SimulatedDisk): string {
   const file = disk.find(`${mainDirectory}/meta.properties`);
   return /^directory\.id=(.*)$/m.exec(file?.kind === 'file' ? file.contents().toString() : '')?.[1]?.trim() ?? '';
@@ -39,7 +39,7 @@ export function hasCleanNote(disk: SimulatedDisk): boolean {
   return disk.find(`${mainDirectory}/${cleanShutdownName}`) !== null;
 }
 
-/** Every directory says so: only then does a broker count as stopped in order. */
+/** Whether every log directory has a clean shutdown marker, which is required for a shutdown to count as clean. */
 export function isMarkedClean(disk: SimulatedDisk): boolean {
   const present = allDirectories.filter((path) => disk.find(path) !== null);
   return present.length > 0 && present.every((path) => disk.find(`${path}/${cleanShutdownName}`) !== null);

@@ -1,5 +1,5 @@
-// What the markers of transactions say, in the logs as they lie on the disks in the end: each stands for a decision that its
-// coordinator had in its own log, and between two transactions of one producer stands the marker of the first.
+// Checks the transaction markers in the final logs on disk. Each marker must correspond to a decision in the
+// coordinator's log, and consecutive transactions of a producer must be separated by the marker of the first.
 
 import { transactionStates } from '../../main/broker/coordinators/transaction/transaction-metadata.ts';
 import { transactionCoordinatorRecords } from '../../main/wire/protocol/messages/transaction-coordinator-records.ts';
@@ -17,7 +17,9 @@ import { partitionDirectories } from './log-directories.ts';
 type Report = (rule: string, message: string) => void;
 
 const decisionTopic = '__transaction_state';
-/** Kafka version 2 transactions have an epoch each; below it, decisions of one epoch can't be told apart. */
+/**
+ * With transaction version 2, each transaction has its own epoch. With version 1, decisions in one epoch share a key.
+ */
 const decisionKey = (producerId: number, epoch: number, type: string): string => `${producerId} ${epoch} ${type}`;
 
 export function checkMarkers(
@@ -35,7 +37,7 @@ export function checkMarkers(
   }
 }
 
-/** By decision the first leader epoch of the coordinator's partition in which it was made. */
+/** Records, for each decision, the earliest coordinator epoch in which it was made. */
 function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, number>): void {
   for (const batch of batches) {
     if (batch.isControl) continue;
@@ -51,7 +53,7 @@ function addDecisions(batches: readonly RecordBatch[], decisions: Map<string, nu
   }
 }
 
-/** A coordinator of a later epoch may write the marker of an earlier one's decision, never the other way round. */
+/** A coordinator may write the marker for a decision from an earlier coordinator epoch, but never from a later one. */
 function checkDecisions(
   name: string,
   batches: readonly RecordBatch[],
@@ -70,7 +72,7 @@ function checkDecisions(
   }
 }
 
-/** By the name of each record. */
+/** Maps each record's name to its transaction. */
 function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, TransactionEvent> {
   const found = new Map<string, TransactionEvent>();
   for (const event of events) {
@@ -80,7 +82,10 @@ function transactionsByRecord(events: readonly HistoryEvent[]): Map<string, Tran
   return found;
 }
 
-/** What one producer wrote between two markers is of one transaction, and the marker says how that ended. */
+/**
+ * Checks that a producer's records between two markers belong to one transaction, and that the marker matches its
+ * outcome.
+ */
 function checkRuns(
   name: string,
   batches: readonly RecordBatch[],
@@ -115,7 +120,7 @@ function checkRuns(
   }
 }
 
-/** Of each partition the log that reaches farthest. */
+/** Returns the batches of the longest replica of each partition. */
 function longestLogs(disks: ReadonlyMap<number, SimulatedDisk>): Map<string, RecordBatch[]> {
   const logs = new Map<string, RecordBatch[]>();
   for (const disk of disks.values()) {

@@ -1,5 +1,5 @@
-// What the metadata said of every partition, and when: read from the metadata log as it lies on a disk, with the times at
-// which its high watermark passed each record. So the checker knows the ISR of each moment without asking the engine.
+// Reconstructs the state of every partition over time from the metadata log on disk. Each record is dated by when the
+// high watermark passed it. This gives the checker the ISR at any moment without relying on the engine.
 
 import { decodeMetadataRecord, type MetadataRecord } from '../../main/wire/protocol/metadata-record-frame.ts';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
@@ -16,7 +16,7 @@ type Known = {
   inSync: readonly number[];
   eligible: readonly number[];
   replicas: readonly number[];
-  /** Replicas when no move was under way. */
+  /** The replicas as of the last time that no reassignment was in progress. */
   settled: readonly number[];
   isMoving: boolean;
 };
@@ -33,16 +33,16 @@ const leaderUnchanged = -2;
 const directory = `${mainDirectory}/__cluster_metadata-0`;
 
 export class MetadataFacts {
-  /** By offset; a log that is trimmed in between is read before that. */
+  /** Records by batch base offset. They are collected during the run, before the log is trimmed. */
   readonly #records = new Map<number, MetadataRecord[]>();
   readonly #passed: { readonly highWatermark: number; readonly atMs: number }[] = [];
 
-  /** A node of the quorum reports how far the log is committed. */
+  /** Records a high watermark reported by a quorum node. */
   onHighWatermark(highWatermark: number, atMs: number): void {
     if (highWatermark > (this.#passed.at(-1)?.highWatermark ?? 0)) this.#passed.push({ highWatermark, atMs });
   }
 
-  /** Takes what is committed in the log on this disk: all before `committed`, as its node knows. */
+  /** Collects the batches on this disk below `committed`, the node's own high watermark. */
   collect(disk: SimulatedDisk, committed: number): void {
     const found = disk.find(directory);
     if (found?.kind !== 'directory') return;
@@ -59,8 +59,9 @@ export class MetadataFacts {
   }
 
   /**
-   * In the order of the log; each has a moment of its own, so that this order can be told from the times. `hasty`: moves
-   * of replicas that ended before the new ones were in sync, or took some away while others were not.
+   * Returns the facts in log order, each with a distinct time so that the times preserve that order. `hasty` lists the
+   * reassignments that completed before the new replicas were in sync, or that shrank the replica set while a remaining
+   * replica was out of sync.
    */
   read(): { readonly inSync: InSyncFact[]; readonly registrations: Registration[]; readonly hasty: string[] } {
     const state: Partitions = { names: new Map(), partitions: new Map() };
@@ -69,7 +70,7 @@ export class MetadataFacts {
     const hasty: string[] = [];
     let atMs = 0;
     for (const [offset, records] of [...this.#records].sort(([a], [b]) => a - b)) {
-      // One decision: what a registration does to partitions stands before it.
+      // A batch is atomic, but a registration's partition changes precede it in the log. Apply the registration first.
       const isRegistration = (record: MetadataRecord): boolean => record.name === 'RegisterBrokerRecord';
       const inOrder = [...records.filter(isRegistration), ...records.filter((record) => !isRegistration(record))];
       for (const record of inOrder) {
@@ -130,7 +131,7 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
   known.inSync = isr ?? known.inSync;
   known.eligible = eligibleLeaderReplicas ?? known.eligible;
   known.replicas = replicas ?? known.replicas;
-  // Null is as before; the records of one move name both.
+  // Null means unchanged. A record that changes a reassignment sets both lists.
   if (addingReplicas !== null || removingReplicas !== null) {
     known.isMoving = (addingReplicas ?? []).length + (removingReplicas ?? []).length > 0;
   }
@@ -139,7 +140,10 @@ function take({ names, partitions }: Partitions, record: MetadataRecord): Taken 
   return factOf(known, { isUnclean, isHasty });
 }
 
-/** A replica that stays may be away, unless there are fewer now. */
+/**
+ * Whether a reassignment may complete. New replicas must be in sync, and if the replica set shrinks, all remaining ones
+ * must be.
+ */
 function hasArrived({ replicas, settled, inSync }: Known): boolean {
   const needed = replicas.length < settled.length ? replicas : replicas.filter((each) => !settled.includes(each));
   return needed.every((each) => inSync.includes(each));

@@ -1,9 +1,9 @@
-// The deliberate bugs of `npm run mutations`: each replaces a text that stands in its file exactly once. The unit test
-// beside it holds that they still do.
+// The deliberate bugs of `npm run mutations`. Each replaces a text that occurs exactly once in its file, which
+// mutation-list.test.ts verifies.
 
 export type Mutation = {
   readonly name: string;
-  /** What a broker with it does wrong. */
+  /** The faulty behavior that the mutation causes. */
   readonly bug: string;
   readonly file: string;
   readonly from: string;

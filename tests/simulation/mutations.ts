@@ -1,5 +1,6 @@
-// `npm run mutations -- [--seeds 1..60] [--only NAME] [--write-docs]`: how strong is the net? Puts one deliberate bug after another into a
-// bundle of the engine (never into the tree) and tries seeds until the simulator finds it: by default those of `npm test`.
+// `npm run mutations -- [--seeds 1..60] [--only NAME] [--write-docs]` measures how well the simulation detects bugs. It
+// injects each deliberate bug into a bundle of the engine, never into the source tree, and runs seeds until one fails.
+// By default it uses the seeds of `npm test`.
 
 import { build, type Plugin } from 'esbuild';
 import { spawn } from 'node:child_process';
@@ -52,7 +53,7 @@ async function bundle(mutation: Mutation): Promise<string> {
   return outfile;
 }
 
-/** What the campaign prints until its first failing seed. */
+/** Runs the bundled simulator until its first failing seed and returns its output. */
 function campaign(file: string, seeds: string): Promise<string> {
   return new Promise((done) => {
     const child = spawn(process.execPath, [file, '--seeds', seeds, '--stop-at-first'], {

@@ -1,26 +1,26 @@
-// What the nodes of the metadata quorum last said of themselves: whether all of them hold the leader's log, and whom
-// they take for its voters.
+// Tracks the latest report of each metadata quorum node: whether all of them have the leader's log, and which voter set
+// each uses.
 
 import type { QuorumReport } from '../../main/broker/contract.ts';
 
 export class QuorumWatch {
   readonly #last = new Map<number, QuorumReport>();
-  /** The highest that any node has told. */
+  /** The highest epoch that any node has reported. */
   epoch = 0;
-  /** By leader the last change of voters in its epoch: its record stands at `offset` or behind. */
+  /** Per leader, the last voter change in its epoch. The change's record is at `offset` or later. */
   readonly #changes = new Map<number, { readonly epoch: number; readonly offset: number }>();
-  /** By node, as it last told in its present life; who has not seen a change has not told. */
+  /** The voter set that each node last reported since it started. Nodes that have seen no change have no entry. */
   readonly #voters = new Map<number, readonly number[]>();
   readonly #onHighWatermark: (highWatermark: number) => void;
   readonly #onHaste: (message: string) => void;
 
-  /** `onHaste`: voters were changed while the change before was not committed. */
+  /** `onHaste` is called if the voters change while the previous change is still uncommitted. */
   constructor(onHighWatermark: (highWatermark: number) => void, onHaste: (message: string) => void) {
     this.#onHighWatermark = onHighWatermark;
     this.#onHaste = onHaste;
   }
 
-  /** `changeCount`: how often the node's voters changed since its last report. */
+  /** `changeCount` is the number of voter changes on the node since its previous report. */
   onReport(node: number, report: QuorumReport, changeCount: number): void {
     for (let count = 0; count < changeCount; count++) this.#onVotersChanged(node, report);
     this.#last.set(node, report);
@@ -28,7 +28,10 @@ export class QuorumWatch {
     if (report.highWatermark !== null) this.#onHighWatermark(report.highWatermark);
   }
 
-  /** A leader appends a change only when the one before is committed (KIP-853): two at once have no common majority. */
+  /**
+   * A leader may append a voter change only after the previous one is committed (KIP-853). With two pending changes,
+   * the old and new majorities might not overlap.
+   */
   #onVotersChanged(node: number, { epoch, leaderId, highWatermark }: QuorumReport): void {
     const last = this.#last.get(node);
     if (leaderId !== node || last?.leaderId !== node || last.epoch !== epoch) return;
@@ -39,30 +42,30 @@ export class QuorumWatch {
     this.#changes.set(node, { epoch, offset: last.logEndOffset });
   }
 
-  /** Of the metadata log, as this node last knew it; 0: it does not know. */
+  /** The node's last reported high watermark of the metadata log, or 0 if it is unknown. */
   highWatermarkOf(node: number): number {
     return this.#last.get(node)?.highWatermark ?? 0;
   }
 
-  /** What a disk held that is gone. */
+  /** Discards a node's last report after its disk was replaced. */
   forget(node: number): void {
     this.#last.delete(node);
   }
 
-  /** Null: it begins anew. */
+  /** Records a node's voter set. Pass null when the node restarts. */
   onVoters(node: number, voters: readonly number[] | null): void {
     if (voters === null) this.#voters.delete(node);
     else this.#voters.set(node, voters);
   }
 
-  /** Nodes that hold the whole log, and take others for the voters than it says. */
+  /** Describes the nodes whose voter set differs from `voters`. Call it only when every node has the complete log. */
   differences(voters: readonly number[]): string[] {
     const text = (ids: readonly number[]): string => [...ids].sort((a, b) => a - b).join(', ');
     const wrong = [...this.#voters].filter(([, told]) => text(told) !== text(voters));
     return wrong.map(([node, told]) => `node ${node} counts ${text(told)}; the log says ${text(voters)}`);
   }
 
-  /** One leads, the others follow it, and all have committed all that it has. */
+  /** Whether there is a leader, all nodes follow it, and all have committed its entire log. */
   isWhole(nodes: readonly number[]): boolean {
     const reports = nodes.map((node) => this.#last.get(node));
     const leader = reports.find((report) => report?.role === 'leader');

@@ -1,5 +1,5 @@
-// One run of one seed: a cluster, its clients and a plan of faults in one simulated world, from the first start to the
-// last check. Everything comes from the seed (and the plan, which may be a cut-down one): the same gives the same journal.
+// Runs one seed: a cluster, its clients and a fault plan in one simulated world, from startup to the final checks. The
+// run is deterministic, so the same seed and plan always produce the same journal.
 
 import { coordinatorPartition } from '../../main/wire/protocol/partitioning.ts';
 import { prepareCompression } from '../../main/wire/records/compression/compression.ts';
@@ -38,19 +38,19 @@ export type SeedOutcome = {
   readonly seed: number;
   readonly violations: readonly Violation[];
   readonly counts: HistoryCounts;
-  /** Idempotent producers that had to begin a new epoch because the next sequence was refused. */
+  /** How often an idempotent producer's expected sequence number was rejected, forcing an epoch bump. */
   readonly refusedSequences: number;
   readonly faultCount: number;
   readonly virtualMs: number;
   readonly eventCount: number;
-  /** Batches found equal on two disks. */
+  /** The number of batches that were compared between two replicas and found equal. */
   readonly comparedBatches: number;
   readonly journal: Journal;
 };
 
 export type SeedOptions = {
   readonly seed: number;
-  /** Instead of the seed's own. */
+  /** Overrides the plan generated from the seed, for example with a shrunk one. */
   readonly plan?: Plan;
   /** Keeps the journal's text, not only its hash. */
   readonly isTraced?: boolean;
@@ -58,24 +58,24 @@ export type SeedOptions = {
 
 const violationsMax = 50;
 const startMsMax = 30_000;
-/** So long after the last fault was mended everything must work again. */
+/** The cluster must recover within this time after the faults are cleared. */
 const recoveryMsMax = 40_000;
 const episodeMs = 4000;
-/** A moment that an exercise waits for may not come. */
+/** The longest wait for an exercise's triggering event, which may never occur. */
 const momentMsMax = 3000;
-/** Longer than a follower's poll, twice. */
+/** How long to keep checking that a failed directory stays unused. It is more than twice a follower's fetch wait. */
 const stayedLeftMs = 800;
-/** Of the metadata log, in offsets: where it is trimmed some are left at that time. */
+/** When the metadata log is being trimmed, collect it every this many offsets, before they are deleted. */
 const collectEvery = 10;
 const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
 /**
- * The pause between two assignments is kept as a wall clock's time, in Kafka as here: after a skew of minutes a group would
- * be assigned nothing for as long.
+ * As in Kafka, the interval between assignments is measured on the wall clock. After a clock skew of minutes a group
+ * would get no assignment for that long, so disable the interval.
  */
 const assignedAtOnce = { 'group.consumer.assignment.interval.ms': '0', 'group.share.assignment.interval.ms': '0' };
-/** A replica on its way to another directory is overtaken by what happens to its log. */
+/** Throttles moves between directories, so that the source log changes while it is being copied. */
 const slowMoves = { 'replica.alter.log.dirs.io.max.bytes.per.second': '12000' };
-/** A node that was away for a second finds the log gone, and loads a snapshot. */
+/** Trims the metadata log so quickly that a node that was down for a second must load a snapshot. */
 const soonTrimmed = { 'metadata.max.retention.bytes': '3000' };
 
 export function runSeed(options: SeedOptions): Promise<SeedOutcome> {
@@ -98,7 +98,7 @@ class SeedRun {
   readonly #committed: CommittedMetadata;
   readonly #violations: Violation[] = [];
   #comparedBatches = 0;
-  /** Up to this offset the metadata log was looked at. */
+  /** The offset up to which the metadata log has been collected. */
   #collectedTo = 0;
 
   constructor({ seed, plan = planFaults(seed), isTraced = false }: SeedOptions) {
@@ -148,7 +148,7 @@ class SeedRun {
         );
         for (const voters of changes) this.#quorum.onVoters(broker, voters);
         if (telemetry.quorum !== null) this.#quorum.onReport(broker, telemetry.quorum, changes.length);
-        // Before it is gone.
+        // Collect committed records before they are trimmed.
         if (isTrimmed && this.#quorum.highWatermarkOf(broker) >= this.#collectedTo + collectEvery) {
           this.#collectCommitted();
         }
@@ -203,7 +203,7 @@ class SeedRun {
 
   async run(): Promise<SeedOutcome> {
     const world = this.#world;
-    // On Node before 22.15 one codec is loaded first: the world can't wait for that.
+    // Node before 22.15 loads zstd asynchronously, which the virtual clock would not wait for.
     await prepareCompression();
     try {
       for (const id of this.#brokers.ids) this.#brokers.ensureStarted(id);
@@ -243,7 +243,7 @@ class SeedRun {
     };
   }
 
-  /** Mends everything and waits until the cluster is whole and serves everybody. */
+  /** Clears all faults and waits until the cluster has recovered and every client makes progress. */
   async #recover(): Promise<void> {
     this.#clients.rest(true);
     this.#faults.end();
@@ -262,7 +262,7 @@ class SeedRun {
     );
   }
 
-  /** Something befalls a cluster that is whole: it copes with that, then it is whole again. */
+  /** Applies one fault to a healthy cluster, checks its reaction, and waits for it to recover. */
   async #exercise(fault: Fault): Promise<void> {
     this.#faults.begin([fault]);
     await this.#settle(fault.kind, () => this.#cope(fault), recoveryMsMax);
@@ -277,7 +277,7 @@ class SeedRun {
       const unclean = this.#brokers.ids.filter((id) => !this.#brokers.hasStoppedClean(id));
       if (unclean.length > 0) this.#violation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
     } else if (kind === 'directory-fails') {
-      // An idle directory is not missed.
+      // A broker may never notice the failure of a directory that it is not using.
       await this.#clients.until(() => this.#faults.hasLetGo(broker) || this.#world.nowMs > startMs + momentMsMax);
       if (this.#faults.hasLetGo(broker)) await this.#leaveDirectory(broker);
     } else {
@@ -287,11 +287,13 @@ class SeedRun {
     }
   }
 
-  /** Others take over what lay in the failed directory of a broker that runs on, and do not come back to it. */
+  /**
+   * Checks that other brokers take over the partitions in a failed directory, and that those replicas do not return.
+   */
   async #leaveDirectory(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.reliedOn(broker, (name) => isReplicaOffline(disk, name));
-    // Whoever is behind tells of a time before: only one that knew better may not fall back.
+    // A lagging broker may report old state. It is a violation only if a broker that has seen the failover reverts.
     const knowing = new Set<number>();
     for (let { told, by } = await reliedOn(); knowing.size === 0; { told, by } = await reliedOn()) {
       if (told === null) knowing.add(by);
@@ -305,7 +307,7 @@ class SeedRun {
     }
   }
 
-  /** The ISR of each moment, and which registrations were those of a broker that had ended uncleanly. */
+  /** Returns the ISR history, and the registrations of brokers that had shut down uncleanly. */
   #readMetadata(): Pick<History, 'inSync'> & { readonly uncleanEnds: readonly UncleanEnd[]; readonly hasty: string[] } {
     const { inSync, registrations, hasty } = this.#metadata.read();
     const uncleanEnds = registrations.filter(({ broker, atMs }) => {
@@ -324,7 +326,7 @@ class SeedRun {
     for (const each of voters === null ? [] : this.#quorum.differences(voters)) this.#violation('voters-differ', each);
   }
 
-  /** What each node that runs knows to be committed: whoever leads next must hold it. */
+  /** Collects what each running node considers committed. Every later leader must have those records. */
   #collectCommitted(): void {
     for (const id of this.#brokers.ids) {
       if (!this.#brokers.isRunning(id)) continue;
@@ -335,7 +337,10 @@ class SeedRun {
     }
   }
 
-  /** A leader that was there all the while knows the last five batches of a producer: one that stands is a duplicate. */
+  /**
+   * A leader that has not restarted or truncated remembers a producer's last five batches. It must treat the retry of a
+   * batch that is in the log as a duplicate, not as out of order.
+   */
   #checkRefused(): void {
     for (const { producer, number, topic, partition, leader, firstSentMs } of this.#history.refusedBatches) {
       const log = this.#history.logs.find((each) => each.topic === topic && each.partition === partition);
@@ -346,7 +351,9 @@ class SeedRun {
     }
   }
 
-  /** A reader's position was handed out as committed: it may be gone only where the records before it are. */
+  /**
+   * A reader's position was served as committed, so it may only disappear if losing the records before it is excused.
+   */
   #checkPositions(): void {
     for (const { topic, partition, offset, message } of this.#history.lostPositions) {
       const reads = this.#history.events.filter(
@@ -363,7 +370,8 @@ class SeedRun {
 
   async #finish(): Promise<void> {
     const world = this.#world;
-    // Where the decisions of transactions are gone with the disks, Kafka promises nothing of those under way either.
+    // If disk losses may have destroyed transaction state, Kafka also guarantees nothing for the transactions in
+    // progress.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLost(topic, facts);
     const isCopyingLost = copyingTopics.some(mayHave);
@@ -381,7 +389,7 @@ class SeedRun {
       ...(await this.#settle('reading back', () => this.#clients.readBack(isCopyingLost), recoveryMsMax)),
     );
     const disks = new Map(this.#brokers.ids.map((id) => [id, world.disk(id)]));
-    // A decision that is gone with the disks leaves its markers behind.
+    // Markers can outlive a decision that was lost with the disks, so skip the check in that case.
     if (!mayHave('__transaction_state')) {
       checkMarkers(disks, this.#history.events, (rule, message) => this.#violation(rule, message));
     }
@@ -408,7 +416,7 @@ class SeedRun {
     }
   }
 
-  /** What may tell why nothing goes on. */
+  /** Adds each broker's state to the journal, to help diagnose a stalled run. */
   #noteState(): void {
     for (const id of this.#brokers.ids) {
       const ends = [...logEnds(this.#world.disk(id))].map(([name, end]) => `${name} ${end}`);
@@ -423,5 +431,5 @@ class SeedRun {
   }
 }
 
-/** The run can't go on; the violation is noted. */
+/** Aborts a run that has stalled. The violation has already been recorded. */
 class NotAlive extends Error {}

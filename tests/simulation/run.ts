@@ -1,5 +1,6 @@
-// `npm run simulate -- --seeds 1..200`: runs many seeds, prints the failing ones with the fewest faults that still make
-// them fail; `--seeds 8,11,42..45` those, `--seeds found` the ones that once failed. `--seed 7 --trace` tells one seed's story.
+// `npm run simulate -- --seeds 1..200` runs a range of seeds and prints the violations of those that fail. `--seeds
+// 8,11,42..45` runs a list, and `--seeds found` runs the seeds that once failed. `--seed 7 --trace` prints one seed's
+// journal, and `--shrink` reduces its plan to the fewest faults that still fail.
 
 import { parseArgs } from 'node:util';
 import { NodeStopped } from '../../main/runtime/simulated/node-life.ts';
@@ -20,7 +21,7 @@ const { values } = parseArgs({
 
 const strayErrors: string[] = [];
 process.on('unhandledRejection', (error) => {
-  // Code of a node that has ended meets its end wherever it goes on.
+  // Pending code of a stopped node throws NodeStopped when it resumes, which is expected.
   if (error instanceof NodeStopped) return;
   strayErrors.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });

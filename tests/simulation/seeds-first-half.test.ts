@@ -1,4 +1,4 @@
-// Two files, since each of them keeps one core busy.
+// The seeds are split across two files so that they run on two cores.
 
 import { holdSeeds } from './hold-seeds.ts';
 import { repeatedSeed, testedSeeds } from './tested-seeds.ts';

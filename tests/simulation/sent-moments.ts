@@ -1,4 +1,4 @@
-// Which request between brokers a write begins with, for faults that wait for it.
+// Detects inter-broker requests in network writes, for the faults that are triggered by them.
 
 import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-partitions-to-txn.ts';
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';
@@ -13,7 +13,10 @@ const momentsByKey: ReadonlyMap<number, SentMoment> = new Map([
   [assignReplicasToDirsApi.key, 'AssignReplicasToDirs.sent'],
 ]);
 
-/** Behind the four bytes of its length: a request's key; the upper half of an answer's correlation id, always 0 here. */
+/**
+ * After the length prefix, a request has its API key. A response has the upper half of its correlation id, which is
+ * always 0 here.
+ */
 const keyPosition = 4;
 
 export function sentMomentOf(bytes: Buffer): SentMoment | null {

@@ -1,5 +1,5 @@
-// A broker opens its logs before it has read the metadata, which has the topics' settings, and takes in its partitions a part
-// per turn when they are many. The settings hold all the same.
+// A broker opens its logs before it has read the topic configs from the metadata, and applies many partition changes
+// over several event-loop iterations. Topic configs must still take effect.
 
 import { expect, it } from 'vitest';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
@@ -17,7 +17,7 @@ const clientNode = 50;
 const timeoutMs = 10_000;
 const name = 'small-messages';
 
-it('settings of topics hold after a restart, also where a broker has many partitions', async () => {
+it('applies topic configs after a restart of a broker with many partitions', async () => {
   const troubles: string[] = [];
   const world = new SimulatedWorld({ seed: 18, onFailure: (failure) => brokers.ended(failure) });
   const none = (): void => undefined;

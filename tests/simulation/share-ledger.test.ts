@@ -8,23 +8,23 @@ const led = (leader: number, atMs: number): InSyncFact => {
   return { topic, partition: 0, leader, atMs, inSyncReplicas: [1, 2, 3] };
 };
 
-describe('a record that is done with', () => {
+describe('ShareLedger with a confirmed acknowledgement', () => {
   const ledger = new ShareLedger();
   ledger.given(record, 10, 1);
   ledger.done(record, 100);
 
-  it('is handled', () => {
+  it('reports only that record as handled', () => {
     expect(ledger.isHandled(record)).toBe(true);
     expect(ledger.isHandled({ producer: 'p', number: 8 })).toBe(false);
   });
 
-  it('may come from a request of before, and from a leader that does not know its successor', () => {
+  it('allows redelivery by an earlier request or by a stale leader', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
     expect(ledger.givenAgain(topic, [led(1, 0), led(2, 120)])).toEqual([]);
   });
 
-  it('must not be given again by who leads', () => {
+  it('reports redelivery by the current leader', () => {
     ledger.given(record, 200, 2);
     expect(ledger.givenAgain(topic, [led(1, 0), led(2, 120)])).toEqual([
       'jobs-0 offset 12 (p#7): done with at 100 ms, given again by broker 2, asked at 200 ms',
@@ -32,7 +32,7 @@ describe('a record that is done with', () => {
   });
 });
 
-it('an acknowledgement without an answer counts, until the record comes again', () => {
+it('ShareLedger counts an unconfirmed acknowledgement as handled until the record is redelivered', () => {
   const ledger = new ShareLedger();
   ledger.unsure(record);
   expect(ledger.isHandled(record)).toBe(true);

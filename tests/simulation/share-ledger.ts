@@ -1,19 +1,19 @@
-// What the members of a share group (KIP-932) were given and told: who was told that a record is accepted must never hear
-// of it again, whoever dies, and none that was acknowledged to its producer may be left out.
+// Records the deliveries and acknowledgements of a share group (KIP-932). A record whose acceptance was confirmed must
+// never be delivered again, whatever fails, and every record acknowledged to its producer must be delivered.
 
 import type { InSyncFact, RecordName } from '../../main/rehearsal/delivery-checks/history.ts';
 
-/** A record where it stands: a truncated offset may hold another one later. */
+/** A record's name together with its position, because a truncated offset can later hold a different record. */
 export type SharedRecord = RecordName & { readonly partition: number; readonly offset: number };
 
 type Delivery = { readonly record: SharedRecord; readonly startMs: number; readonly leader: number };
 
 export class ShareLedger {
-  /** When it was confirmed that it is done with: accepted, or rejected. */
+  /** The time at which each record's acceptance or rejection was confirmed. */
   readonly #doneMs = new Map<string, number>();
-  /** An acknowledgement went without an answer: it may count or not. */
+  /** Records whose acknowledgement was not confirmed, and may or may not have taken effect. */
   readonly #unsure = new Set<string>();
-  /** Given out although it had been confirmed before that was asked for. */
+  /** Deliveries whose request started after the record's acknowledgement had been confirmed. */
   readonly #again: Delivery[] = [];
   readonly #handled = new Set<string>();
 
@@ -37,8 +37,8 @@ export class ShareLedger {
   }
 
   /**
-   * A leader that is cut off does not know its successor, and what the group told that one: as with reads, Kafka lets it go
-   * on until it hears. All others know.
+   * Describes the redeliveries by a current leader. A stale leader is excused: as with reads, Kafka lets a leader that
+   * is cut off keep serving until it learns of its successor.
    */
   givenAgain(topic: string, inSync: readonly InSyncFact[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>

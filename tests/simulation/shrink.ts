@@ -1,5 +1,5 @@
-// Cuts a failing plan down to the fewest faults that still make it fail: leaves out ever smaller parts as long as the
-// failure stays (delta debugging).
+// Shrinks a failing plan to a minimal set of faults, by removing ever smaller groups of them while it still fails
+// (delta debugging).
 
 import type { Fault, Plan } from './fault-plan.ts';
 

@@ -1,5 +1,5 @@
-// Topics beside the plain ones, of which a seed has some: compacted, trimmed by DeleteRecords, one that asks for unclean
-// elections, and a long one whose replicas are always on the move. What each is made with, and who writes it.
+// Optional topics that a seed may add, with their configs and producer options: a compacted one, one trimmed by
+// DeleteRecords, one with unclean leader election, and a large one whose replicas keep moving between directories.
 
 import type { Random } from '../../main/runtime/runtime.ts';
 import type { ProducerOptions } from './clients/producer.ts';
@@ -44,7 +44,7 @@ const usual: readonly SideTopic[] = [
   },
 ];
 
-/** Soon of more segments than are copied in one piece. */
+/** This topic soon has more segments than a directory move copies in one step. */
 const ledger: SideTopic = {
   name: ledgerName,
   configs: [smallSegments],
@@ -53,7 +53,7 @@ const ledger: SideTopic = {
   isWandering: true,
 };
 
-/** One in three runs has each of the usual ones; `wanted` are there in any case. */
+/** Includes each usual side topic in one run out of three, and the `wanted` ones always. */
 export function drawSideTopics(random: Random, wanted: readonly string[]): SideTopic[] {
   const drawn = usual.filter(() => random.below(3) === 0);
   return [...drawn, ...[...usual, ledger].filter((each) => wanted.includes(each.name) && !drawn.includes(each))];

@@ -1,5 +1,5 @@
-// The brokers of a simulated run and their supervisor: the engine's own startBroker on the nodes of one world. Knows
-// who should be running, starts again who died, and hands on what the brokers report.
+// Supervises the brokers of a simulated run, each running the engine's real `startBroker` on a node of the world. It
+// tracks which should be running, restarts those that exit, and forwards their reports.
 
 import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
@@ -14,18 +14,18 @@ export type SimulatedBrokersOptions = {
   readonly world: SimulatedWorld;
   readonly brokerCount: number;
   readonly properties: Readonly<Record<string, string>>;
-  /** `life` counts the broker's starts. */
+  /** `life` identifies the broker's incarnation and increases with every start. */
   readonly onTelemetry: (broker: number, life: number, report: Telemetry) => void;
-  /** The broker knows that the cluster knows it. */
+  /** Called when the broker reports that it is registered with the controller. */
   readonly onRegistered: (broker: number) => void;
   readonly note: (actor: string, text: string) => void;
-  /** A broker ended itself, or could not start, though its disk did nothing to it. */
+  /** Called when a broker exits or fails to start without a disk fault to explain it. */
   readonly onBrokenBroker: (broker: number, error: unknown) => void;
   readonly onNewDisk?: (broker: number) => void;
-  /** Clean: for the first time, or with the mark of an orderly stop. */
+  /** `isClean` is true for the first start, and if the disk has clean shutdown markers. */
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
-  /** A broker ran, not asked to stop, lost its power, and its disk says that it stopped in order. */
+  /** Called if a running broker loses power and its disk then has a clean shutdown marker, which is a bug. */
   readonly onNoteBack?: (broker: number) => void;
 };
 
@@ -33,13 +33,13 @@ const startRetryMs = 200;
 const stopLookMs = 10;
 export const offsetsPartitionCount = 2;
 
-/** The laptop profile, and small files. */
+/** The settings of the laptop profile, with small files. */
 const properties = {
   'process.roles': 'broker,controller',
   'controller.listener.names': 'CONTROLLER',
   'inter.broker.listener.name': 'PLAINTEXT',
   'log.dirs': mainDirectory,
-  // Nobody is refused anything: ACLs are what the metadata must keep.
+  // Every client is a super user. The authorizer is enabled only so that ACLs can be stored in the metadata.
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'super.users': 'User:ANONYMOUS',
   'broker.session.timeout.ms': '1000',
@@ -50,7 +50,8 @@ const properties = {
   'controller.quorum.request.timeout.ms': '1000',
   'replica.lag.time.max.ms': '1500',
   'replica.fetch.wait.max.ms': '200',
-  // Not as often as idle nodes tell of themselves: one that tells just before each would seem a record behind for ever.
+  // Keep this longer than the reporting interval of idle nodes. Otherwise a node that reports just before each no-op
+  // record would always appear to be one record behind.
   'metadata.max.idle.interval.ms': '3000',
   'default.replication.factor': '3',
   'min.insync.replicas': '2',
@@ -62,7 +63,7 @@ const properties = {
   'share.coordinator.state.topic.replication.factor': '3',
   'share.coordinator.state.topic.min.isr': '2',
   'share.coordinator.state.topic.num.partitions': '2',
-  // What is given to a member that dies is free again soon, and may be given often.
+  // Records held by a dead member are released quickly and may be redelivered many times.
   'group.share.min.record.lock.duration.ms': '1000',
   'group.share.record.lock.duration.ms': '1000',
   'group.share.delivery.count.limit': '10',
@@ -76,18 +77,18 @@ const properties = {
   'group.consumer.session.timeout.ms': '1500',
   'group.consumer.min.heartbeat.interval.ms': '100',
   'group.consumer.heartbeat.interval.ms': '300',
-  // Looked at often, and due in a week.
+  // Check offset retention often, although no offset expires for a week.
   'offsets.retention.check.interval.ms': '700',
   'group.initial.rebalance.delay.ms': '200',
   'group.min.session.timeout.ms': '500',
-  // Room is kept in every open index, and a simulated disk copies it.
+  // Keep indexes small, because they are preallocated and a simulated disk copies their bytes.
   'log.index.size.max.bytes': '8192',
   'replica.high.watermark.checkpoint.interval.ms': '1000',
   'log.flush.offset.checkpoint.interval.ms': '1500',
   'initial.broker.registration.timeout.ms': '600000',
 };
 
-/** One broker alone: every copy is the only one. */
+/** Overrides for a single-broker cluster, in which every replication factor is 1. */
 const singleProperties = {
   'default.replication.factor': '1',
   'min.insync.replicas': '1',
@@ -98,7 +99,7 @@ const singleProperties = {
   'transaction.state.log.min.isr': '1',
 };
 
-/** With those of its causes. */
+/** Returns the messages of an error and all its causes. */
 function messagesOf(error: unknown): string {
   return error instanceof Error ? `${error.message} ${messagesOf(error.cause)}` : '';
 }
@@ -109,11 +110,11 @@ export class SimulatedBrokers {
   readonly #running = new Map<number, RunningBroker>();
   readonly #starting = new Set<number>();
   readonly #wanted = new Set<number>();
-  /** Asked to stop in order, and not gone yet. */
+  /** Brokers in a controlled shutdown. */
   readonly #stopping = new Set<number>();
-  /** Brokers whose disk failed in this life: they may end themselves. */
+  /** Brokers whose disk has failed since they started, and that are therefore allowed to exit. */
   readonly #excused = new Set<number>();
-  /** Counts lives, so that an old life's end is not taken for the new one's. */
+  /** Incarnation numbers, so that the end of an old incarnation is not attributed to the current one. */
   readonly #lives = new Map<number, number>();
 
   constructor(options: SimulatedBrokersOptions) {
@@ -126,7 +127,9 @@ export class SimulatedBrokers {
     return this.#running.has(id) && this.#options.world.isAlive(id);
   }
 
-  /** All that it wrote is synced, by its own account: a power loss takes nothing. */
+  /**
+   * Whether the broker is down with clean shutdown markers. Its data is then synced, so a power loss destroys nothing.
+   */
   hasStoppedClean(id: number): boolean {
     const { world } = this.#options;
     return !world.isAlive(id) && isMarkedClean(world.disk(id));
@@ -140,13 +143,13 @@ export class SimulatedBrokers {
     return this.ids.every((id) => !this.#options.world.isAlive(id));
   }
 
-  /** Started if it does not run, and again whenever it ends while it is wanted. */
+  /** Starts the broker unless it is running, and restarts it whenever it exits on its own. */
   ensureStarted(id: number): void {
     const { world } = this.#options;
     this.#wanted.add(id);
     if (world.isAlive(id) && (this.#running.has(id) || this.#starting.has(id))) return;
     this.#excused.delete(id);
-    // Without one of its directories a broker goes on, and starts.
+    // Only a fault of the whole disk excuses an exit. A broker must be able to start with one failed directory.
     if (world.disk(id).fault !== null && world.disk(id).faultUnder === null) this.#excused.add(id);
     const life = (this.#lives.get(id) ?? 0) + 1;
     this.#lives.set(id, life);
@@ -154,7 +157,7 @@ export class SimulatedBrokers {
     this.#starting.add(id);
     this.#running.delete(id);
     this.#options.note('supervisor', `starts broker ${id}`);
-    // In an event of the node's own: what it throws is the node's failure.
+    // Start in one of the node's own events, so that an exception counts as that node's failure.
     const { clock } = world.runtimeFor(id);
     clock.soon(() => void this.#start(id, life));
   }
@@ -184,14 +187,15 @@ export class SimulatedBrokers {
     }
   }
 
-  /** A node ended itself. */
+  /** Handles a node that exited on its own. */
   ended({ nodeId: id, error }: NodeFailure): void {
     const { world, note, onBrokenBroker } = this.#options;
     this.#running.delete(id);
     this.#starting.delete(id);
     this.#stopping.delete(id);
     note('supervisor', `broker ${id} ended itself: ${error instanceof Error ? error.message : String(error)}`);
-    // Whoever may not open a file may end for it, and must say so: nobody finds the reason in its files.
+    // A broker may exit when it runs out of file descriptors, but its error must say so, because its files show no
+    // cause.
     const isMute = world.disk(id).fault === 'too-many-files' && !messagesOf(error).includes('too many open files');
     if (!this.#excused.has(id) || isMute) onBrokenBroker(id, error);
     world.at(world.nowMs + startRetryMs, () => {
@@ -210,21 +214,21 @@ export class SimulatedBrokers {
 
   losePower(id: number): void {
     const { world, onNoteBack } = this.#options;
-    // What the note says is taken at the start, before anything is served: from then on it must be gone for good.
+    // A broker removes its clean shutdown marker at startup, before it serves anything. The marker must never reappear.
     const hadTakenNote = this.isRunning(id) && !this.#stopping.has(id);
     this.#gone(id);
     world.crash(id, { torn: true });
     if (hadTakenNote && hasCleanNote(world.disk(id))) onNoteBack?.(id);
   }
 
-  /** It ends, and comes back without anything it had. */
+  /** Stops the broker with a power loss and replaces its disk with an empty one. */
   replaceDisk(id: number): void {
     this.losePower(id);
     this.#options.world.disk(id).replace();
     this.#options.onNewDisk?.(id);
   }
 
-  /** Controlled shutdown; whatever becomes of it, the process ends with it. */
+  /** Starts a controlled shutdown. The process ends afterwards, whether or not the shutdown succeeds. */
   stop(id: number): void {
     const { world } = this.#options;
     const broker = this.#running.get(id);
@@ -237,7 +241,7 @@ export class SimulatedBrokers {
       const end = (): void => {
         if (this.#lives.get(id) !== life) return;
         this.#options.note('supervisor', `broker ${id} has stopped in order`);
-        // Asked back while it was still stopping.
+        // The broker may have been asked to start again while it was stopping.
         const isWanted = this.#wanted.has(id);
         this.kill(id);
         if (isWanted) this.ensureStarted(id);
@@ -246,7 +250,10 @@ export class SimulatedBrokers {
     });
   }
 
-  /** All at once; as a supervisor does, who is left without a majority is told that no controller will answer. */
+  /**
+   * Stops all brokers at once. Like the real supervisor, it notifies the remaining ones when the quorum has lost its
+   * majority.
+   */
   stopAll(): void {
     const { world } = this.#options;
     for (const id of this.ids) this.stop(id);

@@ -1,5 +1,5 @@
-// What makes the simulation trustworthy: the same seed tells the same story, and a shrunk plan still fails. The seeds
-// themselves are in files of their own (hold-seeds.ts).
+// Tests the simulator itself: a seed is deterministic, and a shrunk plan still fails. The seeds run in separate files
+// (see hold-seeds.ts).
 
 import { expect, it } from 'vitest';
 import { planFaults, type Plan } from './fault-plan.ts';
@@ -9,7 +9,7 @@ import { shrink } from './shrink.ts';
 import { repeatedSeed } from './tested-seeds.ts';
 
 it(
-  'a seed breaks nothing, and its second run is the same, event by event',
+  'a seed has no violations and produces an identical journal when run again',
   async () => {
     const options = { seed: repeatedSeed, isTraced: true };
     const [first, second] = [await runSeed(options), await runSeed(options)];
@@ -21,7 +21,7 @@ it(
   seedsTimeoutMs,
 );
 
-it('a failing plan is cut down to the faults that matter', async () => {
+it('shrink reduces a failing plan to the faults that cause the failure', async () => {
   const plan = planFaults(5);
   const fault = { atMs: 1, forMs: 1, kind: 'kill', broker: 1, other: 2, on: null } as const;
   const noisy: Plan = {

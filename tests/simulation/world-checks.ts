@@ -1,5 +1,5 @@
-// What must hold in the cluster itself, whatever clients saw: checked from the brokers' reports while they run, and
-// from their disks once everything is whole. The simulation may look where no client can.
+// Cluster invariants that clients cannot observe. They are checked against the brokers' reports during the run, and
+// against their disks after recovery.
 
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { BrokerReport, ReplicaReport } from '../../main/broker/contract.ts';
@@ -11,7 +11,7 @@ import { recreatedTopic } from './clients/recreator.ts';
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type IsrExpanded = Extract<JournalEvent['entry'], { kind: 'partition.isrShrunk' | 'partition.isrExpanded' }>;
 
-/** A report that is later than this (its node was frozen) is not held against disks as they are now. */
+/** Events older than this (from a frozen node) are not compared with the current contents of the disks. */
 const lateMs = 100;
 const compactedTopic = 'table';
 type InSync = { readonly sinceMs: number; readonly size: number };
@@ -26,22 +26,26 @@ export class WorldChecks {
   readonly #highWatermarks = new Map<string, number>();
   readonly #logEnds = new Map<string, number>();
   #quorumEpochs = new Map<number, number>();
-  /** What each leader last said of its ISR, with the time since when. */
+  /** The ISR size that each leader last reported, and since when. */
   readonly #inSync = new Map<string, InSync>();
-  /** Acknowledgements that the leader's next report clears, or doesn't. */
+  /** Acknowledgements that seem to violate min.insync.replicas. The leader's next report decides. */
   #suspected: { readonly leader: number; readonly key: string; readonly known: InSync; readonly message: string }[] =
     [];
-  /** When a broker's memory of a partition's producers began: its start, or the last cut of its log. */
+  /** The time of each replica's last truncation, which resets its memory of producer batches. */
   readonly #memories = new Map<string, number>();
   readonly #lives = new Map<number, number>();
-  /** Brokers whose present life the cluster knows: what it grants to others it grants to what they were before. */
+  /**
+   * Brokers whose current incarnation has registered. Until then, any ISR change refers to the previous incarnation.
+   */
   readonly #registered = new Set<number>();
-  /** Who came into an ISR though its life is over or not registered yet, by partition and life. */
+  /**
+   * Replicas that joined an ISR while down, unregistered or offline, keyed by partition, incarnation and leader epoch.
+   */
   readonly #joinedAway = new Set<string>();
 
-  /** Of each partition the leader that reported last. */
+  /** The latest report from each partition's leader. */
   readonly #leaders = new Map<string, { readonly leaderEpoch: number; readonly highWatermark: number }>();
-  /** Of a broker that runs; null: it is down. */
+  /** Returns the disk of a running broker, or null if the broker is down. */
   readonly #diskInUse: (broker: number) => SimulatedDisk | null;
 
   constructor(report: Report, diskInUse: (broker: number) => SimulatedDisk | null) {
@@ -50,8 +54,8 @@ export class WorldChecks {
   }
 
   /**
-   * A producer was told so with acks=all: its leader must not have had fewer in sync than asked for all the while. A set
-   * that has just grown is told in the leader's next report: until then there is no judgement.
+   * Checks that the ISR was not below `inSyncMin` for the whole duration of an acknowledged request. An ISR expansion
+   * only appears in the leader's next report, so the verdict waits until then.
    */
   onAcknowledged(leader: number, partition: string, startMs: number, inSyncMin: number): void {
     const key = `${partition} on broker ${leader}`;
@@ -70,7 +74,7 @@ export class WorldChecks {
     }
   }
 
-  /** Since when the broker can know each of the last five batches of a producer. */
+  /** The time since which the broker must remember each producer's last five batches: its last start or truncation. */
   remembersSinceMs(broker: number, partition: string): number {
     return Math.max(this.#lives.get(broker) ?? 0, this.#memories.get(`${partition} on broker ${broker}`) ?? 0);
   }
@@ -83,7 +87,7 @@ export class WorldChecks {
     }
   }
 
-  /** With another disk a node is another voter: it does not know what it was. */
+  /** A node with a new disk is a different voter, so forget its earlier epochs and votes. */
   onNewDisk(broker: number): void {
     this.#quorumEpochs.delete(broker);
     for (const key of [...this.#votes.keys()]) if (key.startsWith(`${broker} in epoch`)) this.#votes.delete(key);
@@ -93,7 +97,7 @@ export class WorldChecks {
     this.#registered.add(broker);
   }
 
-  /** `life` counts the broker's starts: what is in memory only begins anew with each. */
+  /** `life` identifies the broker's incarnation. State that exists only in memory resets with each one. */
   onTelemetry(broker: number, life: number, report: Telemetry, atMs: number): void {
     for (const event of report.events) this.#onEvent(broker, event, atMs, report.monotonicMs - event.monotonicMs);
     for (const name of report.removedReplicas) this.#logEnds.delete(`${name} on broker ${broker}`);
@@ -116,7 +120,7 @@ export class WorldChecks {
       const key = `${entry.voter} in epoch ${entry.epoch}`;
       this.#atMostOne('two-votes', this.#votes, key, entry.candidate, `the vote of ${key}`);
     }
-    // The journal names topics, and this name stands for many.
+    // Skip the recreated topic, because the journal identifies topics by name and that name covers many incarnations.
     if (entry.kind === 'replica.leading' && entry.topic !== recreatedTopic) {
       const key = `${entry.topic}-${entry.partition} in leader epoch ${entry.leaderEpoch}`;
       this.#atMostOne('two-leaders', this.#partitionLeaders, key, broker, key);
@@ -124,9 +128,13 @@ export class WorldChecks {
   }
 
   /**
-   * Who comes into the ISR holds all that is committed. (Where a compacted log ends its files do not tell: the last
-   * records may be cleaned away, and those that replaced them truncated.) One that lost power meanwhile did when it was proposed: such a
-   * proposal may reach the controller late, but only one, for the next is made when it is answered.
+   * Checks that a replica that joins the ISR has every committed record.
+   *
+   * The compacted topic is skipped because its files do not show where its log ends: the last records may have been
+   * compacted away and their replacements truncated.
+   *
+   * A replica that has since gone down was complete when it was proposed. Such a proposal may reach the controller
+   * late, but at most once, because the leader sends the next only after the response.
    */
   #onJoined({ topic, partition, leaderEpoch, changed }: IsrExpanded): void {
     const name = `${topic}-${partition}`;
@@ -186,7 +194,10 @@ export class WorldChecks {
     this.#highWatermarks.set(key, replica.highWatermark);
   }
 
-  /** Nothing goes from the end of a log but what is truncated. An empty one is another log: the replica had been away. */
+  /**
+   * The log end offset may only fall through truncation. An empty log is exempt, because the replica was removed and
+   * recreated.
+   */
   #onLogEnd(name: string, logEndOffset: number): void {
     const before = this.#logEnds.get(name) ?? 0;
     if (logEndOffset > 0 && logEndOffset < before) {
@@ -196,7 +207,7 @@ export class WorldChecks {
   }
 }
 
-/** Where one log of a broker ends; an empty one where its last segment begins. */
+/** The end offset of one log on a broker's disk. For an empty log, it is the base offset of the last segment. */
 function logEndOf(disk: SimulatedDisk, name: string): number {
   let end = 0;
   for (const [found, directory] of partitionDirectories(disk)) {
@@ -210,8 +221,9 @@ function logEndOf(disk: SimulatedDisk, name: string): number {
 type Directory = SimulatedDisk['root'];
 
 /**
- * Every partition on the disks holds the same bytes at the same offsets. Below `logStarts`, by `topic-partition`, a file
- * may still hold what nobody can read: even what a follower wrote as leader, since Kafka truncates to the leader's start.
+ * Checks that all replicas hold the same bytes at the same offsets, and returns the number of matching batches. Batches
+ * below `logStarts` (keyed by `topic-partition`) are skipped. They are unreadable and may differ, since a follower can
+ * keep what it wrote as leader when Kafka truncates it to the leader's log start.
  */
 export function compareReplicas(
   disks: ReadonlyMap<number, SimulatedDisk>,
@@ -222,7 +234,7 @@ export function compareReplicas(
   let compared = 0;
   for (const [broker, disk] of disks) {
     for (const [name, directory] of partitionDirectories(disk)) {
-      // Each replica compacts by itself, and may have come less far.
+      // Each replica compacts independently, so compacted logs can differ.
       if (name.startsWith(`${compactedTopic}-`)) continue;
       const known = batches.get(name) ?? new Map<number, { broker: number; bytes: Buffer }>();
       batches.set(name, known);
@@ -238,7 +250,7 @@ export function compareReplicas(
   return compared;
 }
 
-/** How far each log of a broker reaches. */
+/** The end offset of each log on a broker's disk. */
 export function logEnds(disk: SimulatedDisk): Map<string, number> {
   const ends = new Map<string, number>();
   for (const [name, directory] of partitionDirectories(disk)) {

@@ -1,5 +1,5 @@
-// Makes a topic, writes to it, deletes it and makes it anew under the same name, again and again. Asked for by its id,
-// no generation may ever show a record of another, whoever was away while one died and the next was born.
+// Repeatedly creates a topic, writes to it, deletes it and recreates it under the same name. A fetch by topic id must
+// never return a record of another incarnation, even from a broker that was down during the deletion and recreation.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { createTopicsApi } from '../../../main/wire/protocol/messages/create-topics.ts';
@@ -12,14 +12,14 @@ import { nameToText } from '../../../main/rehearsal/delivery-checks/history.ts';
 import { storedRecords, type HistoryRecorder } from '../history-recorder.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 
-/** Made anew all the time. */
+/** The topic that is repeatedly deleted and recreated. */
 export const recreatedTopic = 'reborn';
 const timeoutMs = 1500;
 const pauseMs = 60;
 const batchesMax = 6;
-/** A generation that gets nowhere is given up: its leader may be gone. */
+/** Give up on an incarnation after this many attempts, because its leader may be down. */
 const attemptsMax = 60;
-/** The first versions that name topics by their ids. */
+/** The first versions that identify topics by id. */
 const fetchVersion = 13;
 const produceVersion = 13;
 
@@ -50,7 +50,7 @@ export class Recreator {
     return this.#client.sleep(pauseMs * (0.5 + this.#client.random.next()));
   }
 
-  /** Null: there is one of unknown origin; it goes. */
+  /** Returns the new topic's id, or null on failure. A leftover topic of that name is deleted. */
   async #create(): Promise<string | null> {
     const topic = {
       name: recreatedTopic,
@@ -118,7 +118,7 @@ export class Recreator {
     return records.length;
   }
 
-  /** Null: the broker that was asked knows another generation, or no leader. */
+  /** Returns null if the queried broker knows a different incarnation, or no leader. */
   async #leaderOf(topicId: string): Promise<number | null> {
     const found = await this.#client.describe(this.#client.anyBroker(), recreatedTopic);
     const leader = found?.topicId === topicId ? (found.partitions[0]?.leaderId ?? -1) : -1;

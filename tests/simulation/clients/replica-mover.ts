@@ -1,5 +1,5 @@
-// An administrator who sends the replicas of one topic from one log directory of their broker to the other, and back once
-// they have arrived (KIP-113): those of the leader above all, also when it is cut off and does not know that it leads no more.
+// An admin client that keeps moving one topic's replicas between the two log directories of their broker (KIP-113). It
+// mostly moves the leader's replicas, even when that broker is cut off and unaware that it has lost leadership.
 
 import { errorName } from '../../../main/wire/protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../../main/wire/protocol/messages/alter-replica-log-dirs.ts';
@@ -10,7 +10,7 @@ export class ReplicaMover {
   readonly #client: SimulatedClient;
   readonly #topic: string;
   readonly #note: (text: string) => void;
-  /** What is on its way arrives, and nothing more is sent. */
+  /** While true, moves in progress finish but no new ones start. */
   isResting = false;
 
   constructor(client: SimulatedClient, topic: string, note: (text: string) => void) {
@@ -42,7 +42,10 @@ export class ReplicaMover {
     this.#note(`replicas of ${this.#topic} on broker ${broker} to ${path}: ${told}`);
   }
 
-  /** Null: there is none, nobody told, or they have not arrived yet. */
+  /**
+   * Returns a directory that holds none of the replicas, or null if there is none (as during a move) or the request
+   * failed.
+   */
   async #nextDirectory(broker: number, partitions: readonly number[]): Promise<string | null> {
     const request = { topics: [{ topic: this.#topic, partitions }] };
     const answer = await this.#client.ask(broker, describeLogDirsApi, request);

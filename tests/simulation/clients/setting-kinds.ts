@@ -1,4 +1,4 @@
-// What else than topics stands in the metadata and can be set: how each kind is changed and read back, over the wire.
+// The kinds of metadata other than topics that an admin client can set, with the requests that write and read each.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../main/wire/protocol/messages/alter-client-quotas.ts';
@@ -13,17 +13,17 @@ import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages
 import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 
-/** Null: no answer. */
+/** Sends a request and resolves to its response, or null if there was none. */
 export type Ask = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
 
 export type SettingKind = {
   readonly name: string;
-  /** Has no keys. */
+  /** True if this kind has only one instance and therefore no key. */
   readonly isSingle?: boolean;
   draw(random: Random): string;
-  /** A value of null removes it. Returns the error code, or null when no answer came. */
+  /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
   set(ask: Ask, key: string, value: string | null): Promise<number | null>;
-  /** Undefined: no answer. Null: there is no value. */
+  /** Returns the value, null if it is not set, or undefined if the request failed. */
   get(ask: Ask, key: string): Promise<string | null | undefined>;
 };
 
@@ -71,7 +71,10 @@ const readOperation = 3;
 const anyOperation = 1;
 const allow = 3;
 const anyPermission = 1;
-/** Its value is its host, always the same: a second ACL would stand beside the first. */
+/**
+ * The value is the ACL's host. It never varies, because a different host would add a second ACL instead of replacing
+ * the first.
+ */
 const acl: SettingKind = {
   name: 'ACL of topic',
   draw: () => '10.0.0.1',
@@ -96,7 +99,7 @@ const acl: SettingKind = {
 };
 
 function config(name: string, resourceType: number, setting: string, least: number): SettingKind {
-  // The brokers' own resource has no name: it stands for all.
+  // The broker resource with an empty name applies to all brokers.
   const isSingle = resourceType === brokerResource;
   return {
     name,
@@ -123,7 +126,7 @@ const removeOperation = 1;
 const brokerResource = 4;
 const clientMetricsResource = 16;
 const groupResource = 32;
-/** DescribeConfigs: from the properties of the broker, or from nobody. */
+/** The DescribeConfigs sources that are not dynamic: STATIC_BROKER_CONFIG and DEFAULT_CONFIG. */
 const defaultSources: ReadonlySet<number> = new Set([4, 5]);
 
 export const settingKinds: readonly SettingKind[] = [

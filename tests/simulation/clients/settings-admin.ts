@@ -1,11 +1,14 @@
-// An administrator of what is no topic: quotas, SCRAM credentials, ACLs, settings of groups, of client metrics and of all
-// brokers. Each change either happened or didn't, the same on every broker; one that was acknowledged stays.
+// An admin client for metadata other than topics: quotas, SCRAM credentials, ACLs, and the configs of groups, client
+// metrics and brokers. All brokers must agree on whether each change happened, and an acknowledged change must persist.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import type { SimulatedClient } from './simulated-client.ts';
 import { settingKinds, type Ask, type SettingKind } from './setting-kinds.ts';
 
-/** One key of one kind: what it may be now. More than one value: an answer is missing, and it is left alone from then on. */
+/**
+ * One setting and the values that it may currently have. Several values mean that a change was not confirmed, after
+ * which the setting is never changed again.
+ */
 type Setting = { readonly kind: SettingKind; readonly key: string; possible: readonly (string | null)[] };
 
 const retryMs = 50;
@@ -36,7 +39,7 @@ export class SettingsAdmin {
     if (kind === undefined) throw new Error('there are kinds of settings');
     const count = this.#settings.filter((each) => each.kind === kind).length;
     const setting: Setting = { kind, key: kind.isSingle ? '' : `kept-${count}`, possible: [null] };
-    // There is but one of it.
+    // A kind without keys has only one setting, so reuse it.
     const known = kind.isSingle ? this.#settings.find((each) => each.kind === kind) : undefined;
     if (known === undefined) this.#settings.push(setting);
     return known ?? setting;
@@ -47,14 +50,14 @@ export class SettingsAdmin {
     if (possible.length > 1) return;
     const isRemoved = possible[0] !== null && this.#client.random.below(3) === 0;
     const value = isRemoved ? null : kind.draw(this.#client.random);
-    // Also when the answer is on its way for so long that it is not waited for.
+    // Until the change is confirmed, either value is possible, even if the client stops waiting for the response.
     setting.possible = [...possible, value];
     const code = await kind.set(this.#asking(this.#client.anyBroker()), key, value);
     if (code === ErrorCode.NONE) setting.possible = [value];
     this.#note(`${kind.name} ${key} = ${value ?? 'nothing'}: ${code === null ? 'no answer' : errorName(code)}`);
   }
 
-  /** What differs, on any of the brokers, from what was promised, or from broker to broker. */
+  /** Describes the settings that differ from their confirmed value on any broker, or that differ between brokers. */
   async check(brokers: readonly number[]): Promise<string[]> {
     const wrong: string[] = [];
     for (const { kind, key, possible } of this.#settings) {
@@ -73,7 +76,7 @@ export class SettingsAdmin {
     return wrong;
   }
 
-  /** Until there is an answer: the caller's patience has an end. */
+  /** Retries until there is a response. The caller enforces the timeout. */
   async #read(broker: number, kind: SettingKind, key: string): Promise<string | null> {
     for (;;) {
       const value = await kind.get(this.#asking(broker), key);

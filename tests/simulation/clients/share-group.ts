@@ -1,4 +1,5 @@
-// A share group (KIP-932) whose members come and go, some without a word, with what all of them were given and told.
+// A share group (KIP-932) whose members join and leave, some without notifying the coordinator. Its ledger records all
+// deliveries and acknowledgements.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { incrementalAlterConfigsApi } from '../../../main/wire/protocol/messages/incremental-alter-configs.ts';
@@ -41,7 +42,7 @@ export class ShareGroup {
     void this.#comeAndGo();
   }
 
-  /** All that producers were told is written has been handled, as far as members know. */
+  /** Describes the first acknowledged record that no member has handled yet, or returns null if there is none. */
   missing(events: readonly HistoryEvent[]): string | null {
     for (const event of events) {
       if (event.type !== 'acknowledged' || event.topic !== this.#topic || this.ledger.isHandled(event)) continue;
@@ -50,7 +51,7 @@ export class ShareGroup {
     return null;
   }
 
-  /** Nobody comes or goes any more; those who are there go on. */
+  /** Stops membership changes. The current members keep running. */
   settle(): void {
     this.#isEnding = true;
   }

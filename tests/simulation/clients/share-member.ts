@@ -1,5 +1,6 @@
-// One member of a share group (KIP-932): heartbeats, fetches from the leaders of what it is given, accepts most records,
-// releases or rejects some, and notes in the ledger what it was given and told. Some members go without a word.
+// A member of a share group (KIP-932). It heartbeats, fetches from the leaders of its partitions, accepts most records
+// and releases or rejects the rest, and records deliveries and acknowledgements in the ledger. Some members stop
+// without leaving the group.
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../main/wire/protocol/messages/find-coordinator.ts';
@@ -21,7 +22,7 @@ export type ShareMemberOptions = {
 
 type Outcome = 'accept' | 'release' | 'reject';
 type Held = { readonly record: SharedRecord; readonly outcome: Outcome };
-/** With one leader. `held`: what it gave and has not been told of yet. */
+/** The share session with one leader. `held` lists the acquired records that have not been acknowledged yet. */
 type Session = { epoch: number; held: readonly Held[] };
 type Rows = ShareFetchResponse['responses'][number]['partitions'];
 
@@ -60,14 +61,14 @@ export class ShareMember {
       if (isMember) await this.#fetchAll();
       await this.#client.sleep(isMember ? this.#options.pauseMs : retryMs);
     }
-    // What it holds is free again when its holds end.
+    // Sometimes stop without leaving. The member's records then become available when their acquisition locks expire.
     if (this.#client.random.below(silentOneIn) === 0) return;
     await Promise.all([...this.#sessions].map(([leader, session]) => this.#acknowledge(leader, session, finalEpoch)));
     this.#memberEpoch = finalEpoch;
     await this.#heartbeat();
   }
 
-  /** False: it is no member now. */
+  /** Returns false if the heartbeat failed. */
   async #heartbeat(): Promise<boolean> {
     const { group: groupId, topic } = this.#options;
     this.#coordinator ??= await this.#findCoordinator();
@@ -115,7 +116,7 @@ export class ShareMember {
     }
     const { held } = session;
     session.held = [];
-    // What it was given of a partition that it has no more it tells all the same.
+    // Also acknowledge held records of partitions that are no longer assigned.
     const told = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
     const startMs = this.#client.nowMs;
     const answer = await this.#client.ask(leader, shareFetchApi, {
@@ -151,7 +152,7 @@ export class ShareMember {
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.errorCode);
   }
 
-  /** Whether the request was one of the session; the next one begins a new session where it was not. */
+  /** Advances the session epoch and returns true if the request succeeded. Otherwise resets the session. */
   #isCounted(session: Session, held: readonly Held[], answer: { readonly errorCode: number } | null): boolean {
     if (answer === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
     if (answer?.errorCode === ErrorCode.NONE) {
@@ -172,7 +173,8 @@ export class ShareMember {
       if (!isFinal(each)) continue;
       const code = codeOf(each.record.partition);
       if (code === ErrorCode.NONE) this.#ledger.done(each.record, this.#client.nowMs);
-      // Not held any more: it goes to another member. Otherwise the state may have been written all the same.
+      // INVALID_RECORD_STATE means that the lock was lost and another member gets the record. After any other error,
+      // the acknowledgement may still have been written.
       else if (code !== ErrorCode.INVALID_RECORD_STATE) this.#ledger.unsure(each.record);
     }
   }

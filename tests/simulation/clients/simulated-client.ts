@@ -1,5 +1,6 @@
-// A client in the simulated world: a node of its own that speaks the wire, finds leaders by asking any broker, and
-// believes only news that are not older than what it knows. What producers, readers and group members share.
+// The common base of simulated producers, readers and group members: a client on its own node that speaks the Kafka
+// protocol. It finds leaders by asking any broker, and ignores metadata with an older leader epoch than it already
+// knows.
 
 import { NodeConnections } from '../../../main/wire/net/node-connections.ts';
 import { metadataApi, type MetadataResponse } from '../../../main/wire/protocol/messages/metadata.ts';
@@ -10,16 +11,16 @@ import { clientPortOf } from '../ports.ts';
 
 export type Leader = { readonly id: number; readonly epoch: number };
 
-/** The simulated world, or the real one (tests/campaign), as a client needs it. */
+/** The environment that a client needs, provided by the simulated world or the real one (tests/campaign). */
 export type ClientWorld = {
   readonly nowMs: number;
   runtimeFor(nodeId: number): Pick<Runtime, 'clock' | 'network' | 'random'>;
-  /** Where a broker listens; the simulated places when absent. */
+  /** Returns a broker's endpoint. Defaults to the simulated hosts and ports. */
   readonly endpointOf?: (brokerId: number) => { readonly host: string; readonly port: number };
 };
 
 const requestTimeoutMs = 2000;
-/** The last version of Fetch and Produce that names topics instead of giving their ids. */
+/** The last version of Fetch and Produce that identifies topics by name. */
 export const versionWithNames = 12;
 
 export class SimulatedClient {
@@ -31,7 +32,10 @@ export class SimulatedClient {
   readonly #brokerIds: readonly number[];
   readonly #leaders = new Map<string, Map<number, Leader>>();
   readonly #refreshing = new Map<string, Promise<void>>();
-  /** Who is over a quota waits as long as the answer says: the broker would not read from it before (KIP-219). */
+  /**
+   * Per broker, the end of the throttle time from its last response. The broker would not read a request before then
+   * (KIP-219).
+   */
   readonly #quietUntilMs = new Map<number, number>();
   #asked: number;
   isStopped = false;
@@ -49,7 +53,7 @@ export class SimulatedClient {
     this.#connections = new NodeConnections({ clock, network, random, clientId: name, endpointOf, ...options });
   }
 
-  /** Of the world: what all clients share, whatever their own clocks show. */
+  /** The world's time, which all clients share regardless of their own clocks. */
   get nowMs(): number {
     return this.#world.nowMs;
   }
@@ -64,7 +68,7 @@ export class SimulatedClient {
     this.isStopped = true;
   }
 
-  /** Null when no answer came: nobody knows whether the request was carried out. */
+  /** Resolves to null if there was no response, in which case the request may or may not have taken effect. */
   async ask<Q, P>(
     broker: number,
     api: Api<Q, P>,
@@ -81,13 +85,13 @@ export class SimulatedClient {
       if (throttleMs > 0) this.#quietUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
       return answer;
     } catch (error) {
-      // A broker that is shutting down serves less and less: as good as no answer.
+      // A broker that is shutting down serves fewer APIs, which causes ProtocolError. Treat that as no response.
       if (error instanceof NetworkError || error instanceof ProtocolError) return null;
       throw error;
     }
   }
 
-  /** The next broker in turn, so that a dead one is not asked for ever. */
+  /** Picks brokers round-robin, so that a dead one is not retried forever. */
   anyBroker(): number {
     return this.#brokerIds[this.#asked++ % this.#brokerIds.length] ?? 1;
   }
@@ -106,7 +110,7 @@ export class SimulatedClient {
     return (await this.ask(broker, metadataApi, request))?.topics[0] ?? null;
   }
 
-  /** Asks anybody who leads now; calls at the same time share one question. */
+  /** Refreshes the topic's leaders from any broker. Concurrent calls share one request. */
   refresh(topic: string): Promise<void> {
     const running = this.#refreshing.get(topic);
     if (running !== undefined) return running;

@@ -1,4 +1,4 @@
-// Reads all partitions of a topic from the start and stays at their ends; commits nothing.
+// Reads all partitions of a topic from the start and keeps following their ends. It commits no offsets.
 
 import type { HistoryRecorder } from '../history-recorder.ts';
 import { Fetcher } from './fetcher.ts';
@@ -22,7 +22,7 @@ export class TailReader {
     this.#fetcher = new Fetcher(client, { topic, isolation, reader: client.name, group: null, waitMs: 200 }, history);
   }
 
-  /** How far it is, by partition: what is committed when it reads committed records only. */
+  /** The position in each partition. With read_committed, every transaction below it has ended. */
   get positions(): ReadonlyMap<number, number> {
     return this.#fetcher.positions;
   }

@@ -1,4 +1,4 @@
-// Deletes records from the front of a topic, some at a time, and notes where the log was said to begin since.
+// Periodically deletes records from the start of a topic, and records the low watermark in each response.
 
 import { ErrorCode } from '../../../main/wire/protocol/errors.ts';
 import { deleteRecordsApi } from '../../../main/wire/protocol/messages/delete-records.ts';
@@ -11,7 +11,7 @@ export class Trimmer {
   readonly #client: SimulatedClient;
   readonly #topic: string;
   readonly #history: HistoryRecorder;
-  /** How often the records were deleted, as it was told. */
+  /** The number of successful DeleteRecords responses. */
   answeredCount = 0;
 
   constructor(client: SimulatedClient, topic: string, history: HistoryRecorder) {

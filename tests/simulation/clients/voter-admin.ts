@@ -1,5 +1,5 @@
-// An administrator of the metadata quorum (KIP-853): raises kraft.version, then takes voters out and adds them, whoever dies
-// meanwhile. A change that was confirmed stays.
+// An admin client for the metadata quorum (KIP-853). It upgrades kraft.version and then removes and adds voters while
+// faults occur. Every confirmed change must persist.
 
 import { metadataTopicName } from '../../../main/core/ids.ts';
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
@@ -21,25 +21,25 @@ type Quorum = {
 };
 
 /**
- * Whether a node votes, as it was confirmed when the quorum had reached this epoch: who leads a later one knows it. Null:
- * an answer is missing, and what was asked for may still be on its way.
+ * Whether a node was confirmed to be a voter, and the quorum epoch at that time. Any leader of a later epoch must
+ * agree. Null if a change was not confirmed and may still take effect.
  */
 type Expected = { readonly votes: boolean; readonly epoch: number } | null;
 
 const timeoutMs = 1500;
 const retryMs = 50;
-/** Soon to the next one: a broker that is cut off from the controller has nothing to say. */
+/** Use a short timeout and try the next broker, because one that is cut off from the controller cannot respond. */
 const describeTimeoutMs = 150;
 const upgradeType = 1;
-/** Longer than any change takes while nothing is wrong. */
+/** Longer than any voter change takes in a healthy cluster. */
 const longMs = 300;
 
 export type VoterWorld = {
-  /** The highest epoch that any node of the quorum has told. */
+  /** Returns the highest epoch that any quorum node has reported. */
   readonly epochNow: () => number;
-  /** The leader itself is asked to take out one of several voters. */
+  /** Called when a removal is sent directly to the leader of a quorum with more than two voters. */
   readonly onLeaving: (leader: number) => void;
-  /** Whoever is kept waiting changes nothing more until the cluster is whole. */
+  /** If true, the admin makes no more changes after a slow removal until the cluster has recovered. */
   readonly isPatient: boolean;
 };
 
@@ -47,12 +47,12 @@ export class VoterAdmin {
   readonly #client: SimulatedClient;
   readonly #note: (text: string) => void;
   readonly #expected = new Map<number, Expected>();
-  /** Changes that were confirmed. */
+  /** The number of confirmed changes. */
   doneCount = 0;
-  /** Looks on, and changes nothing. */
+  /** While true, the admin keeps checking the quorum but changes no voters. */
   isResting = false;
   #isStockDue = false;
-  /** What was found when stock was taken. */
+  /** Violations found by the periodic checks. */
   readonly #broken: string[] = [];
 
   readonly #world: VoterWorld;
@@ -66,7 +66,8 @@ export class VoterAdmin {
   async run(pauseMs: number): Promise<void> {
     const { random } = this.#client;
     while (!this.#client.isStopped) {
-      // Who believes to lead answers for itself: in a network that is cut, each side may be asked.
+      // Try every broker: in a partitioned network, a node on either side may believe that it is the leader and
+      // respond.
       const broker = this.#client.anyBroker();
       const quorum = await this.#describe(broker);
       if (quorum === null) {
@@ -80,7 +81,7 @@ export class VoterAdmin {
     }
   }
 
-  /** Voters come and go from then on; there is no way back. */
+  /** Upgrades to kraft.version 1, which irreversibly enables voter changes. */
   async makeDynamic(): Promise<void> {
     for (;;) {
       const broker = this.#client.anyBroker();
@@ -96,13 +97,16 @@ export class VoterAdmin {
     this.#note(`kraft.version 1: ${answer === null ? 'no answer' : errorName(answer.errorCode)}`);
   }
 
-  /** Mostly back to all: from there a leader that is alone must not get rid of the others. */
+  /**
+   * Adds or removes voters. Adding is more likely, because a full quorum is where an isolated leader must be unable to
+   * remove the others.
+   */
   async #change(broker: number, { leaderId, voters, observers }: Quorum): Promise<void> {
     const { random, nowMs: askedMs } = this.#client;
     const added = observers[random.below(observers.length)];
     if (added !== undefined && (voters.length < 2 || random.below(3) > 0)) return this.#add(broker, added);
     const one = voters[random.below(voters.length)];
-    // All others at once: but one must be refused.
+    // Sometimes remove all other voters at once. The leader must accept only one of those changes at a time.
     const removed = random.below(2) === 0 ? voters.filter(({ id }) => id !== leaderId) : one === undefined ? [] : [one];
     if (broker === leaderId && voters.length > 2) this.#world.onLeaving(leaderId);
     await Promise.all(removed.map((each) => this.#remove(broker, each)));
@@ -125,7 +129,10 @@ export class VoterAdmin {
     isTold(answer?.errorCode, `remove voter ${voterId}`);
   }
 
-  /** Until it is confirmed nobody knows; and for ever, once an answer was anything else. */
+  /**
+   * Marks a node's voter status as unknown, and returns a callback that records the result. After any outcome other
+   * than success, the status stays unknown until the next `takeStock`.
+   */
   #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
     const before = this.#expected.get(id);
     this.#expected.set(id, null);
@@ -137,7 +144,10 @@ export class VoterAdmin {
     };
   }
 
-  /** All is mended, and nothing that was asked for before can be under way any more: what is, stays. */
+  /**
+   * Adopts the next observed voter set as the expected one. Call it after recovery, when no earlier request can be
+   * pending.
+   */
   takeStock(): void {
     this.#isStockDue = true;
   }
@@ -151,7 +161,7 @@ export class VoterAdmin {
     for (const { id } of quorum.voters) this.#expected.set(id, { votes: true, epoch });
   }
 
-  /** Who votes, or does not, though the opposite was promised. */
+  /** Describes the nodes whose voter status contradicts a confirmed change. */
   async check(): Promise<string[]> {
     return [...this.#broken, ...this.#differences(await this.#known())];
   }
@@ -164,7 +174,7 @@ export class VoterAdmin {
     return wrong.map(([id]) => `node ${id} ${votes(id) ? 'votes again' : 'votes no more'} in the metadata quorum`);
   }
 
-  /** By directory, as one broker knows them now: the same node with another disk is another voter. */
+  /** The voters' directory ids, as reported by one broker. A node with a new disk counts as a different voter. */
   async voterDirectories(): Promise<readonly string[]> {
     const quorum = await this.#describe(this.#client.anyBroker());
     return quorum?.voters.map(({ directoryId }) => directoryId) ?? [];
