@@ -1,5 +1,5 @@
-// Who may import whom. The rooms of main/ lie on top of each other: a room knows those below it, never one above.
-// docs/ARCHITECTURE.md shows them. Each rule carries its reason; there are no warnings.
+// The import rules between folders. docs/ARCHITECTURE.md describes the layers. Every rule states its reason, and every
+// violation is an error.
 const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
 const tests = '\\.test\\.ts$';
 const main = (...places) => `^main/(${places.join('|')})/`;
@@ -7,23 +7,62 @@ const main = (...places) => `^main/(${places.join('|')})/`;
 /** Plain data that a broker and its supervisor send each other. */
 const brokerContract = '^main/broker/contract\\.ts$';
 
-/** From the ground up. */
-const rooms = ['core', 'runtime', 'wire', 'broker', 'contract', 'cluster', 'rehearsal', 'host'];
-const lookDown = rooms
-  .slice(0, -1)
-  .map((room, level) =>
+/**
+ * The subfolders of each folder, from the lowest to the highest. A folder may import only from the siblings before it, which
+ * rules out cycles between them.
+ */
+const layers = {
+  main: 'core runtime wire broker serde contract cluster registry rehearsal host',
+  'main/runtime': 'node faulty simulated',
+  'main/wire': 'protocol records net',
+  'main/broker': `log metadata raft access replication controller coordinators share-delivery listeners quotas registration
+    metrics reporting requests topic-creation client-metrics handlers simulated`,
+  'main/broker/coordinators': 'runtime share transaction group',
+  'main/serde': 'json client-config records schemas decoders generator import',
+  'main/cluster':
+    'client inspection security view admin groups messages quorum requests faults topics external supervisor',
+  'main/registry': 'formats client server',
+  'main/registry/server': 'state log operations http',
+  'main/rehearsal': 'delivery-checks timeline incidents clients presets program drills labs probe',
+  app: 'browser cli electron',
+  renderer: 'theme engine text ui state features views dev',
+  'renderer/features': `shell access faults incidents schemas messages probe producers quorum requests settings workload workspaces
+    drills generate groups topics transactions brokers events partition labs matrix palette`,
+};
+
+const layerRules = Object.entries(layers).flatMap(([parent, list]) => {
+  const folders = list.split(/\s+/);
+  const below = (...names) => `^${parent}/(${names.join('|')})/`;
+  return [
+    ...folders
+      .slice(0, -1)
+      .map((folder, level) =>
+        rule(
+          `${parent}/${folder}-imports-lower-layers`,
+          'A folder must not import from a later sibling. Pass the dependency in, or move the shared code down.',
+          { path: below(folder), pathNot: tests },
+          { path: below(...folders.slice(level + 1)) },
+        ),
+      ),
     rule(
-      `${room}-looks-down`,
-      `${room}/ must not know the rooms above it: what it needs from there is given to it.`,
-      { path: main(room), pathNot: tests },
-      { path: main(...rooms.slice(level + 1)) },
+      `${parent}-lists-its-folders`,
+      'A new folder needs a position in `layers`.',
+      { path: `^${parent}/[^/]+/`, pathNot: below(...folders) },
+      {},
     ),
-  );
+  ];
+});
 
 module.exports = {
   forbidden: [
     rule('no-cycles', 'A cycle means two modules are one.', { pathNot: tests }, { circular: true }),
-    ...lookDown,
+    ...layerRules,
+    rule(
+      'registry-server-is-not-a-client',
+      'The registry server and the client for remote registries share only the schema formats.',
+      { path: main('registry/server'), pathNot: tests },
+      { path: main('registry/client') },
+    ),
     rule(
       'codecs-are-pure',
       'Codecs do no I/O, so that they can be fuzzed and simulated.',
@@ -39,19 +78,19 @@ module.exports = {
     rule(
       'roles-are-composed-by-the-broker',
       'Controller, replication, coordinators and share groups are put together in broker/ itself, for real processes and simulated ones alike.',
-      { path: main('broker/(controller|replication|coordinators|share-groups)'), pathNot: tests },
+      { path: main('broker/(controller|replication|coordinators|share-delivery)'), pathNot: tests },
       {
         path: '^main/broker/',
         pathNot: [
           brokerContract,
-          main('broker/(log|raft|metadata|access|controller|replication|coordinators|share-groups)'),
+          main('broker/(log|raft|metadata|access|controller|replication|coordinators|share-delivery)'),
         ],
       },
     ),
     rule(
       'outside-is-outside',
       'What clusters and rehearsals know of a broker they learn from broker/contract.ts and the wire, like any client.',
-      { path: main('contract', 'cluster', 'rehearsal'), pathNot: tests },
+      { path: main('contract', 'cluster', 'registry', 'rehearsal'), pathNot: tests },
       { path: '^main/broker/', pathNot: brokerContract },
     ),
     rule(
@@ -66,11 +105,11 @@ module.exports = {
     rule(
       'page-code-is-pure',
       'The page runs this code, too: it may reach only the words of the domain and the hash of keys.',
-      { path: main('contract', 'rehearsal/timeline', 'rehearsal/labs/models'), pathNot: tests },
+      { path: main('serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'), pathNot: tests },
       {
         path: '^main/',
         pathNot: [
-          main('core', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
+          main('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
           '^main/wire/protocol/partitioning\\.ts$',
         ],
       },
@@ -79,7 +118,10 @@ module.exports = {
       'renderer-talks-over-the-contract',
       'The page has no engine in it. (renderer/dev is no part of the page: its fixtures show real bytes.)',
       { path: '^renderer/', pathNot: '^renderer/dev/' },
-      { path: '^(main|app)/', pathNot: main('core', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models') },
+      {
+        path: '^(main|app)/',
+        pathNot: main('core', 'serde', 'contract', 'rehearsal/timeline', 'rehearsal/labs/models'),
+      },
     ),
     rule(
       'electron-in-its-shell',
@@ -96,7 +138,7 @@ module.exports = {
           tests,
           '^main/runtime/node/',
           '^main/broker/process\\.ts$',
-          '^main/(cluster|rehearsal/clients|rehearsal/presets)/',
+          '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
           '^main/wire/records/compression/',
           // Loads pure functions (checksums, LZ4), later than an import would.
