@@ -40,7 +40,7 @@ const layerRules = Object.entries(layers).flatMap(([parent, list]) => {
         rule(
           `${parent}/${folder}-imports-lower-layers`,
           'A folder must not import from a later sibling. Pass the dependency in, or move the shared code down.',
-          { path: below(folder), pathNot: tests },
+          { path: below(folder), pathNot: [tests, '^main/registry/client/registry\\.test-kit\\.ts$'] },
           { path: below(...folders.slice(level + 1)) },
         ),
       ),
