@@ -1,21 +1,21 @@
-// Which quota holds for a client (KIP-55): from the closest entity to the widest. Pure.
+// Resolves the quota that applies to a client (KIP-55), from the most specific entity to the least. No I/O.
 
 import { quotaKey, type ClientQuotasImage, type QuotaEntity } from './settings-image.ts';
 
 export type QuotaClient = { readonly principal: string; readonly clientId: string | null };
 
-/** A limit, and whose use counts against it together. */
+/** A quota value, and a key that is equal for all clients that share the quota. */
 export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
 
 const principalPrefix = 'User:';
 
-/** `key`: e.g. `producer_byte_rate`. Null: no limit. */
+/** Returns the most specific quota for a key such as `producer_byte_rate`, or null if none applies. */
 export function closestQuota(image: ClientQuotasImage, key: string, client: QuotaClient): QuotaLimit | null {
   if (image.size === 0) return null;
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;
   const clientId = client.clientId ?? '';
-  // Null stands for the default entity; a missing part for any.
+  // A null name is the default entity. An omitted entity type matches any user or client id.
   const both = (userName: string | null, clientName: string | null): QuotaEntity => [
     { entityType: 'user', entityName: userName },
     { entityType: 'client-id', entityName: clientName },

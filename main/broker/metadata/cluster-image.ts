@@ -23,18 +23,18 @@ export type SupportedFeature = {
 
 export type BrokerRegistration = {
   readonly id: number;
-  /** Offset of the registration's record: rises with every registration. */
+  /** The offset of the registration record, which increases with every registration. */
   readonly epoch: number;
-  /** Chosen anew by every start of the process. */
+  /** A new id for each start of the broker process. */
   readonly incarnationId: string;
   readonly endpoints: readonly Endpoint[];
   readonly features: readonly SupportedFeature[];
   readonly rack: string | null;
   readonly isFenced: boolean;
   readonly inControlledShutdown: boolean;
-  /** Ids of its log directories that are online. */
+  /** The ids of the broker's online log directories. */
   readonly directories: readonly string[];
-  /** Online directories that get no new replicas (KIP-1066); null where the broker never said. */
+  /** The online directories that get no new replicas (KIP-1066). Null if the broker has never reported them. */
   readonly cordonedDirectories: readonly string[] | null;
 };
 
@@ -53,7 +53,7 @@ export type ClusterImage = {
 
 export const emptyClusterImage: ClusterImage = { brokers: new Map(), controllers: new Map() };
 
-/** Alive and staying: may lead partitions. */
+/** Whether the broker may lead partitions: it is unfenced and not shutting down. */
 export function isActive(broker: BrokerRegistration): boolean {
   return !broker.isFenced && !broker.inControlledShutdown;
 }
@@ -93,7 +93,7 @@ export function brokerToRecord(broker: BrokerRegistration): MetadataRecord {
   };
 }
 
-/** The change's flags: 1 sets, −1 clears (only fencing), 0 leaves as it is. */
+/** Applies a change record. In its flags, 1 sets the state, 0 leaves it unchanged and -1 clears it (fencing only). */
 export function mergeBroker(before: BrokerRegistration, change: BrokerRegistrationChangeRecord): BrokerRegistration {
   return {
     ...before,

@@ -1,25 +1,25 @@
-// Delegation tokens (KIP-48): what of them is not in the metadata log, and who may have to do with one. The log
-// holds no secrets: a token's HMAC comes from its id and a secret that all nodes share.
+// The shared secret and the access rules of delegation tokens (KIP-48). The metadata log holds no token secrets: a
+// token's HMAC is derived from its id and a secret that all nodes share.
 
 import { anonymousPrincipal, type Requester } from '../../wire/net/handler.ts';
 import type { DelegationTokenRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import type { BrokerSettings } from './configs/broker-settings.ts';
 
-/** `delegation.token.secret.key`; null: there are no tokens here. */
+/** Returns `delegation.token.secret.key`, or null if tokens are disabled. */
 export function tokenSecret(settings: BrokerSettings): string | null {
   const secret = settings.text('delegation.token.secret.key');
   return secret === null || secret === '' ? null : secret;
 }
 
 /**
- * Tokens are for those who said who they are otherwise: not in plaintext, not by TLS without a certificate, not with a
- * token. Who is anonymous came one of the first two ways.
+ * The token APIs require a client that authenticated without a token. That excludes the anonymous principal, which
+ * plaintext connections and TLS connections without a client certificate get.
  */
 export function mayUseTokenApis({ principal, isByToken }: Requester): boolean {
   return isByToken !== true && principal !== anonymousPrincipal;
 }
 
-/** `principal`: `User:name`. */
+/** `principal` has the form `User:name`. */
 export function isOwnerOrRenewer({ owner, renewers }: DelegationTokenRecord, principal: string): boolean {
   return owner === principal || renewers.includes(principal);
 }

@@ -1,10 +1,10 @@
-// The features this software supports and the levels at which a new cluster starts: those of Apache Kafka 4.3.1.
+// The supported features and the levels at which a new cluster starts, both as in Apache Kafka 4.3.1.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { elrFeature, featureRecord, metadataVersionFeature } from './settings-image.ts';
 import type { SupportedFeature } from './cluster-image.ts';
 
-/** metadata.version levels, from 3.3-IV3 on; the index 0 is level 7. */
+/** The names of the metadata.version levels, starting with level 7 (3.3-IV3). */
 const metadataVersionNames = [
   '3.3-IV3', '3.4-IV0', '3.5-IV0', '3.5-IV1', '3.5-IV2', '3.6-IV0', '3.6-IV1', '3.6-IV2',
   '3.7-IV0', '3.7-IV1', '3.7-IV2', '3.7-IV3', '3.7-IV4', '3.8-IV0', '3.9-IV0', '4.0-IV0',
@@ -13,7 +13,7 @@ const metadataVersionNames = [
 
 export const metadataVersionMin = 7;
 export const metadataVersionLatest = 30;
-/** 3.6-IV1: records that belong together are applied together. */
+/** 3.6-IV1, the first level with metadata transactions (KIP-868). */
 export const metadataTransactionsLevel = 13;
 
 export const supportedFeatures: readonly SupportedFeature[] = [
@@ -30,7 +30,7 @@ export function metadataVersionName(level: number): string {
   return metadataVersionNames[level - metadataVersionMin] ?? String(level);
 }
 
-/** What `bootstrap.checkpoint` of a new cluster holds, in the order in which Kafka writes it. */
+/** The records in a new cluster's `bootstrap.checkpoint`, in Kafka's order. */
 export function bootstrapRecords(): MetadataRecord[] {
   return [
     featureRecord(metadataVersionFeature, metadataVersionLatest),

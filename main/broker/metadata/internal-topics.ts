@@ -1,4 +1,4 @@
-// Topics that belong to the brokers themselves; clients read them and don't write to them.
+// The topics that the brokers manage themselves. Clients may read them but not produce to them.
 
 const internalTopics: ReadonlySet<string> = new Set([
   '__consumer_offsets',

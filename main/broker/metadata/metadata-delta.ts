@@ -1,4 +1,10 @@
-// Replays records on top of an image: collects what changes, then makes the next image. The only way metadata changes.
+// Replays metadata records on top of an image, tracks what they change, and builds the next image. This is the only way
+// to change metadata.
+//
+// Replay is deterministic, so every node derives the same image from the same log. It never modifies the previous
+// image, which readers may still hold: a map is copied on its first change, and unchanged parts are shared. A record
+// that changes an unknown broker, topic or partition fails an assertion, because skipping it would let this node's
+// state diverge from the others.
 
 import { present, unreachable } from '../../core/assert.ts';
 import type {
@@ -28,13 +34,13 @@ import {
 } from './settings-image.ts';
 import { TopicsDelta } from './topics-delta.ts';
 
-/** Copies a map at the first change only. */
+/** A copy-on-write view of a map that tracks the changed keys. */
 class MapDraft<K, V> {
   readonly #before: ReadonlyMap<K, V>;
   #after: Map<K, V> | null = null;
   readonly changed = new Set<K>();
 
-  /** A snapshot starts from nothing, yet tells what differs from `before`. */
+  /** `startsEmpty` is set for a snapshot. The draft then starts empty and marks every key of `before` as changed. */
   constructor(before: ReadonlyMap<K, V>, startsEmpty: boolean) {
     this.#before = before;
     if (!startsEmpty) return;
@@ -65,14 +71,14 @@ class MapDraft<K, V> {
 }
 
 export type MetadataDeltaOptions = {
-  /** The records to come are a whole snapshot: they replace the image instead of adding to it. */
+  /** True if the records are a complete snapshot, which replaces the image instead of extending it. */
   readonly isSnapshot?: boolean;
 };
 
 export class MetadataDelta {
-  /** What leads from nothing to the image. */
+  /** The delta from the empty image to `image`. */
   static ofWhole(image: MetadataImage): MetadataDelta {
-    // Not by way of their records: for ten thousand partitions that takes a broker's thread for 20 ms.
+    // Add the topics directly. Replaying their records would block the broker for 20 ms with ten thousand partitions.
     const others = imageToRecords({ ...image, topics: emptyMetadataImage.topics });
     const delta = new MetadataDelta(emptyMetadataImage).replayAll(others);
     for (const topic of image.topics.byId.values()) delta.#topics.addTopic(topic);
@@ -238,7 +244,7 @@ export class MetadataDelta {
         return;
       case 'NoOpRecord':
       case 'ZkMigrationStateRecord':
-      // Transactions are resolved by the loader, before records come here.
+      // MetadataLoader handles transaction markers before records are replayed.
       case 'BeginTransactionRecord':
       case 'EndTransactionRecord':
       case 'AbortTransactionRecord':
@@ -248,7 +254,7 @@ export class MetadataDelta {
     }
   }
 
-  /** Call once all records are replayed. */
+  /** Builds the next image. Call it after all records are replayed. */
   apply(provenance: MetadataProvenance): MetadataImage {
     if (this.isSnapshot) this.#topics.finishSnapshot();
     const brokers = this.#brokers.result();
@@ -275,7 +281,7 @@ export class MetadataDelta {
     this.#brokers.set(id, change(present(this.#brokers.get(id), `registration of broker ${id}`)));
   }
 
-  /** A topic's configuration goes with it. */
+  /** Removes a topic together with its configs. */
   #removeTopic(topicId: string): void {
     const name = this.#topics.replayRemoveTopic(topicId);
     const key = configKey(ConfigResourceType.TOPIC, name);
@@ -311,7 +317,9 @@ export class MetadataDelta {
   }
 }
 
-/** The record's bytes are views on a batch: an image that lives for long must not hold the whole batch. */
+/**
+ * Copies the credential's buffers. They are slices of a batch, which a long-lived image would otherwise keep in memory.
+ */
 function ownedCredential(record: UserScramCredentialRecord): UserScramCredentialRecord {
   return {
     ...record,

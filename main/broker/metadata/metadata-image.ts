@@ -1,5 +1,8 @@
-// Everything the metadata log says, at one offset. Immutable: readers keep a reference, a MetadataDelta makes the
-// next one and shares with it all that did not change. Every record family is kept, also what is not enforced.
+// The complete cluster metadata at one offset of the metadata log. An image is immutable, so a reader can keep one and
+// get a consistent view. MetadataDelta builds the next image and shares the unchanged parts.
+//
+// Every record type is kept, even if this broker does not use it. Snapshots are written from the image, so anything
+// omitted here would be lost once the log is trimmed.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { clusterToRecords, emptyClusterImage, type ClusterImage } from './cluster-image.ts';
@@ -17,9 +20,9 @@ import {
 } from './settings-image.ts';
 import { emptyTopicsImage, topicsToRecords, type TopicsImage } from './topics-image.ts';
 
-/** The last record an image contains. */
+/** Identifies the last record that an image includes. */
 export type MetadataProvenance = {
-  /** −1 before the first record. */
+  /** -1 before the first record. */
   readonly lastContainedOffset: number;
   readonly lastContainedEpoch: number;
   readonly lastContainedLogTimeMs: number;
@@ -32,7 +35,7 @@ export type MetadataImage = {
   readonly topics: TopicsImage;
   readonly configs: ConfigurationsImage;
   readonly clientQuotas: ClientQuotasImage;
-  /** −1: no block was ever handed out. */
+  /** -1 until the first block of producer ids is allocated. */
   readonly nextProducerId: number;
   readonly acls: AclsImage;
   readonly scram: ScramImage;

@@ -1,4 +1,4 @@
-// Images, deltas and publishers.
+// MetadataLoader, MetadataDelta and the images that they publish.
 
 import { describe, expect, it } from 'vitest';
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
@@ -80,8 +80,8 @@ function watcher(): MetadataPublisher & { readonly seen: string[][] } {
   return { name: 'watcher', seen, onUpdate: (_delta, image) => seen.push([...image.topics.byName.keys()]) };
 }
 
-describe('a loader', () => {
-  it('shows each committed batch to the publishers, and the present to a new one', () => {
+describe('MetadataLoader', () => {
+  it('publishes the current image to a new publisher, then one image per committed batch', () => {
     const log = new Log();
     log.commit(topic('a', topicId), partition(topicId, 0, [1]));
     const publisher = watcher();
@@ -90,7 +90,7 @@ describe('a loader', () => {
     expect(publisher.seen).toEqual([['a'], ['a', 'b']]);
   });
 
-  it('shows a transaction only when it has ended, and an aborted one never', () => {
+  it('publishes a transaction only after it ends, and never an aborted one', () => {
     const log = new Log();
     const publisher = watcher();
     log.loader.install(publisher);
@@ -106,7 +106,7 @@ describe('a loader', () => {
     expect([...log.loader.image.topics.byName.keys()]).toEqual(['a', 'c']);
   });
 
-  it('replaces everything by a snapshot, and tells what is gone', () => {
+  it('replaces the image with a snapshot and reports the removed partitions', () => {
     const log = new Log();
     log.commit(topic('a', topicId), partition(topicId, 0, [1]), featureRecord('group.version', 1));
     const deltas: MetadataDelta[] = [];
@@ -130,12 +130,12 @@ describe('a loader', () => {
   });
 });
 
-describe('a delta', () => {
+describe('MetadataDelta', () => {
   const base = new MetadataDelta(emptyMetadataImage)
     .replayAll([topic('a', topicId), partition(topicId, 0, [1, 2]), partition(topicId, 1, [2, 1])])
     .apply(emptyMetadataImage.provenance);
 
-  it('leaves the image before it as it was', () => {
+  it('leaves the previous image unchanged and shares the unchanged parts', () => {
     const after = new MetadataDelta(base)
       .replayAll([change(topicId, 0, { leader: 2, isr: [2] })])
       .apply(base.provenance);
@@ -153,7 +153,7 @@ describe('a delta', () => {
     expect(after.cluster).toBe(base.cluster);
   });
 
-  it('raises the leader epoch with the leader only, the partition epoch with every change', () => {
+  it('increments the leader epoch when a record sets the leader, and the partition epoch on every change', () => {
     const after = new MetadataDelta(base)
       .replayAll([
         change(topicId, 0, { isr: [1] }),
@@ -164,7 +164,7 @@ describe('a delta', () => {
     expect(after.topics.byName.get('a')?.partitions.get(0)).toMatchObject({ leaderEpoch: 1, partitionEpoch: 3 });
   });
 
-  it('says what a broker leads, follows and drops', () => {
+  it('lists the partitions that a broker must lead, follow and remove', () => {
     const delta = new MetadataDelta(base).replayAll([
       change(topicId, 0, { leader: 2, isr: [2] }),
       change(topicId, 1, { replicas: [2, 3] }),
@@ -177,7 +177,7 @@ describe('a delta', () => {
     expect(delta.topics?.localChanges(3).following).toMatchObject([{ partition: 1, before: null }]);
   });
 
-  it('tells a topic that was deleted and made again from the old one', () => {
+  it('distinguishes a recreated topic from the deleted one', () => {
     const delta = new MetadataDelta(base).replayAll([remove(topicId), topic('a', otherId), partition(otherId, 0, [1])]);
     const changes = delta.topics?.localChanges(1);
     expect(changes?.removed.map((each) => each.topicId)).toEqual([topicId, topicId]);
@@ -185,7 +185,7 @@ describe('a delta', () => {
     expect(delta.apply(base.provenance).topics.byName.get('a')?.id).toBe(otherId);
   });
 
-  it('fails on a change of a partition that nobody made', () => {
+  it('throws on a change to an unknown partition', () => {
     expect(() => new MetadataDelta(base).replay(change(topicId, 7, { leader: 1 }))).toThrow(/partition 7/);
   });
 });

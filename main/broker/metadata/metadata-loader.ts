@@ -1,11 +1,16 @@
-// Follows the committed metadata log: replays batches and snapshots into images and shows each new image to the
-// publishers, in the order in which they were installed, within the same event. No promises, no timers.
+// Replays the committed batches and snapshots of the metadata log into images, and passes each new image to the
+// publishers.
+//
+// Publishers run synchronously and in installation order, so all parts of the broker move to a new image in the same
+// event, and each can rely on those installed before it. The records of a metadata transaction (KIP-868) are withheld
+// until it ends, and discarded if it aborts. Publishing them early could expose a half-applied operation that is later
+// undone.
 
 import type { MetadataRecord } from '../../wire/protocol/messages/metadata-records.ts';
 import { MetadataDelta } from './metadata-delta.ts';
 import { emptyMetadataImage, type MetadataImage } from './metadata-image.ts';
 
-/** A committed batch of the metadata log; control batches come with no records. */
+/** A committed batch of the metadata log. A control batch has no records. */
 export type CommittedBatch = {
   readonly baseOffset: number;
   readonly lastOffset: number;
@@ -14,7 +19,7 @@ export type CommittedBatch = {
   readonly records: readonly MetadataRecord[];
 };
 
-/** A whole snapshot: the state before `snapshotId.offset`. What raft's SnapshotReader offers. */
+/** A complete snapshot of the state before `snapshotId.offset`. Raft's SnapshotReader satisfies this type. */
 export type LoadedSnapshot = {
   readonly snapshotId: { readonly offset: number; readonly epoch: number };
   readonly lastContainedLogTimestampMs: number;
@@ -25,33 +30,36 @@ export type PublishedAt = { readonly offset: number; readonly epoch: number };
 
 export type MetadataPublisher = {
   readonly name: string;
-  /** `delta.image` is what the publisher saw last. Throwing is a bug that ends the process. */
+  /**
+   * Receives each new image. `delta.image` is the previous one. A publisher must not throw: an exception stops the
+   * process.
+   */
   onUpdate(delta: MetadataDelta, image: MetadataImage, at: PublishedAt): void;
 };
 
 export class MetadataLoader {
   readonly #publishers: MetadataPublisher[] = [];
   #image: MetadataImage = emptyMetadataImage;
-  /** The delta of a metadata transaction (KIP-868) that has begun and not ended: nobody sees it yet. */
+  /** The unpublished delta of the open metadata transaction (KIP-868), or null. */
   #transaction: MetadataDelta | null = null;
   #lastOffset = -1;
 
-  /** The newest committed image. */
+  /** The latest published image. */
   get image(): MetadataImage {
     return this.#image;
   }
 
-  /** Offset of the last committed record seen, also when it changed nothing or stands in an open transaction. */
+  /** The offset of the last committed record, even if it changed nothing or is part of an open transaction. */
   get lastOffset(): number {
     return this.#lastOffset;
   }
 
-  /** A metadata transaction has begun and not ended. */
+  /** Whether a metadata transaction is open. */
   get isInTransaction(): boolean {
     return this.#transaction !== null;
   }
 
-  /** Adds a publisher and shows it the present image at once, as a delta from nothing. */
+  /** Adds a publisher and immediately passes it the current image, as a delta from the empty image. */
   install(publisher: MetadataPublisher): void {
     this.#publishers.push(publisher);
     const { lastContainedOffset: offset, lastContainedEpoch: epoch } = this.#image.provenance;
@@ -69,7 +77,7 @@ export class MetadataLoader {
     for (const record of batch.records) {
       switch (record.name) {
         case 'BeginTransactionRecord':
-          // What came before in this batch stands on its own.
+          // The earlier records of this batch are outside the transaction, so publish them now.
           if (!isOpen) this.#publish(delta, batch);
           delta = new MetadataDelta(this.#image);
           isOpen = true;
@@ -104,7 +112,7 @@ export class MetadataLoader {
     this.#show(delta);
   }
 
-  /** Leaders come and go; images stay. */
+  /** Images do not depend on which node is the leader. */
   onLeaderChange(): void {}
 
   onShutdown(): void {}

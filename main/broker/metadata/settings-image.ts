@@ -1,5 +1,5 @@
-// The smaller families of the metadata log: features, configurations, quotas, producer ids, access control,
-// SCRAM credentials and delegation tokens. All immutable; what is not enforced is kept all the same.
+// The smaller parts of the metadata image: features, configs, quotas, ACLs, SCRAM credentials and delegation tokens.
+// All are immutable.
 
 import type {
   AccessControlEntryRecord,
@@ -13,13 +13,13 @@ export const metadataVersionFeature = 'metadata.version';
 export const elrFeature = 'eligible.leader.replicas.version';
 
 export type FeaturesImage = {
-  /** Null before the first record: the cluster is not formatted. */
+  /** Null until the first metadata.version record is replayed. */
   readonly metadataVersion: number | null;
-  /** Finalised levels of all other features; level 0 is left out. */
+  /** The finalized levels of all other features. Features at level 0 are omitted. */
   readonly finalized: ReadonlyMap<string, number>;
 };
 
-/** Resource types as ConfigRecord and the config APIs number them. */
+/** The resource type codes used by ConfigRecord and the config APIs. */
 export const ConfigResourceType = {
   TOPIC: 2,
   BROKER: 4,
@@ -40,12 +40,14 @@ export function configKey(type: number, name: string): string {
 
 const noValues: ReadonlyMap<string, string> = new Map();
 
-/** What was set for one resource; the empty map when nothing was. */
+/** The dynamic configs of one resource, or an empty map if it has none. */
 export function configValues(image: ConfigurationsImage, type: number, name: string): ReadonlyMap<string, string> {
   return image.get(configKey(type, name))?.values ?? noValues;
 }
 
-/** One entity of a client quota: `user` → name, null for the default entity. */
+/**
+ * A quota entity as a list of (type, name) parts, such as a user and a client id. A null name is the default entity.
+ */
 export type QuotaEntity = readonly { readonly entityType: string; readonly entityName: string | null }[];
 export type ClientQuotaImage = { readonly entity: QuotaEntity; readonly quotas: ReadonlyMap<string, number> };
 export type ClientQuotasImage = ReadonlyMap<string, ClientQuotaImage>;
@@ -57,11 +59,11 @@ export function quotaKey(entity: QuotaEntity): string {
     .join();
 }
 
-/** By `scramKey`. */
+/** Keyed by `scramKey`. */
 export type ScramImage = ReadonlyMap<string, UserScramCredentialRecord>;
-/** By acl id. */
+/** Keyed by ACL id. */
 export type AclsImage = ReadonlyMap<string, AccessControlEntryRecord>;
-/** By token id. */
+/** Keyed by token id. */
 export type DelegationTokensImage = ReadonlyMap<string, DelegationTokenRecord>;
 
 export function scramKey(mechanism: number, user: string): string {
@@ -70,7 +72,7 @@ export function scramKey(mechanism: number, user: string): string {
 
 export const emptyFeaturesImage: FeaturesImage = { metadataVersion: null, finalized: new Map() };
 
-/** Finalised level of a feature, 0 when it is off. */
+/** The finalized level of a feature, or 0 if it is disabled. */
 export function featureLevel(image: FeaturesImage, name: string): number {
   return name === metadataVersionFeature ? (image.metadataVersion ?? 0) : (image.finalized.get(name) ?? 0);
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { sharedLists } from './shared-lists.ts';
 
-it('gives the same list for the same members in the same order, and never another', () => {
+it('returns one shared instance for equal lists and keeps different lists apart', () => {
   const shared = sharedLists<number>();
   const first = shared([1, 2, 3]);
   expect(shared([1, 2, 3])).toBe(first);
   expect(shared([3, 2, 1])).toEqual([3, 2, 1]);
   expect(shared([12, 3])).toEqual([12, 3]);
-  // More than are remembered.
+  // Overflow the cache.
   for (let id = 0; id < 10_000; id++) expect(shared([id])).toEqual([id]);
   expect(shared([1, 2, 3])).toEqual(first);
 });

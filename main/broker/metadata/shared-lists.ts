@@ -1,6 +1,7 @@
-// Ten thousand partitions have the same few lists of replicas and directories. Each list is kept once; nobody changes one.
+// Interns immutable lists. Ten thousand partitions use the same few replica and directory lists, so each is stored
+// once.
 
-/** A cluster with more different ones begins anew: what is in use stays with whoever has it. */
+/** The cache is cleared at this size. Lists that are in use stay valid. */
 const listsMax = 4096;
 
 export function sharedLists<T extends number | string>(): (list: readonly T[]) => readonly T[] {

@@ -1,4 +1,4 @@
-// What changed in topics and partitions between two images, and what that means for one broker's replicas.
+// The changes to topics and partitions between two images, and their effect on one broker's replicas.
 
 import type { TopicId } from '../../core/ids.ts';
 import { assert, present } from '../../core/assert.ts';
@@ -19,9 +19,9 @@ import {
 /** One topic that is new or changed. */
 export type TopicChange = {
   readonly topic: TopicImage;
-  /** As it was before; null when the topic is new. */
+  /** The topic in the previous image, or null if it is new. */
   readonly before: TopicImage | null;
-  /** New and changed partitions, as they are now. */
+  /** The current state of the new and changed partitions. */
   readonly partitions: ReadonlyMap<number, PartitionRegistration>;
 };
 
@@ -30,17 +30,17 @@ export type LocalPartition = {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly registration: PartitionRegistration;
-  /** As it was before; null when the broker held no replica. */
+  /** The previous registration, or null if the broker had no replica. */
   readonly before: PartitionRegistration | null;
 };
 
 export type RemovedPartition = { readonly topic: string; readonly topicId: TopicId; readonly partition: number };
 
-/** What one broker must do: lead, follow, drop. */
+/** The partitions that one broker must lead, follow or remove after a delta. */
 export type LocalReplicaChanges = {
-  /** Partitions that this broker leads now and whose registration changed. */
+  /** The changed partitions that this broker now leads. */
   readonly leading: readonly LocalPartition[];
-  /** Partitions of which it holds another replica and whose registration changed. */
+  /** The changed partitions of which this broker has a follower replica. */
   readonly following: readonly LocalPartition[];
   readonly removed: readonly RemovedPartition[];
 };
@@ -49,7 +49,7 @@ type MutableTopicChange = {
   topic: TopicImage;
   readonly before: TopicImage | null;
   readonly partitions: Map<number, PartitionRegistration>;
-  /** The partitions map of `topic`, owned by this delta until it is applied. */
+  /** The `partitions` map of `topic`, which this delta may modify until it is applied. */
   readonly all: Map<number, PartitionRegistration>;
 };
 
@@ -57,7 +57,7 @@ export class TopicsDelta {
   readonly before: TopicsImage;
   readonly #changes = new Map<string, MutableTopicChange>();
   readonly #deleted = new Map<string, TopicImage>();
-  /** What `localChanges` found last, for the others of the same broker that ask. Null: something changed since. */
+  /** Caches the result of `localChanges`, which several publishers call. Reset by every change. */
   #local: { readonly brokerId: number; readonly changes: LocalReplicaChanges } | null = null;
 
   constructor(before: TopicsImage) {
@@ -69,12 +69,12 @@ export class TopicsDelta {
     return this.#changes;
   }
 
-  /** Topics that were there before and are gone, by id. */
+  /** The topics of the previous image that were deleted, by id. */
   get deleted(): ReadonlyMap<string, TopicImage> {
     return this.#deleted;
   }
 
-  /** A topic as it is with what was replayed so far. */
+  /** Looks up a topic, including the changes replayed so far. */
   topicByName(name: string): TopicImage | null {
     for (const change of this.#changes.values()) {
       if (change.topic.name === name) return change.topic;
@@ -87,7 +87,7 @@ export class TopicsDelta {
     this.#open(newTopicImage(record.name, record.topicId), null);
   }
 
-  /** As the records of the topic and of all its partitions would. */
+  /** Adds a topic with all its partitions, as if their records had been replayed. */
   addTopic(topic: TopicImage): void {
     const { partitions, all } = this.#open(topic, null);
     for (const [index, registration] of all) partitions.set(index, registration);
@@ -104,7 +104,7 @@ export class TopicsDelta {
     this.#set(record.topicId, record.partitionId, mergePartition(present(before, what), record));
   }
 
-  /** Returns the name of the topic that is gone. */
+  /** Removes the topic and returns its name. */
   replayRemoveTopic(topicId: string): string {
     const change = this.#changes.get(topicId);
     const before = change === undefined ? (this.before.byId.get(topicId) ?? null) : change.before;
@@ -115,7 +115,7 @@ export class TopicsDelta {
     return topic.name;
   }
 
-  /** Forgets the eligible leaders of all partitions of a topic, or of all topics when the name is empty. */
+  /** Clears the eligible leader replicas of all partitions of a topic, or of all topics if the name is empty. */
   replayClearElr(topicName: string): void {
     const named = topicName === '' ? this.#allTopics() : [this.topicByName(topicName)];
     for (const topic of named) {
@@ -129,7 +129,7 @@ export class TopicsDelta {
     }
   }
 
-  /** A snapshot replaces everything: what it does not name is gone. */
+  /** Marks the topics that are missing from the snapshot as deleted. */
   finishSnapshot(): void {
     this.#local = null;
     for (const topic of this.before.byId.values()) {
@@ -137,7 +137,7 @@ export class TopicsDelta {
     }
   }
 
-  /** As replayTopic, but for a snapshot: the topic may be known already. */
+  /** Like `replayTopic`, but for a snapshot, whose topics may already exist in the previous image. */
   replaySnapshotTopic(record: TopicRecord): void {
     this.#open(newTopicImage(record.name, record.topicId), this.before.byId.get(record.topicId) ?? null);
   }

@@ -1,4 +1,4 @@
-// Topics and partitions as the metadata log describes them at one offset. Immutable: a delta makes the next image.
+// The topics and partitions at one offset of the metadata log. Immutable; TopicsDelta builds the next image.
 
 import { toLeaderEpoch, toTopicId, type LeaderEpoch, type TopicId } from '../../core/ids.ts';
 import type {
@@ -8,25 +8,25 @@ import type {
 } from '../../wire/protocol/messages/metadata-records.ts';
 import { sharedLists } from './shared-lists.ts';
 
-/** Stands for "no leader" wherever a leader's id is expected. */
+/** The leader id of a partition that has no leader. */
 export const noLeader = -1;
-/** In a PartitionChangeRecord: the leader stays. */
+/** The leader id in a PartitionChangeRecord that leaves the leader unchanged. */
 export const leaderUnchanged = -2;
-/** Directory ids with a meaning of their own (KIP-858). */
+/** The reserved directory ids (KIP-858). */
 export const directoryUnassigned = 'AAAAAAAAAAAAAAAAAAAAAA';
 export const directoryLost = 'AAAAAAAAAAAAAAAAAAAAAQ';
 export const directoryMigrating = 'AAAAAAAAAAAAAAAAAAAAAg';
 
-/** 0: recovered; 1: elected uncleanly and not yet recovered (KIP-704). */
+/** 0 means recovered. 1 means that the leader was elected uncleanly and is still recovering (KIP-704). */
 export type LeaderRecoveryState = 0 | 1;
 
 export type PartitionRegistration = {
   /** Broker ids in order of preference: the first is the preferred leader. */
   readonly replicas: readonly number[];
-  /** The log directory of each replica, by the same index. */
+  /** The log directory id of each replica, in the order of `replicas`. */
   readonly directories: readonly string[];
   readonly inSyncReplicas: readonly number[];
-  /** Out of sync, yet sure to hold everything committed (KIP-966). */
+  /** Replicas outside the ISR that are still guaranteed to have every committed record (KIP-966). */
   readonly eligibleLeaderReplicas: readonly number[];
   readonly lastKnownEligibleLeaders: readonly number[];
   readonly removingReplicas: readonly number[];
@@ -34,16 +34,16 @@ export type PartitionRegistration = {
   /** `noLeader` when the partition is offline. */
   readonly leader: number;
   readonly leaderRecoveryState: LeaderRecoveryState;
-  /** Rises with every leader change. */
+  /** Incremented by every change record that sets the leader. */
   readonly leaderEpoch: LeaderEpoch;
-  /** Rises with every change. */
+  /** Incremented by every change to the partition. */
   readonly partitionEpoch: number;
 };
 
 export type TopicImage = {
   readonly name: string;
   readonly id: TopicId;
-  /** By partition index. */
+  /** Keyed by partition index. */
   readonly partitions: ReadonlyMap<number, PartitionRegistration>;
 };
 
@@ -86,7 +86,10 @@ export function partitionFromRecord(record: PartitionRecord): PartitionRegistrat
   };
 }
 
-/** The partition after a change record; leader and partition epoch follow from what it says. */
+/**
+ * Applies a change record. The record holds no epochs: each node derives them here, so replaying a record twice or
+ * skipping one would make the nodes disagree.
+ */
 export function mergePartition(before: PartitionRegistration, change: PartitionChangeRecord): PartitionRegistration {
   const changesLeader = change.leader !== leaderUnchanged;
   return {
@@ -112,17 +115,17 @@ function changedList(change: readonly number[] | null, before: readonly number[]
 function mergedDirectories(before: PartitionRegistration, change: PartitionChangeRecord): readonly string[] {
   if (change.directories !== null) return sharedDirectories(change.directories);
   if (change.replicas === null) return before.directories;
-  // New replicas without directories: keep what is known of those that stay.
+  // The replicas changed but the record has no directories. Keep those of the remaining replicas.
   return sharedDirectories(change.replicas.map((replica) => directoryOf(before, replica) ?? directoryUnassigned));
 }
 
-/** The log directory of a replica, or null when the broker holds none. */
+/** The log directory id of the broker's replica, or null if the broker has no replica. */
 export function directoryOf(partition: PartitionRegistration, brokerId: number): string | null {
   const index = partition.replicas.indexOf(brokerId);
   return index < 0 ? null : (partition.directories[index] ?? directoryUnassigned);
 }
 
-/** Whether a replica there can be reached, as far as its broker's registration tells (KIP-858). */
+/** Whether a replica's directory is online, given the online directories in its broker's registration (KIP-858). */
 export function isDirectoryOnline(directory: string, online: readonly string[]): boolean {
   if (directory === directoryLost) return false;
   if (directory === directoryUnassigned || directory === directoryMigrating) return true;
@@ -137,7 +140,7 @@ export function isReassigning(partition: PartitionRegistration): boolean {
   return partition.addingReplicas.length > 0 || partition.removingReplicas.length > 0;
 }
 
-/** A record that makes exactly this partition, as Kafka writes it from metadata.version 4.0 on. */
+/** The PartitionRecord that recreates this partition, as Kafka writes it from metadata.version 4.0 on. */
 export function partitionToRecord(topicId: TopicId, index: number, partition: PartitionRegistration): MetadataRecord {
   const elr = partition.eligibleLeaderReplicas;
   const lastKnown = partition.lastKnownEligibleLeaders;

@@ -1,5 +1,8 @@
-// Carries proposed ISR changes to the controller: at most one request under way, everything that gathered meanwhile
-// goes in the next. Retries what may yet succeed; whatever metadata has overtaken is dropped by the partition.
+// Sends proposed ISR changes to the controller in AlterPartition requests. At most one request is in flight, and
+// proposals made meanwhile are batched into the next.
+//
+// A proposal whose outcome is unknown is retried, never rolled back. The controller may have applied it, so the
+// partition must stay in its pending state until a response or newer metadata decides the ISR.
 
 import {
   toBrokerId,
@@ -15,19 +18,19 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import type { AlterPartitionChannel } from './contract.ts';
 import type { InSyncState } from './in-sync-replicas.ts';
 
-/** A led partition, as the sender sees it. */
+/** The operations that the sender needs from a leader partition. */
 export type ProposingPartition = {
   readonly topicId: TopicId;
   readonly partition: PartitionId;
-  /** Whether the proposal still is the partition's state. */
+  /** Whether the proposal is still the partition's current ISR state. */
   isProposing(proposal: InSyncState): boolean;
-  /** Takes the controller's answer; false when the proposal must be sent again. */
+  /** Applies the controller's response. Returns false if the proposal must be sent again. */
   alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean;
 };
 
 export type AlterPartitionItem = {
   readonly partition: ProposingPartition;
-  /** The state this came from: the answer counts only while it still is the partition's state. */
+  /** The pending ISR state. The response is ignored if the partition has replaced this state in the meantime. */
   readonly proposal: InSyncState;
   readonly leaderEpoch: LeaderEpoch;
   readonly partitionEpoch: number;
@@ -41,9 +44,9 @@ export type AlterPartitionOutcome = {
   readonly partitionEpoch: number;
 };
 
-/** What a controller decides in one turn of some milliseconds; the rest follows at once. */
+/** Limits a request to what the controller can process in a few milliseconds. The rest follows in the next request. */
 const perRequestMax = 1000;
-/** Kafka's own pause before it asks again. */
+/** The same retry backoff as Kafka's. */
 const retryBackoffMs = 50;
 
 export class AlterPartitionSender {
@@ -52,7 +55,7 @@ export class AlterPartitionSender {
   private readonly channel: AlterPartitionChannel;
   private readonly brokerEpoch: () => number;
   private readonly afterResponse: () => void;
-  /** Bounded by the partitions of this broker: each has at most one proposal. */
+  /** The unsent proposals, at most one per partition. */
   private readonly pending = new Map<ProposingPartition, AlterPartitionItem>();
   private isInFlight = false;
   private isClosed = false;
@@ -63,7 +66,7 @@ export class AlterPartitionSender {
     readonly clock: Clock;
     readonly channel: AlterPartitionChannel;
     readonly brokerEpoch: () => number;
-    /** Called after the outcomes of a request were handed out. */
+    /** Called after each request has completed and its outcomes are applied. */
     readonly afterResponse: () => void;
   }) {
     this.nodeId = options.nodeId;
@@ -75,7 +78,7 @@ export class AlterPartitionSender {
 
   submit(item: AlterPartitionItem): void {
     this.pending.set(item.partition, item);
-    // Not at once: partitions that change in the same event share the request.
+    // Defer the send, so that all partitions that change in this event share one request.
     if (!this.isInFlight && this.timer === null && !this.isClosed) this.arm(null);
   }
 
@@ -95,7 +98,7 @@ export class AlterPartitionSender {
     this.timer = delayMs === null ? this.clock.soon(start) : this.clock.at(this.clock.monotonicMs() + delayMs, start);
   }
 
-  /** Never rejects. */
+  /** Sends one request and applies its response. A failed request is retried, not thrown. */
   private async send(): Promise<void> {
     const items = [...this.pending.values()].slice(0, perRequestMax);
     for (const { partition } of items) this.pending.delete(partition);
@@ -105,7 +108,7 @@ export class AlterPartitionSender {
     try {
       response = await this.channel.alterPartition(this.request(items));
     } catch {
-      // No controller in time, or the link broke: the same proposals go again, the partitions still wait.
+      // No controller responded in time, or the connection broke. Retry the same proposals.
       response = null;
     }
     this.isInFlight = false;
@@ -143,7 +146,7 @@ export class AlterPartitionSender {
     return this.pending.size > 0;
   }
 
-  /** Unless the partition has moved on, or proposed something newer meanwhile. */
+  /** Queues the item again, unless the partition has dropped this proposal or made a newer one. */
   private retry(item: AlterPartitionItem): void {
     if (!item.partition.isProposing(item.proposal) || this.pending.has(item.partition)) return;
     this.pending.set(item.partition, item);

@@ -1,5 +1,9 @@
-// Appends as the leader for a produce request: each partition is written, then acks=all waits in one object for all
-// of its partitions. One promise per request that must wait, none for the others.
+// The leader's side of a Produce request: appends to each partition, then, for acks=all, waits until every high
+// watermark has passed the appended records. A request that must wait gets one promise for all its partitions. Other
+// requests complete synchronously.
+//
+// A timeout or a leader change fails the request but does not remove the records. They may still be committed, so such
+// an error means that the outcome is unknown.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { LogError } from '../log/log-error.ts';
@@ -11,14 +15,14 @@ import type { Deadline, DeadlineQueue } from './deadlines.ts';
 import type { Partition } from './partition.ts';
 
 export type AppendTarget = {
-  /** Or the error code that says why it can't be had. */
+  /** The partition, or the error code from looking it up. */
   readonly partition: Partition | number;
   readonly records: Buffer;
-  /** Of a transaction's first batch here: the coordinator has confirmed that it is open. */
+  /** Set for a transaction's first batch on this partition, once the coordinator has confirmed the transaction. */
   readonly verificationGuard?: VerificationGuard | null;
 };
 
-/** A row of the produce response. `errorMessage` only where Kafka gives one. */
+/** One partition's entry in the Produce response. `errorMessage` is set only where Kafka sets it. */
 export type AppendOutcome = {
   errorCode: number;
   errorMessage: string | null;
@@ -32,7 +36,7 @@ export type AppendTerms = {
   readonly acks: number;
   readonly timeoutMs: number;
   readonly origin: AppendOrigin;
-  /** Of end-of-transaction markers. */
+  /** Set only for transaction markers. */
   readonly transactionVersion?: number;
 };
 
@@ -46,7 +50,7 @@ export function failedAppend(
   return { errorCode, errorMessage, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, recordErrors: noRecordErrors };
 }
 
-/** Writes all targets, in order; the outcomes keep it. */
+/** Appends to all targets in order and returns their outcomes in the same order. */
 export class Appends {
   private readonly clock: Clock;
   private readonly deadlines: DeadlineQueue;
@@ -123,7 +127,7 @@ export class Appends {
     }
     if (!(error instanceof LogError)) throw error;
     const { errorCode, recordErrors } = error;
-    // Only errors of single records carry words to the client.
+    // As in Kafka, only record-level errors include a message for the client.
     const message = recordErrors.length > 0 ? error.message : null;
     const row = failedAppend(errorCode, message, isClientsAffair(errorCode) ? -1 : partition.log.logStartOffset);
     row.recordErrors = recordErrors.map((each) => ({
@@ -134,7 +138,7 @@ export class Appends {
   }
 }
 
-/** What Kafka answers without the log start offset and without counting a failed request. */
+/** The errors that Kafka returns without a log start offset and does not count as failed produce requests. */
 function isClientsAffair(errorCode: number): boolean {
   switch (errorCode) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:
@@ -150,7 +154,7 @@ function isClientsAffair(errorCode: number): boolean {
   }
 }
 
-/** One acks=all request that waits for its partitions' high watermarks. */
+/** An acks=all request that is waiting for the high watermarks of its partitions. */
 class AppendWait {
   openCount = 0;
   private readonly outcomes: AppendOutcome[];

@@ -21,7 +21,7 @@ function assignment(topic: string, partition: number, leaderEpoch = 0): Partitio
 const many = (topic: string, count: number): PartitionAssignment[] =>
   Array.from({ length: count }, (_, index) => assignment(topic, index));
 
-/** `partMs`: how long a part takes. */
+/** `partMs` is the simulated time that applying one chunk takes. */
 function setUp(partMs = 0) {
   const world = new SimulatedWorld({ seed: 1 });
   const applied: AssignmentChanges[] = [];
@@ -38,7 +38,7 @@ function setUp(partMs = 0) {
   return { world, applied, turns };
 }
 
-test('few changes are carried out at once', () => {
+test('applies a small set of changes synchronously', () => {
   const { applied, turns } = setUp();
   const changes = { removed: [], changed: many('orders', 3) };
   turns.take(changes);
@@ -46,7 +46,7 @@ test('few changes are carried out at once', () => {
   expect(turns.isDone).toBe(true);
 });
 
-test('a thousand are carried out in order, so many per turn; what a coordinator needs at once', async () => {
+test('applies a large set in order and in chunks, but urgent topics immediately', async () => {
   const { world, applied, turns } = setUp();
   turns.take({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
@@ -58,7 +58,7 @@ test('a thousand are carried out in order, so many per turn; what a coordinator 
   );
 });
 
-test('the newest change of a partition counts, and a removal comes before a topic of the same name', async () => {
+test("applies only a partition's latest change, and removes a topic before creating one with the same name", async () => {
   const { world, applied, turns } = setUp();
   turns.take({ removed: [], changed: many('orders', 60) });
   turns.take({ removed: [], changed: [assignment('orders', 59, 4)] });
@@ -75,7 +75,7 @@ test('the newest change of a partition counts, and a removal comes before a topi
   ]);
 });
 
-test('a turn ends when its time is over, however many are left', async () => {
+test('yields to the event loop when its time slice is used up', async () => {
   const partsPerTurn = async (partMs: number): Promise<number> => {
     const { world, applied, turns } = setUp(partMs);
     turns.take({ removed: [], changed: many('orders', 500) });

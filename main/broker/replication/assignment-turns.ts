@@ -1,23 +1,25 @@
-// Takes in what metadata decides for this broker's replicas, a part per turn of the event loop. A thousand new partitions are
-// thousands of files: made in one go they would keep clients, followers and the controller waiting for a second.
+// Applies metadata changes to this broker's replicas in chunks, spread over event-loop iterations. A thousand new
+// partitions mean thousands of files, and creating them at once would stall clients, followers and the controller for a
+// second.
 //
-// Until its turn comes a partition is what it was, or unknown here, as on a broker that has not read the metadata yet. Of
-// several changes of one partition only the newest is carried out.
+// Until its change is applied, a partition keeps its previous state or is unknown here. That is safe, because it is the
+// same as a broker that lags behind the metadata log. If a partition changes several times while queued, only the
+// latest change is applied.
 
 import { inTurns } from '../../runtime/in-turns.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
-/** So many are carried out between two looks at the clock. Each makes up to six files. */
+/** The changes applied between two checks of the clock. Each creates up to six files. */
 export const changesPerPart = 4;
-/** So many at most in one turn. */
+/** The maximum number of changes applied in one event-loop iteration. */
 export const changesPerTurn = 48;
 
 export type AssignmentTurnsOptions = {
   readonly clock: Clock;
-  /** `isMore`: the next part follows. */
+  /** Applies one chunk. The second argument is true if more chunks follow. */
   readonly apply: (changes: AssignmentChanges, isMore: boolean) => void;
-  /** Topics whose partitions must be there at once: a coordinator reads them in the same event. */
+  /** Selects the topics whose changes must apply synchronously, because a coordinator reads them in the same event. */
   readonly isUrgent: (topic: string) => boolean;
 };
 
@@ -37,12 +39,12 @@ export class AssignmentTurns {
     this.#options = options;
   }
 
-  /** Whether nothing waits for its turn. */
+  /** Whether the queue is empty. */
   get isDone(): boolean {
     return this.#removed.size + this.#changed.size === 0;
   }
 
-  /** Few changes are carried out at once, unless others wait. */
+  /** Queues the changes. A small set is applied synchronously if the queue is empty. */
   take(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;
     if (this.isDone && changes.removed.length + changes.changed.length <= changesPerTurn) return apply(changes, false);
@@ -60,7 +62,7 @@ export class AssignmentTurns {
     this.#arm();
   }
 
-  /** Resolves once nothing waits any more. */
+  /** Resolves once the queue is empty. */
   done(): Promise<void> {
     return this.isDone ? Promise.resolve() : new Promise((resolve) => this.#whenDone.push(resolve));
   }
@@ -86,7 +88,7 @@ export class AssignmentTurns {
     while (!this.isDone) yield this.#applyPart();
   }
 
-  /** Removals first: a new topic may have the name, and the directories, of one that goes. */
+  /** Apply removals first, because a new topic may reuse the name, and so the directories, of a deleted one. */
   #applyPart(): void {
     const removed = takeFrom(this.#removed, changesPerPart);
     const changed = takeFrom(this.#changed, changesPerPart - removed.length);

@@ -15,7 +15,7 @@ class Wait implements CommitWait {
 }
 
 describe('CommitWaits', () => {
-  test('a rise releases exactly those at or below it', () => {
+  test('release settles exactly the waits at or below the high watermark', () => {
     const waits = new CommitWaits();
     const [a, b, c] = [new Wait(5), new Wait(10), new Wait(11)];
     for (const wait of [a, b, c]) waits.add(wait);
@@ -24,7 +24,7 @@ describe('CommitWaits', () => {
     expect(waits.size).toBe(1);
   });
 
-  test('a wait that gave up is not settled again', () => {
+  test('a wait that timed out is not settled again', () => {
     const waits = new CommitWaits();
     const wait = new Wait(5);
     waits.add(wait);
@@ -33,7 +33,7 @@ describe('CommitWaits', () => {
     expect(wait.code).toBe(7);
   });
 
-  test('losing the lead fails everyone who still waits', () => {
+  test('failAll fails every wait that is still pending', () => {
     const waits = new CommitWaits();
     const [a, b] = [new Wait(5), new Wait(6)];
     waits.add(a);
@@ -44,7 +44,7 @@ describe('CommitWaits', () => {
     expect(waits.size).toBe(0);
   });
 
-  test('waits that gave up while nothing moves do not pile up', () => {
+  test('timed-out waits do not accumulate while the high watermark is stalled', () => {
     const waits = new CommitWaits();
     for (let i = 0; i < 100_000; i++) {
       const wait = new Wait(i);

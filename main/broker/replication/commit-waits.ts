@@ -1,16 +1,16 @@
-// Appends that wait for a partition's high watermark. Their offsets rise, so the queue is sorted and a new high
-// watermark releases a prefix of it: O(released), without a search.
+// The queue of appends waiting for a partition's high watermark. Appends arrive in offset order, so a new high
+// watermark releases a prefix of the queue without a search.
 
-/** One partition's part of an acks=all append. */
+/** One partition's share of an acks=all request. */
 export type CommitWait = {
-  /** Released when the high watermark is here or beyond: the last appended offset + 1. */
+  /** The high watermark that releases this wait: the last appended offset plus one. */
   readonly requiredOffset: number;
-  /** True once nobody waits any more (timed out); such entries are dropped when they reach the front. */
+  /** True once the wait has ended, for example by a timeout. Settled entries are dropped when they reach the front. */
   readonly isSettled: boolean;
   settle(errorCode: number): void;
 };
 
-/** Dead entries at the front of the array are cut away when there are this many. */
+/** The array is compacted once it starts with at least this many consumed slots. */
 const compactFrom = 1024;
 
 export class CommitWaits {
@@ -26,7 +26,7 @@ export class CommitWaits {
     this.waits.push(wait);
   }
 
-  /** Settles everyone who waited for `highWatermark` or less. */
+  /** Settles the waits whose required offset is at most `highWatermark`. */
   release(highWatermark: number, errorCode: number): void {
     for (;;) {
       const first = this.waits[this.head];
@@ -43,7 +43,7 @@ export class CommitWaits {
     for (const wait of waits) if (wait !== undefined && !wait.isSettled) wait.settle(errorCode);
   }
 
-  /** While the high watermark stands still, those who gave up must not pile up. */
+  /** Drops timed-out waits, which would otherwise accumulate while the high watermark is stalled. */
   private dropSettled(): void {
     while (this.waits[this.head]?.isSettled === true) this.shift();
   }

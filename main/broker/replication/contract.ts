@@ -1,5 +1,5 @@
-// What replication needs from other parts, as interfaces that the broker implements, and what it offers to the
-// coordinators. Nothing here knows sockets, metadata images or controllers.
+// The interfaces that replication needs from the rest of the broker, and those that it offers to the coordinators. They
+// keep replication independent of sockets, metadata images and the controller.
 
 import type { BrokerId, LeaderEpoch, Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { AlterPartitionRequest, AlterPartitionResponse } from '../../wire/protocol/messages/alter-partition.ts';
@@ -9,10 +9,10 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import type { LogConfig } from '../log/log-config.ts';
 import type { AppendAsLeaderOptions } from '../log/log-types.ts';
 
-/** Broker settings that replication reads; the names are Kafka's with its dots taken out. */
+/** The broker settings that replication reads, named after Kafka's settings. */
 export type ReplicationConfig = {
   readonly replicaLagTimeMaxMs: number;
-  /** Bytes asked for per partition (`replica.fetch.max.bytes`). */
+  /** Bytes requested per partition (`replica.fetch.max.bytes`). */
   readonly replicaFetchMaxBytes: number;
   readonly replicaFetchResponseMaxBytes: number;
   readonly replicaFetchMinBytes: number;
@@ -22,11 +22,13 @@ export type ReplicationConfig = {
   readonly fetchMaxBytes: number;
   /** `max.incremental.fetch.session.cache.slots`. */
   readonly fetchSessionSlotsMax: number;
-  /** `replica.selector.class` is the rack-aware selector: consumers are sent to a replica in their rack. */
+  /**
+   * True if `replica.selector.class` is the rack-aware selector, which redirects consumers to a replica in their rack.
+   */
   readonly isRackAwareReads: boolean;
 };
 
-/** One partition of the metadata image, as far as a broker that hosts a replica of it cares. −1 as leader: none. */
+/** The metadata of a partition that has a replica on this broker. `leader` is -1 if there is none. */
 export type PartitionAssignment = {
   readonly topic: string;
   readonly topicId: TopicId;
@@ -36,46 +38,49 @@ export type PartitionAssignment = {
   readonly partitionEpoch: number;
   readonly replicas: readonly BrokerId[];
   readonly inSyncReplicas: readonly BrokerId[];
-  /** The log directory that the metadata has for this broker's replica; absent or reserved: none. */
+  /** The id of the log directory assigned to this broker's replica. Absent or a reserved id if none is assigned. */
   readonly directoryId?: string;
 };
 
-/** What one metadata delta means for this broker's replicas. */
+/** The effect of one metadata delta on this broker's replicas. */
 export type AssignmentChanges = {
-  /** New or changed partitions of which this broker holds a replica. */
+  /** New or changed partitions with a replica on this broker. */
   readonly changed: readonly PartitionAssignment[];
-  /** Partitions this broker no longer holds; their files go. */
+  /** Partitions that no longer have a replica on this broker. Their logs are deleted. */
   readonly removed: readonly { readonly topic: string; readonly topicId: TopicId; readonly partition: PartitionId }[];
 };
 
 export type BrokerEndpoint = { readonly host: string; readonly port: number; readonly rack: string | null };
 
-/** Read access to the newest metadata image, asked at every use: never kept. */
+/** Read access to the latest metadata image. Callers must not cache the results. */
 export type ClusterMetadata = {
   topicName(topicId: TopicId): string | null;
   topicId(topic: string): TopicId | null;
   partitionExists(topicId: TopicId, partition: number): boolean;
   partitionLeader(topicId: TopicId, partition: number): { leader: BrokerId | -1; leaderEpoch: LeaderEpoch } | null;
   logConfig(topic: string): LogConfig;
-  /** Epoch of a broker that is registered, unfenced and not shutting down; null for any other. */
+  /** The broker's epoch if it is registered, unfenced and not shutting down. Null otherwise. */
   eligibleBrokerEpoch(brokerId: BrokerId): number | null;
-  /** Of an unfenced broker; null for any other. On the listener over which brokers reach each other, or on another. */
+  /**
+   * The broker's endpoint for the listener, by default the inter-broker listener. Null if the broker is fenced or
+   * unknown, or lacks that listener.
+   */
   endpoint(brokerId: BrokerId, listenerName?: string): BrokerEndpoint | null;
 };
 
-/** The way to the active controller for ISR changes. Rejects when there is none in time; the sender tries again. */
+/** Sends ISR changes to the active controller. Rejects if none responds in time, and the sender then retries. */
 export type AlterPartitionChannel = {
   alterPartition(request: AlterPartitionRequest): Promise<AlterPartitionResponse>;
 };
 
-/** Requests to other brokers, as a follower makes them. Rejects when the broker can't be reached or the link breaks. */
+/** A follower's requests to leader brokers. Each rejects if the leader is unreachable or the connection breaks. */
 export type LeaderConnections = {
-  /** Requests to one broker go out in the order of the calls, on one connection; several may be under way. */
+  /** Fetches to one broker are pipelined on one connection, in call order. */
   fetch(leader: BrokerId, request: Writable<FetchRequest>): Promise<FetchResponse>;
   listOffsets(leader: BrokerId, request: Writable<ListOffsetsRequest>): Promise<ListOffsetsResponse>;
 };
 
-/** A failed operation on one partition, with the protocol's error code. */
+/** A failed operation on one partition, with its Kafka error code. */
 export class ReplicationError extends Error {
   override readonly name = 'ReplicationError';
   readonly code: number;
@@ -88,24 +93,33 @@ export class ReplicationError extends Error {
 export type CoordinatorAppend = {
   readonly firstOffset: Offset;
   readonly lastOffset: Offset;
-  /** Resolves when the high watermark has passed `lastOffset`; rejects with ReplicationError when it can't any more. */
+  /**
+   * Resolves once the high watermark passes `lastOffset`. Rejects with ReplicationError if this leader can no longer
+   * confirm the commit.
+   */
   readonly committed: Promise<void>;
 };
 
 export type CoordinatorRead = {
-  /** Whole batches from the one that holds `fromOffset`; empty at the end. */
+  /** Whole batches, starting with the one that contains `fromOffset`. Empty at the log end. */
   readonly records: readonly Buffer[];
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly highWatermark: Offset;
 };
 
-/** What the log is told of a transactional append: the proof that the transaction is open, or the marker's version. */
+/** The options of a transactional append: the verification guard for data, or the transaction version for a marker. */
 export type TransactionalTerms = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
-/** Internal partitions as their coordinators see them: written with acks=all by the leader of one epoch, read whole at load. */
+/**
+ * The coordinators' access to their internal partitions, which they read in full when loading and append to with
+ * acks=all.
+ */
 export type PartitionHost = {
-  /** Appends as the leader of exactly `leaderEpoch`; throws ReplicationError (NOT_LEADER_OR_FOLLOWER, NOT_ENOUGH_REPLICAS …). */
+  /**
+   * Appends only if this broker is the leader in exactly `leaderEpoch`, so that a coordinator cannot write decisions
+   * based on stale state. Throws ReplicationError, for example NOT_LEADER_OR_FOLLOWER or NOT_ENOUGH_REPLICAS.
+   */
   append(
     topic: string,
     partition: PartitionId,
@@ -113,24 +127,29 @@ export type PartitionHost = {
     leaderEpoch: LeaderEpoch,
     terms?: TransactionalTerms,
   ): CoordinatorAppend;
-  /** Reads up to the log end; throws ReplicationError when this broker doesn't lead the partition. */
+  /** Reads up to the log end offset. Throws ReplicationError if this broker is not the partition's leader. */
   read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorRead;
-  /** Calls `listener` whenever the high watermark of a led partition rises; returns how to stop. */
+  /**
+   * Calls `listener` whenever the high watermark of a leader partition advances. Returns a function that unsubscribes.
+   */
   onHighWatermark(topic: string, partition: PartitionId, listener: (highWatermark: Offset) => void): () => void;
 };
 
-/** Slows down replicas that are behind and were asked to be (KIP-73). Owned here, filled in by the broker's settings. */
+/**
+ * A replication quota (KIP-73), which limits the traffic of throttled replicas while they are out of sync. The broker
+ * implements it from its settings.
+ */
 export type ReplicationThrottle = {
-  /** Whether this replica of the partition is named and out of sync. */
+  /** Whether the replica is listed as throttled and is out of sync. */
   isThrottled(topic: string, partition: number, replicaId: number): boolean;
   record(bytes: number): void;
-  /** 0: there is room. */
+  /** The time until the quota allows more traffic, or 0 if it does now. */
   waitMs(): number;
 };
 
 export type ReplicationThrottles = {
   readonly leader: ReplicationThrottle;
   readonly follower: ReplicationThrottle;
-  /** Between this broker's own log directories. */
+  /** The quota for moves between this broker's log directories. */
   readonly moves?: Pick<ReplicationThrottle, 'record' | 'waitMs'>;
 };

@@ -21,7 +21,7 @@ describe('DeadlineQueue', () => {
     expect(15 - 12).toBeLessThan(deadlineTickMs);
   });
 
-  test('a cancelled action never runs, whether alone in its bucket or among others', async () => {
+  test('a cancelled action never runs, whether or not it shares its bucket', async () => {
     const { world, queue, fired, note } = setUp();
     const alone = queue.schedule(100, note('alone'));
     const first = queue.schedule(200, note('first'));
@@ -35,7 +35,7 @@ describe('DeadlineQueue', () => {
     expect(fired).toEqual(['last@200']);
   });
 
-  test('an action may cancel a neighbour of its own tick and schedule new ones', async () => {
+  test('an action may cancel another action of the same tick and schedule new ones', async () => {
     const { world, queue, fired, note } = setUp();
     const neighbour = queue.schedule(50, note('neighbour'));
     queue.schedule(50, () => {
@@ -47,7 +47,7 @@ describe('DeadlineQueue', () => {
     expect(fired).toEqual(['overdue@50', 'later@60']);
   });
 
-  test('an earlier deadline added later moves the timer forward', async () => {
+  test('scheduling an earlier deadline resets the timer', async () => {
     const { world, queue, fired, note } = setUp();
     queue.schedule(30_000, note('far'));
     await world.run(100);
@@ -65,7 +65,7 @@ describe('DeadlineQueue', () => {
     expect(world.eventCount).toBeLessThan(5);
   });
 
-  test('after close nothing runs', async () => {
+  test('no action runs after close', async () => {
     const { world, queue, fired, note } = setUp();
     queue.schedule(10, note('x'));
     queue.close();

@@ -1,9 +1,9 @@
-// Deadlines for many short waits with one timer: waits that end at the same tick share a bucket, almost all of them
-// are cancelled long before, and an idle queue holds no timer at all.
+// Schedules many deadlines with a single timer. Deadlines in the same tick share a bucket. Cancelling takes constant
+// time, because most deadlines are cancelled long before they expire.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
-/** Waits may end this much late, never early. Coarser means fewer buckets. */
+/** The timer resolution. A deadline may fire this much late, but never early. A larger value means fewer buckets. */
 export const deadlineTickMs = 5;
 
 export type Deadline = {
@@ -15,9 +15,9 @@ export type Deadline = {
 
 export class DeadlineQueue {
   private readonly clock: Clock;
-  /** First deadline of each tick that has any. */
+  /** The head of each tick's linked list of deadlines. */
   private readonly buckets = new Map<number, Deadline>();
-  /** Min-heap of ticks; may hold ticks whose bucket is gone, stepped over when they come up. */
+  /** A min-heap of ticks. Ticks whose bucket was emptied stay in it and are skipped when they reach the top. */
   private readonly ticks: number[] = [];
   private timer: Timer | null = null;
   private armedTick = Infinity;
@@ -26,7 +26,7 @@ export class DeadlineQueue {
     this.clock = clock;
   }
 
-  /** Runs `action` once the monotonic clock has reached `deadlineMs`, unless it is cancelled before. */
+  /** Runs `action` once the monotonic clock reaches `deadlineMs`, unless it is cancelled first. */
   schedule(deadlineMs: number, action: () => void): Deadline {
     const tick = Math.ceil(deadlineMs / deadlineTickMs);
     const head = this.buckets.get(tick) ?? null;
@@ -38,7 +38,7 @@ export class DeadlineQueue {
     return deadline;
   }
 
-  /** Safe to call twice, and for a deadline that has passed. */
+  /** Safe to call twice, and after the deadline has fired. */
   cancel(deadline: Deadline): void {
     if (deadline.action === null) return;
     deadline.action = null;
@@ -80,7 +80,7 @@ export class DeadlineQueue {
         if (tick < this.armedTick) this.arm(tick);
         return;
       }
-      // One at a time from the front: an action may cancel others of its bucket or add new ones.
+      // Take one action at a time, because it may cancel or add others in the same bucket.
       const action = first.action;
       this.cancel(first);
       if (action !== null) action();

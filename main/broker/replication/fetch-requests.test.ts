@@ -47,8 +47,8 @@ function fetch(
   return cluster.world.settle(cluster.send(nodeId, fetchApi, body, version));
 }
 
-describe('a consumer', () => {
-  test('gets what is committed and the watermarks', async () => {
+describe('a consumer fetch', () => {
+  test('returns the committed records and the watermarks', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     const [row] = rows(await fetch(cluster, request([at(0, 1)])));
@@ -59,18 +59,18 @@ describe('a consumer', () => {
       logStartOffset: 0,
       abortedTransactions: null,
     });
-    // Whole batches: the one that holds offset 1 begins before it.
+    // Whole batches are returned, and the batch that contains offset 1 starts at offset 0.
     expect(valuesOf(row)).toEqual(['a', 'b']);
   });
 
-  test('that reads committed gets a list of aborted transactions, be it empty', async () => {
+  test('with read_committed returns an empty list of aborted transactions instead of null', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const [row] = rows(await fetch(cluster, request([at(0, 0)], { isolationLevel: 1 })));
     expect(row?.abortedTransactions).toEqual([]);
   });
 
-  test('by topic name is served as well, down to version 4', async () => {
+  test('by topic name works in versions 4 to 12', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const body = { maxWaitMs: 0, minBytes: 1, topics: [{ topic: testTopic, partitions: [at(0, 0)] }] };
@@ -81,7 +81,7 @@ describe('a consumer', () => {
     }
   });
 
-  test('waits at the end and is answered by the append that brings data', async () => {
+  test('at the log end waits until the next append', async () => {
     const cluster = await oneNode();
     await cluster.world.runFor(100);
     const waiting = cluster.send(1, fetchApi, request([at(0, 0)], { maxWaitMs: 5000 }));
@@ -94,7 +94,7 @@ describe('a consumer', () => {
     await cluster.world.settle(produced);
   });
 
-  test('is answered empty when its time is up', async () => {
+  test('returns no records once maxWaitMs has passed', async () => {
     const cluster = await oneNode();
     const startMs = cluster.world.nowMs;
     const response = await fetch(cluster, request([at(0, 0)], { maxWaitMs: 700 }));
@@ -102,7 +102,7 @@ describe('a consumer', () => {
     expect(rows(response)).toMatchObject([{ errorCode: 0, highWatermark: 0 }]);
   });
 
-  test('that wants more bytes than come waits for more', async () => {
+  test('waits until minBytes have accumulated across partitions', async () => {
     const cluster = await oneNode(2);
     const waiting = cluster.send(1, fetchApi, request([at(0, 0), at(1, 0)], { maxWaitMs: 5000, minBytes: 150 }));
     let isAnswered = false;
@@ -116,7 +116,7 @@ describe('a consumer', () => {
     expect(rows(response).map(valuesOf)).toEqual([['a', 'c'], ['b']]);
   });
 
-  test('gets the first batch whole although it is larger than allowed, and no second', async () => {
+  test('exceeds the size limits only for the first batch', async () => {
     const cluster = await oneNode(2);
     await cluster.world.settle(cluster.produce(1, ['x'.repeat(2000)], { index: 0 }));
     await cluster.world.settle(cluster.produce(1, ['y'.repeat(2000)], { index: 1 }));
@@ -129,7 +129,7 @@ describe('a consumer', () => {
     expect(rows(limited).map((row) => valuesOf(row).length)).toEqual([1, 0]);
   });
 
-  test('is answered in the order in which it asked, also when topics come again', async () => {
+  test('returns partitions in request order, even if a topic is repeated', async () => {
     const cluster = await oneNode(2);
     const other = testTopicId.replace(/^./, 'z');
     const topics = [
@@ -145,7 +145,7 @@ describe('a consumer', () => {
     ]);
   });
 
-  test('outside the log, or with another epoch in mind, is told so', async () => {
+  test('fails for an offset out of range, an unknown leader epoch or an unknown partition', async () => {
     const cluster = await oneNode();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const code = async (position: Position): Promise<number | undefined> =>
@@ -157,14 +157,14 @@ describe('a consumer', () => {
     cluster.controller.elect(cluster.key, toBrokerId(7));
   });
 
-  test('of an unknown topic id is told so', async () => {
+  test('fails with UNKNOWN_TOPIC_ID for an unknown topic id', async () => {
     const cluster = await oneNode();
     const topics = [{ topicId: 'AAAAAAAAAAAAAAAAAAAAzz'.slice(0, 21) + 'Q', partitions: [at(0, 0)] }];
     const [row] = rows(await fetch(cluster, request([], { topics })));
     expect(row?.errorCode).toBe(ErrorCode.UNKNOWN_TOPIC_ID);
   });
 
-  test('whose last fetched epoch ends earlier here is shown where', async () => {
+  test('returns the diverging epoch if the last fetched epoch ends before the fetch offset', async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
@@ -174,7 +174,7 @@ describe('a consumer', () => {
     expect(row).toMatchObject({ errorCode: 0, divergingEpoch: { epoch: 0, endOffset: 2 } });
   });
 
-  test('of a broker that leads no more is told who does, with the address', async () => {
+  test('from a former leader returns the new leader and its endpoint', async () => {
     const cluster = new ReplicaCluster({ seed: 4 });
     await cluster.createTopic();
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -197,7 +197,7 @@ describe('a consumer', () => {
     expect(rows(await fetch(cluster, byName, 10, 3))[0]?.errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   });
 
-  test('with a rack is sent to the in-sync replica in its rack', async () => {
+  test('with a rack id is redirected to the in-sync replica in that rack', async () => {
     const cluster = new ReplicaCluster({ seed: 6, config: { isRackAwareReads: true } });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -210,8 +210,8 @@ describe('a consumer', () => {
   });
 });
 
-describe('followers', () => {
-  test('that find nothing are answered together, and none waits longer than it wanted', async () => {
+describe('idle follower fetches', () => {
+  test('complete at the same time, and no later than their maxWaitMs', async () => {
     const cluster = new ReplicaCluster({ seed: 12 });
     await cluster.createTopic();
     const answeredMs: number[] = [];
@@ -226,7 +226,7 @@ describe('followers', () => {
       await cluster.world.runFor(130);
     }
     await cluster.world.runUntil(() => answeredMs.length === 2, 1000);
-    // What is left is the way through the network.
+    // The remaining difference is network latency.
     expect(Math.abs((answeredMs[1] ?? 0) - (answeredMs[0] ?? 0))).toBeLessThan(5);
     expect(Math.max(...waitedMs)).toBeLessThan(505);
     expect(Math.min(...waitedMs)).toBeGreaterThan(10);
@@ -234,7 +234,7 @@ describe('followers', () => {
 });
 
 describe('a fetch session', () => {
-  test('names all partitions at first, and then only those with news', async () => {
+  test('returns all partitions at first, and then only those that changed', async () => {
     const cluster = await oneNode(3);
     const opened = await fetch(cluster, request([at(0, 0), at(1, 0), at(2, 0)], { sessionEpoch: 0 }));
     expect(opened.sessionId).not.toBe(0);
@@ -245,14 +245,14 @@ describe('a fetch session', () => {
     await cluster.world.settle(cluster.produce(1, ['a'], { index: 1 }));
     const news = await fetch(cluster, request([], { sessionId, sessionEpoch: 2 }));
     expect(rows(news).map((row) => [row.partitionIndex, valuesOf(row)])).toEqual([[1, ['a']]]);
-    // Not fetched past yet: it is there again.
+    // The fetch offset has not advanced, so the same records are returned again.
     const again = await fetch(cluster, request([], { sessionId, sessionEpoch: 3 }));
     expect(rows(again).map(valuesOf)).toEqual([['a']]);
     const past = await fetch(cluster, request([at(1, 1)], { sessionId, sessionEpoch: 4 }));
     expect(past.responses).toEqual([]);
   });
 
-  test('that waits is woken by the partition that gets data', async () => {
+  test('completes a waiting fetch when one of its partitions gets records', async () => {
     const cluster = await oneNode(3);
     const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0), at(2, 0)], { sessionEpoch: 0 }));
     const waiting = cluster.send(1, fetchApi, request([], { sessionId, sessionEpoch: 1, maxWaitMs: 10_000 }));
@@ -262,7 +262,7 @@ describe('a fetch session', () => {
     expect(rows(response).map((row) => [row.partitionIndex, valuesOf(row)])).toEqual([[2, ['a']]]);
   });
 
-  test('tells the watermarks again to a follower that was told to truncate', async () => {
+  test('resends the watermarks after a response with a diverging epoch', async () => {
     const cluster = new ReplicaCluster({ seed: 3 });
     await cluster.createTopic();
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
@@ -271,12 +271,12 @@ describe('a fetch session', () => {
     const position = (fetchOffset: number) => at(0, fetchOffset, { lastFetchedEpoch: 0 });
     const { sessionId, ...opened } = await fetch(cluster, request([position(5)], { sessionEpoch: 0 }), undefined, 2);
     expect(rows({ sessionId, ...opened })[0]?.divergingEpoch).toMatchObject({ epoch: 0, endOffset: 2 });
-    // All that it took from that answer is where to cut.
+    // A follower ignores everything in that response except the diverging epoch.
     const next = await fetch(cluster, request([position(2)], { sessionId, sessionEpoch: 1 }), undefined, 2);
     expect(rows(next)).toMatchObject([{ partitionIndex: 0, logStartOffset: 0 }]);
   });
 
-  test('lets partitions take turns when an answer has no room for all', async () => {
+  test('rotates its partitions when maxBytes cannot fit them all', async () => {
     const cluster = await oneNode(2);
     for (const index of [0, 1])
       await cluster.world.settle(cluster.produce(1, [`p${index}`.padEnd(500, 'x')], { index }));
@@ -289,7 +289,7 @@ describe('a fetch session', () => {
     expect(new Set(seen)).toEqual(new Set([0, 1]));
   });
 
-  test('forgets partitions, and ends with the last', async () => {
+  test('drops forgotten partitions and closes when none remain', async () => {
     const cluster = await oneNode(2);
     const { sessionId } = await fetch(cluster, request([at(0, 0), at(1, 0)], { sessionEpoch: 0 }));
     const forget = (partitions: number[]): Writable<FetchRequest> => ({
@@ -303,7 +303,7 @@ describe('a fetch session', () => {
     expect(gone.errorCode).toBe(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
   });
 
-  test('refuses a wrong epoch, an unknown id, and a change from names to ids', async () => {
+  test('rejects a wrong epoch, an unknown id and a switch from topic ids to names', async () => {
     const cluster = await oneNode();
     const { sessionId } = await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
     const code = async (more: Writable<FetchRequest>, version?: number): Promise<number> =>
@@ -313,7 +313,7 @@ describe('a fetch session', () => {
     expect(await code({ sessionId, sessionEpoch: 1 }, 12)).toBe(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
   });
 
-  test('is not kept when the cache has no room, and the fetch is served all the same', async () => {
+  test('is not created when the cache is full, but the fetch is still served', async () => {
     const cluster = new ReplicaCluster({ seed: 9, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     expect((await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }))).sessionId).not.toBe(0);
@@ -322,7 +322,7 @@ describe('a fetch session', () => {
     expect(rows(second)).toMatchObject([{ errorCode: 0 }]);
   });
 
-  test('idle for two minutes makes room for another', async () => {
+  test('is evicted for a new one after two idle minutes', async () => {
     const cluster = new ReplicaCluster({ seed: 10, nodeCount: 1, config: { fetchSessionSlotsMax: 1 } });
     await cluster.createTopic(1);
     await fetch(cluster, request([at(0, 0)], { sessionEpoch: 0 }));
@@ -331,7 +331,7 @@ describe('a fetch session', () => {
   });
 });
 
-describe('what may not be read', () => {
+describe('an unauthorized topic', () => {
   const secret = 'secret';
   const secretId = toTopicId('c2VjcmV0LXNlY3JldC1zZQ');
   const refuses = (topicId: string): boolean => topicId === secretId;
@@ -347,7 +347,7 @@ describe('what may not be read', () => {
     return cluster;
   }
 
-  /** As the handler asks when there is an authorizer; through the codec, there and back. */
+  /** Fetches with an authorization filter, as the handler does, and round-trips both messages through the codec. */
   async function guardedFetch(cluster: ReplicaCluster, body: Writable<FetchRequest>): Promise<FetchResponse> {
     const version = fetchApi.versions.max;
     const decoded = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(version, body), version);
@@ -359,14 +359,14 @@ describe('what may not be read', () => {
     responses.map(({ topicId, partitions }) => [topicId, partitions[0]?.errorCode, valuesOf(partitions[0])]);
   const refusal = [secretId, ErrorCode.TOPIC_AUTHORIZATION_FAILED, []];
 
-  test('is refused, the rest is read', async () => {
+  test('fails while the other topics are returned', async () => {
     const cluster = await twoTopics();
     await cluster.world.settle(cluster.produce(1, ['a']));
     const answer = await cluster.world.settle(guardedFetch(cluster, { ...request([]), topics: both }));
     expect(codesOf(answer)).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('does not keep a fetch waiting when there is nothing else', async () => {
+  test('fails immediately if it is the only topic', async () => {
     const cluster = await twoTopics();
     const startMs = cluster.world.nowMs;
     const topics = both.slice(1);
@@ -375,7 +375,7 @@ describe('what may not be read', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(100);
   });
 
-  test('neither hurries nor wakes a fetch that waits for the rest', async () => {
+  test('does not end the wait for the other topics, even when it gets records', async () => {
     const cluster = await twoTopics();
     const waiting = guardedFetch(cluster, { ...request([], { maxWaitMs: 5000 }), topics: both });
     let isAnswered = false;
@@ -388,7 +388,7 @@ describe('what may not be read', () => {
     expect(codesOf(await cluster.world.settle(waiting, 10))).toEqual([[testTopicId, 0, ['a']], refusal]);
   });
 
-  test('is told again with every fetch of a session', async () => {
+  test('is reported in every response of a session', async () => {
     const cluster = await twoTopics();
     const opened = await cluster.world.settle(
       guardedFetch(cluster, { ...request([], { sessionEpoch: 0 }), topics: both }),

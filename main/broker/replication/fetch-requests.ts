@@ -1,5 +1,9 @@
-// Serves Fetch: finds or opens the session, reads what is ready, and lets the request wait when that is too little.
-// The waiting requests are woken from one place, `wakeAll`, at the end of whatever event made bytes readable.
+// Serves Fetch requests: finds or creates the session, reads the ready partitions, and parks the request if they hold
+// less than `minBytes`.
+//
+// A partition change only marks a parked fetch as woken. `wakeAll` completes it at the end of the event, so one
+// response covers all partitions of a Produce request and never sees a half-applied change. Every event that can make
+// records readable must therefore end with `wakeAll`, or fetches would wait for their timeout.
 
 import { nextBeat } from '../../core/beat.ts';
 import { toTopicId, zeroTopicId, type TopicId } from '../../core/ids.ts';
@@ -29,12 +33,12 @@ import {
 import type { Partition, PartitionChange } from './partition.ts';
 
 /**
- * A follower whose wait has nothing but a moved watermark is answered this late: under load the news rides on the
- * next bytes for nothing, an idle partition's followers know the high watermark at once for human eyes.
+ * How long a follower's fetch stays parked when only a watermark has changed. Under load, the update travels with the
+ * next records at no extra cost. On an idle partition, followers still learn it without a visible delay.
  */
 export const watermarkNewsDelayMs = 10;
 
-/** Finds a hosted partition, or says with which error code it can't be had. */
+/** Returns a hosted partition, or the error code that explains why it is unavailable. */
 export type PartitionLookup = (topicId: TopicId, topic: string, index: number) => Partition | number;
 
 type Mode = 'sessionless' | 'full' | 'incremental';
@@ -64,7 +68,7 @@ export class FetchRequests {
     readonly deadlines: DeadlineQueue;
     readonly lookup: PartitionLookup;
     readonly throttle?: ReplicationThrottle | null;
-    /** How much records of one answer may hold now. */
+    /** The current limit on the record bytes of one response. */
     readonly answerBytesMax: () => number;
     readonly onBytesOut: (bytes: number, isFollower: boolean) => void;
     readonly onStorageError: (partition: Partition, error: DiskError) => void;
@@ -81,7 +85,7 @@ export class FetchRequests {
     this.sessions = new FetchSessionCache(options.config.fetchSessionSlotsMax, options.random);
   }
 
-  /** Answers at once when it can, without a promise. */
+  /** Returns the response synchronously, or a promise if the fetch must wait. */
   handle(
     request: FetchRequest,
     version: number,
@@ -103,7 +107,10 @@ export class FetchRequests {
     });
   }
 
-  /** Answers the waits that the event just handled has woken. Called once at the end of every such event. */
+  /**
+   * Completes the woken fetches that are now satisfied. Called once at the end of every event that may change a
+   * partition.
+   */
   wakeAll(): void {
     if (this.woken.length === 0) return;
     const woken = this.woken.splice(0);
@@ -136,7 +143,8 @@ export class FetchRequests {
     };
   }
 
-  // ── sessions ──
+  // Creates a session for a full fetch, or updates the existing one for an incremental fetch. Returns an error code if
+  // the session is invalid.
 
   private openSession(
     request: FetchRequest,
@@ -157,7 +165,7 @@ export class FetchRequests {
     if (session === null) return ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
     if (session.epoch !== sessionEpoch) return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
     if (session.usesTopicIds !== usesTopicIds) return ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
-    // The fetcher has sent its next request before this one was answered: it wants a partition looked at now.
+    // The fetcher pipelined this request to interrupt its long poll, so complete the earlier fetch now.
     if (session.wait instanceof FetchWait) this.finish(session.wait);
     this.takeIn(session, request);
     for (const topic of request.forgottenTopicsData) {
@@ -191,7 +199,7 @@ export class FetchRequests {
     this.sessions.remove(session);
   }
 
-  // ── reading ──
+  // Reads the session's ready partitions in queue order, within the response's size limit.
 
   private read(
     session: FetchSession,
@@ -204,14 +212,14 @@ export class FetchRequests {
     let bytes = 0;
     let isUrgent = false;
     const isWhole = mode !== 'incremental';
-    // It may have waited, and others may have taken the room meanwhile.
+    // Read the limit again, because other responses may have lowered it while this fetch was parked.
     const bytesMax = Math.min(fetch.maxBytes, this.answerBytesMax());
-    // For a whole answer all are ready, in the order of the request: who stands first has the first right to its bytes.
+    // In a full fetch every entry is ready, in request order, so earlier partitions get the byte budget first.
     let entry = session.readyHead;
     while (entry !== null) {
       const remaining = Math.max(0, bytesMax - bytes);
       const following: FetchEntry | null = entry.nextReady;
-      // Whoever got no room this time stays ready, at the front of the queue.
+      // The budget is used up. The remaining entries stay at the front of the ready queue for the next fetch.
       if (!isWhole && remaining === 0 && bytes > 0) break;
       const fetched = this.readEntry(entry, fetch, remaining, bytes === 0, isFirstRead, nowMs);
       bytes += fetched.sizeBytes;
@@ -247,7 +255,7 @@ export class FetchRequests {
     }
     partition.counters.fetchRequests++;
     const { isRackAwareReads } = this.config;
-    // A throttled replica is still heard: where it is counts for the high watermark.
+    // A throttled follower gets no records, but its fetch offset is still recorded.
     const mustWait = this.isThrottled(entry, fetch.replicaId) && this.throttle?.waitMs() !== 0;
     try {
       return fetchPartition(
@@ -263,7 +271,7 @@ export class FetchRequests {
       );
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
-      // A disk that can't be read is as gone as one that can't be written. What can't be opened just now may be later.
+      // A read error fails the log directory, as a write error does. Exhausted resources are temporary and do not.
       if (error.code !== 'exhausted') this.onStorageError(partition, error);
       return failedFetch(entry.index, ErrorCode.KAFKA_STORAGE_ERROR);
     }
@@ -301,8 +309,8 @@ export class FetchRequests {
 
   private markSent(session: FetchSession, fetch: FetchParameters, reading: Reading): void {
     for (const { entry, fetched } of reading.rows) {
-      // After an error, and after a fetcher was told to truncate, the next answer names the partition whatever its
-      // watermark: a follower that cuts its log takes nothing else from the answer, not even where the log begins.
+      // After an error or a diverging epoch, force the partition into the next response. The fetcher ignores the
+      // watermarks in such a response, including the log start offset.
       const isTaken = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
       entry.sentHighWatermark = isTaken ? fetched.highWatermark : -1;
       entry.sentLogStartOffset = fetched.logStartOffset;
@@ -311,7 +319,7 @@ export class FetchRequests {
     }
   }
 
-  // ── waiting ──
+  // Parks the fetch until a partition change satisfies it or its deadline passes.
 
   private startWaiting(wait: FetchWait, reading: Reading, nowMs: number): void {
     const { session, fetch } = wait;
@@ -319,7 +327,7 @@ export class FetchRequests {
     for (const { entry, fetched } of reading.rows) entry.waitingBytes = fetched.sizeBytes;
     wait.bytes = reading.bytes;
     session.wait = wait;
-    // Followers' idle polls end together, and a moment early rather than late.
+    // Align followers' deadlines to a shared beat, at or before `maxWaitMs`, so that idle brokers wake up together.
     wait.expiresMs = fetch.isFollower ? nextBeat(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
     const hasNews = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
     const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkNewsDelayMs) : wait.expiresMs;
@@ -328,7 +336,7 @@ export class FetchRequests {
     wait.hurry = () => this.hurry(wait);
   }
 
-  /** Only watermarks moved: answer soon rather than now. */
+  /** Moves the deadline up when only a watermark has changed, so that the response follows shortly. */
   private hurry(wait: FetchWait): void {
     const soonMs = this.clock.monotonicMs() + watermarkNewsDelayMs;
     wait.isHurried = true;
@@ -337,7 +345,7 @@ export class FetchRequests {
     wait.deadline = this.deadlines.schedule(soonMs, () => this.finish(wait));
   }
 
-  /** Do the entries that changed bring the wait to its minimum of bytes, or to something that can't wait? */
+  /** Whether the changed partitions now satisfy `minBytes` or require an immediate response. */
   private isEnough(wait: FetchWait): boolean {
     if (wait.isUrgent) return true;
     const { fetch } = wait;
@@ -372,7 +380,7 @@ export class FetchRequests {
   }
 }
 
-/** One Fetch that found too little. */
+/** A parked Fetch request. */
 class FetchWait implements SessionWait {
   readonly session: FetchSession;
   readonly mode: Mode;
@@ -420,7 +428,10 @@ function isRefused({ topicId, topic }: FetchEntry, { refuses }: FetchParameters)
   return refuses !== null && refuses(topicId, topic);
 }
 
-/** What is refused is told with the rest: only where there is no rest it does not wait, as in Kafka. */
+/**
+ * Whether the fetch has any authorized partition. As in Kafka, an authorization error ends the wait only if it affects
+ * every partition.
+ */
 function hasReadable(session: FetchSession, fetch: FetchParameters): boolean {
   if (fetch.refuses === null) return session.entryCount > 0;
   for (const entry of session.entries()) if (!isRefused(entry, fetch)) return true;
@@ -431,7 +442,10 @@ function isFailed({ errorCode }: FetchedPartition): boolean {
   return errorCode !== ErrorCode.NONE;
 }
 
-/** Of what no log was asked for Kafka's list of aborted transactions is empty, not null. */
+/**
+ * An error for a partition that was never read. Kafka returns an empty list of aborted transactions for these, not
+ * null.
+ */
 function unreadFetch(index: number, errorCode: number): FetchedPartition {
   return { ...failedFetch(index, errorCode), abortedTransactions: [] };
 }
@@ -441,12 +455,18 @@ function isUrgentAnswer(fetched: FetchedPartition): boolean {
   return isError || fetched.divergingEpoch !== undefined || fetched.preferredReadReplica >= 0;
 }
 
-/** There are bytes for it that an answer had no room for: it must stay in the queue, as nothing will announce them again. */
+/**
+ * Whether the partition has readable records at the fetch offset. Such an entry must stay in the ready queue, because
+ * no notification will arrive for records that already exist.
+ */
 function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameters): boolean {
   return partition !== null && !partition.isClosed && fetchOffset < readableEnd(partition, fetch.limit);
 }
 
-/** In an incremental answer only what the fetcher doesn't know yet. */
+/**
+ * Whether an incremental response must include the partition: it has records, changed watermarks, an error or a
+ * redirect.
+ */
 function isWorthTelling(entry: FetchEntry, fetched: FetchedPartition): boolean {
   return (
     fetched.sizeBytes > 0 ||

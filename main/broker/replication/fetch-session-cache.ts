@@ -1,16 +1,17 @@
-// The sessions a broker remembers, at most `slotsMax`. When it is full, one that was idle for two minutes goes; a
-// follower may push out a consumer, a bigger session an older smaller one; otherwise the new fetcher gets none.
+// The broker's cache of fetch sessions, bounded by `slotsMax`. When it is full, a session that has been idle for two
+// minutes is evicted first. Otherwise a follower's session may evict a consumer's, and a larger session may evict a
+// smaller one that is over two minutes old. If neither applies, the new fetcher gets no session.
 
 import type { Random } from '../../runtime/runtime.ts';
 import { noSessionId, type FetchSession } from './fetch-session.ts';
 
-/** `min.incremental.fetch.session.eviction.ms`, which Kafka fixes. */
+/** `min.incremental.fetch.session.eviction.ms`, which is a constant in Kafka. */
 export const sessionEvictionMs = 120_000;
 
 export class FetchSessionCache {
   private readonly slotsMax: number;
   private readonly random: Random;
-  /** In order of last use, oldest first. */
+  /** Ordered from least to most recently used. */
   private readonly sessions = new Map<number, FetchSession>();
 
   constructor(slotsMax: number, random: Random) {
@@ -26,7 +27,7 @@ export class FetchSessionCache {
     return this.sessions.get(id) ?? null;
   }
 
-  /** Used now: goes to the young end. */
+  /** Marks the session as most recently used. */
   touch(session: FetchSession, nowMs: number): void {
     session.lastUsedMs = nowMs;
     this.sessions.delete(session.id);
@@ -39,7 +40,7 @@ export class FetchSessionCache {
     session.unwatchAll();
   }
 
-  /** Gives the session an id and keeps it; false when there is no room. */
+  /** Assigns the session an id and caches it. Returns false if no slot can be freed. */
   add(session: FetchSession, nowMs: number): boolean {
     if (this.sessions.size >= this.slotsMax && !this.evictFor(session, nowMs)) return false;
     session.id = this.newId();
@@ -80,7 +81,7 @@ export class FetchSessionCache {
   }
 }
 
-/** Consumers before followers, then fewer partitions before more. */
+/** The eviction order: consumers before followers, then fewer partitions before more. */
 function isSmaller(a: FetchSession, b: FetchSession): boolean {
   if (a.isFollower !== b.isFollower) return !a.isFollower;
   return a.entryCount < b.entryCount;

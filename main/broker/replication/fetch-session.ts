@@ -1,13 +1,17 @@
-// Fetch sessions (KIP-227): the server remembers what a fetcher asks for, a request names only what changed, an answer
-// only what has news. Entries learn of news from their partition, so an idle poll looks at nothing at all.
+// Incremental fetch sessions (KIP-227). The broker remembers each fetcher's partitions, so requests and responses list
+// only those that changed.
+//
+// Partitions notify their session entries, which join a ready queue, and a fetch reads only that queue. An idle poll
+// therefore costs the same for any number of partitions. In return, an entry must stay in the queue as long as it has
+// something to send, or the fetcher would not receive it until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
 import { weighPoll, type FollowerContact } from './in-sync-replicas.ts';
 import type { Partition, PartitionChange, PartitionWatcher } from './partition.ts';
 
-/** Session id 0: none. */
+/** The session id of a fetch without a session. */
 export const noSessionId = 0;
-/** Session epochs with a meaning: a full request that opens a session, and one that wants none (or ends it). */
+/** The two special epochs of a full fetch: 0 creates a session, and -1 closes one or requests none. */
 export const initialSessionEpoch = 0;
 export const finalSessionEpoch = -1;
 
@@ -16,7 +20,7 @@ export function nextSessionEpoch(epoch: number): number {
   return epoch === 0x7fffffff ? 1 : epoch + 1;
 }
 
-/** What a request says of one partition. */
+/** One partition's fields in a Fetch request. */
 export type FetchPosition = {
   readonly partition: number;
   readonly currentLeaderEpoch: number;
@@ -26,14 +30,14 @@ export type FetchPosition = {
   readonly partitionMaxBytes: number;
 };
 
-/** Who waits on a session; told which entry has something new. */
+/** A fetch parked on a session. It is notified when one of the session's partitions changes. */
 export type SessionWait = { entryChanged(entry: FetchEntry, change: PartitionChange): void };
 
-/** One partition of a fetch, kept for the life of its session. */
+/** The state of one partition in a fetch session. */
 export class FetchEntry implements PartitionWatcher {
   readonly session: FetchSession;
   readonly topicId: TopicId;
-  /** Empty when only the id is known. */
+  /** Empty if the fetcher uses topic ids. */
   readonly topic: string;
   readonly index: number;
   partition: Partition | null = null;
@@ -42,10 +46,10 @@ export class FetchEntry implements PartitionWatcher {
   lastFetchedEpoch = -1;
   logStartOffset = -1;
   bytesMax = 0;
-  /** What the fetcher was told last; −1 makes the next answer include the partition. */
+  /** The high watermark last sent to the fetcher. -1 forces the partition into the next response. */
   sentHighWatermark = -1;
   sentLogStartOffset = -1;
-  /** Bytes found for a waiting fetch that wants more than one byte. */
+  /** The bytes that this partition contributes towards a parked fetch's `minBytes`. */
   waitingBytes = 0;
   isReady = false;
   isWatching = false;
@@ -97,9 +101,9 @@ export class FetchEntry implements PartitionWatcher {
   }
 }
 
-/** What one fetcher asks for. Also stands for a request without a session: it then lives as long as the request. */
+/** The partitions of one fetcher. A sessionless fetch uses a temporary instance that ends with the request. */
 export class FetchSession {
-  /** `noSessionId` until the cache has taken it in. */
+  /** `noSessionId` until the session is added to the cache. */
   id = noSessionId;
   /** The epoch that the next request must carry. */
   epoch = 1;
@@ -136,7 +140,9 @@ export class FetchSession {
     for (const partitions of this.topics.values()) yield* partitions.values();
   }
 
-  /** The entry, made when it is new; `key` is the topic's id or name, whichever the fetcher speaks. */
+  /**
+   * Returns the partition's entry, creating it if needed. `key` is the topic id or name, whichever the fetcher uses.
+   */
   entry(key: string, topicId: TopicId, topic: string, index: number): FetchEntry {
     let partitions = this.topics.get(key);
     if (partitions === undefined) this.topics.set(key, (partitions = new Map()));
@@ -164,7 +170,7 @@ export class FetchSession {
     for (const entry of this.entries()) entry.watch();
   }
 
-  /** The end: partitions no longer know it. */
+  /** Detaches all entries from their partitions when the session or the sessionless fetch ends. */
   unwatchAll(): void {
     for (const entry of this.entries()) this.leave(entry);
   }
@@ -190,7 +196,7 @@ export class FetchSession {
     entry.previousReady = null;
   }
 
-  /** To the back of the queue: partitions take turns when an answer has no room for all. */
+  /** Moves the entry to the back of the ready queue, so that partitions rotate when a response cannot fit them all. */
   requeue(entry: FetchEntry): void {
     this.unmarkReady(entry);
     this.markReady(entry);
@@ -198,8 +204,9 @@ export class FetchSession {
 
   private leave(entry: FetchEntry): void {
     entry.unwatch();
-    // From here on the session's polls say nothing about this partition any more; nor does the last one, on its way while
-    // the replica went, bring it back into the ISR.
+    // Detach the follower's progress from this session, whose polls no longer cover the partition. Also mark the last
+    // poll as evaluated: it may have been sent before the replica went offline, and must not bring it back into the
+    // ISR.
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };

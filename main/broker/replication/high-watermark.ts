@@ -1,4 +1,9 @@
-// How far a partition is committed: every replica of the maximal in-sync set holds everything below. Pure.
+// Computes a partition's high watermark: the lowest log end offset in the maximal ISR. No I/O.
+//
+// Records below the high watermark are acknowledged to acks=all producers and visible to consumers, so every replica
+// that could be cleanly elected must have them. While an ISR change is in flight, the controller may hold either the
+// old or the new set, so the members of both count. Using the smaller set could elect a leader that lacks committed
+// records.
 
 import type { BrokerId } from '../../core/ids.ts';
 import { isCaughtUp, maximalInSync, type FollowerProgress, type InSyncState } from './in-sync-replicas.ts';
@@ -7,20 +12,23 @@ export type HighWatermarkInput = {
   readonly leaderLogEndOffset: number;
   readonly followers: readonly FollowerProgress[];
   readonly inSync: InSyncState;
-  /** min(min.insync.replicas, replication factor). Below it nothing is committed any more (KIP-966). */
+  /**
+   * The smaller of min.insync.replicas and the replication factor. The high watermark does not advance while the ISR is
+   * smaller than this, so that eligible leader replicas keep every committed record (KIP-966).
+   */
   readonly inSyncMin: number;
   readonly nowMs: number;
   readonly replicaLagTimeMaxMs: number;
   readonly eligibility: {
-    /** May this follower join the ISR (registered, unfenced, same broker epoch)? */
+    /** Whether the follower may join the ISR: it is registered and unfenced, and its broker epoch is current. */
     isEligible(follower: FollowerProgress): boolean;
   };
 };
 
 /**
- * The offset to which the high watermark may rise; −1 when it may not move at all. The caller never lowers it.
- * A caught-up follower that is about to join is waited for as well: without that the leader would run ahead for ever
- * of a follower that is one fetch behind, which then never gets in.
+ * Returns the offset to which the high watermark may advance, or -1 if it may not. The caller never lowers it. A
+ * caught-up follower that is eligible to join the ISR counts too. Otherwise the high watermark could stay one fetch
+ * ahead of that follower forever, and it would never join.
  */
 export function nextHighWatermark(input: HighWatermarkInput): number {
   if (input.inSync.inSync.length < input.inSyncMin) return -1;

@@ -1,4 +1,4 @@
-// ClusterMetadata over the newest metadata image, and what a delta means for one broker's replicas.
+// Implements ClusterMetadata on the latest metadata image, and converts metadata deltas into replica assignments.
 
 import { toBrokerId, toPartitionId, type BrokerId, type LeaderEpoch, type TopicId } from '../../core/ids.ts';
 import type { LogConfig } from '../log/log-config.ts';
@@ -13,7 +13,7 @@ export class ImageMetadata implements ClusterMetadata {
   private readonly listenerName: string;
   private readonly configOf: (topic: string) => LogConfig;
 
-  /** `listenerName`: the listener on which brokers reach one another. */
+  /** `listenerName` is the inter-broker listener. */
   constructor(image: () => MetadataImage, listenerName: string, configOf: (topic: string) => LogConfig) {
     this.image = image;
     this.listenerName = listenerName;
@@ -58,7 +58,7 @@ function toLeader(leader: number): BrokerId | -1 {
   return leader < 0 ? -1 : toBrokerId(leader);
 }
 
-/** From metadata's words to replication's. */
+/** Converts the local changes of a metadata delta into replication's types. */
 export function toAssignmentChanges(changes: LocalReplicaChanges, nodeId: BrokerId): AssignmentChanges {
   return {
     changed: [...changes.leading, ...changes.following].map((each) => toAssignment(each, nodeId)),

@@ -42,13 +42,13 @@ function highWatermark(
 }
 
 describe('follower progress', () => {
-  test('a fetch at the log end makes a follower caught up now', () => {
+  test('a fetch at the log end marks the follower as caught up', () => {
     const progress = follower(2, -1, -Infinity);
     recordFetch(progress, 10, 0, 10, 500, 7);
     expect(progress).toMatchObject({ logEndOffset: 10, lastCaughtUpMs: 500, brokerEpoch: 7 });
   });
 
-  test('reaching what was the log end at the previous fetch counts as caught up then', () => {
+  test("reaching the previous fetch's log end offset counts as caught up as of that fetch", () => {
     const progress = follower(2, -1, -Infinity);
     recordFetch(progress, 5, 0, 10, 500, 7);
     expect(progress.lastCaughtUpMs).toBe(-Infinity);
@@ -56,7 +56,7 @@ describe('follower progress', () => {
     expect(progress.lastCaughtUpMs).toBe(500);
   });
 
-  test('a follower whose idle polls name no partition was caught up at its last poll', () => {
+  test("a follower at the log end is caught up as of its session's last idle poll", () => {
     const progress = follower(2, -1);
     recordFetch(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
@@ -65,7 +65,7 @@ describe('follower progress', () => {
     expect(isCaughtUp(progress, 11, 61_001, 1000)).toBe(false);
   });
 
-  test('a follower that lags gains nothing from polls of other partitions', () => {
+  test("a lagging follower gets no credit for its session's polls of other partitions", () => {
     const progress = follower(2, -1);
     recordFetch(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
@@ -73,7 +73,7 @@ describe('follower progress', () => {
     expect(progress.lastFetchMs).toBe(500);
   });
 
-  test('a new leader gives members of the ISR the whole lag time and others none', () => {
+  test('a new leader gives only ISR members the full lag time', () => {
     const progress = follower(2, 50, 3);
     resetForNewLeader(progress, true, 1000);
     expect(progress).toMatchObject({ logEndOffset: -1, lastCaughtUpMs: 1000 });
@@ -82,50 +82,50 @@ describe('follower progress', () => {
   });
 });
 
-describe('the in-sync set', () => {
-  test('while expanding both sets count: committed for min.insync, maximal for the high watermark', () => {
+describe('the ISR state', () => {
+  test('an expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
     const state = expandWith(committed(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
     expect(maximalInSync(state)).toEqual([one, two, three]);
   });
 
-  test('while shrinking whoever leaves still counts', () => {
+  test('a shrink keeps the replica in the maximal ISR', () => {
     const state = shrinkBy(committed(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
     expect(maximalInSync(state)).toEqual([one, two, three]);
   });
 
-  test('only members that were behind for longer than allowed are out of sync', () => {
+  test('only members that have lagged for longer than replica.lag.time.max.ms are out of sync', () => {
     const followers = [follower(2, 100, 0), follower(3, 90, 49_500), follower(4, 90, 48_999), follower(5, 90, 0)];
     expect(outOfSyncReplicas(committed(1, 2, 3, 4), followers, 100, 50_000, 1000)).toEqual([4]);
   });
 });
 
 describe('the high watermark', () => {
-  test('is the lowest log end of the in-sync set', () => {
+  test('is the lowest log end offset in the ISR', () => {
     expect(highWatermark(committed(1, 2, 3), [follower(2, 80), follower(3, 90)])).toBe(80);
   });
 
-  test('does not wait for a replica out of sync', () => {
+  test('ignores a replica outside the ISR', () => {
     expect(highWatermark(committed(1, 2), [follower(2, 95), follower(3, 10)])).toBe(95);
   });
 
-  test('waits for a replica about to join, before and after the controller agrees', () => {
+  test('waits for a replica that is joining the ISR or is eligible to join', () => {
     expect(highWatermark(expandWith(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
     const caughtUp = follower(3, 60, 49_900);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp])).toBe(60);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);
   });
 
-  test('stands still below min.insync.replicas', () => {
+  test('does not advance below min.insync.replicas', () => {
     expect(highWatermark(committed(1), [follower(2, 10), follower(3, 10)], { inSyncMin: 2 })).toBe(-1);
   });
 
-  test('a follower that has not fetched yet holds it back', () => {
+  test('does not advance until every ISR member has fetched', () => {
     expect(highWatermark(committed(1, 2), [follower(2, -1)])).toBe(-1);
   });
 
-  test('of a single replica is its log end', () => {
+  test('equals the log end offset with a single replica', () => {
     expect(highWatermark(committed(1), [])).toBe(100);
   });
 });

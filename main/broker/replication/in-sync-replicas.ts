@@ -1,25 +1,37 @@
-// Which replicas are in sync, as the leader sees it: each follower's progress, and the set itself with at most one
-// change on its way to the controller. Pure: time comes in as a number.
-// Legal transitions: committed → expanding → committed, committed → shrinking → committed; nothing else.
+// The leader's view of a partition's followers and of its ISR. No I/O; the caller passes in the time.
+//
+// Only the controller changes the ISR, because it elects leaders from it. The leader proposes one change at a time and
+// keeps the committed set until the change is accepted, so the only transitions are committed → expanding → committed
+// and committed → shrinking → committed. A leader that dropped a follower on its own could commit records without it,
+// while the controller could still elect that follower.
 
 import type { BrokerId } from '../../core/ids.ts';
 
-/** When a follower was last heard from; shared by all partitions of its fetch session, so an idle poll costs O(1). */
+/**
+ * The time of a follower's last poll. All partitions of a fetch session share one object, so an idle poll is a single
+ * update.
+ */
 export type FollowerContact = { lastFetchMs: number };
 
-/** What the leader knows of one follower's copy. −1: nothing yet. */
+/** The leader's record of one follower. Offsets are -1 until its first fetch. */
 export type FollowerProgress = {
   readonly brokerId: BrokerId;
   logStartOffset: number;
   logEndOffset: number;
-  /** The leader's log end when the follower fetched last: reaching it later counts as having been caught up then. */
+  /**
+   * The leader's log end offset at the follower's last fetch. A follower that later reaches it counts as caught up as
+   * of that fetch.
+   */
   lastFetchLeaderLogEndOffset: number;
   lastFetchMs: number;
   lastCaughtUpMs: number;
-  /** −1: the follower didn't say (Fetch before version 15). */
+  /** -1 if unknown. Fetch includes the broker epoch only from version 15 on. */
   brokerEpoch: number;
   contact: FollowerContact | null;
-  /** Its latest poll that can't bring it into the ISR any more: it was a member then, or was weighed and is not there. */
+  /**
+   * The time of the latest poll that was already evaluated for ISR expansion, or made as a member. Only a later poll
+   * can add the follower to the ISR.
+   */
   weighedPollMs: number;
 };
 
@@ -37,7 +49,10 @@ export function unknownFollower(brokerId: BrokerId): FollowerProgress {
   };
 }
 
-/** A new leader forgets what it knew; members of the ISR get the whole lag time to show up. */
+/**
+ * Clears a follower's progress when this broker becomes leader. ISR members get the full lag time to send their first
+ * fetch.
+ */
 export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean, nowMs: number): void {
   follower.logStartOffset = -1;
   follower.logEndOffset = -1;
@@ -49,7 +64,10 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
   follower.weighedPollMs = -Infinity;
 }
 
-/** Takes in one fetch. `leaderLogEndOffset` is the log end at the moment the fetch was read. */
+/**
+ * Records a fetch. `leaderLogEndOffset` is the log end offset when the fetch was read. Under constant appends a
+ * follower is rarely at the log end, so reaching the log end of its previous fetch also counts as catching up.
+ */
 export function recordFetch(
   follower: FollowerProgress,
   fetchOffset: number,
@@ -71,8 +89,8 @@ export function recordFetch(
 }
 
 /**
- * Before the leader appends: a follower that holds everything was caught up at its last poll, even though that poll
- * named no change and so was not recorded partition by partition.
+ * Credits a follower at the log end with its session's last poll. Must run before an append. Idle polls are not
+ * recorded per partition, so the follower would otherwise appear to have lagged since the partition was last written.
  */
 export function settleBeforeAppend(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
@@ -92,7 +110,7 @@ export function isCaughtUp(
   return follower.logEndOffset === leaderLogEndOffset || nowMs - follower.lastCaughtUpMs <= replicaLagTimeMaxMs;
 }
 
-/** Whether it has polled since it was weighed last, and so lately that it polls on. */
+/** Whether the follower has a poll that is not yet evaluated and is recent enough to show that it is still polling. */
 export function hasUnweighedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
   return polledMs > follower.weighedPollMs && nowMs - polledMs <= pollAgeMaxMs;
@@ -102,23 +120,28 @@ export function weighPoll(follower: FollowerProgress): void {
   follower.weighedPollMs = follower.contact?.lastFetchMs ?? follower.weighedPollMs;
 }
 
-/** What members have polled so far they polled as members. */
+/** Marks the polls of ISR members as evaluated, so that those polls cannot bring a member back after it is removed. */
 export function weighMembers(followers: readonly FollowerProgress[], state: InSyncState): void {
   for (const follower of followers) if (state.inSync.includes(follower.brokerId)) weighPoll(follower);
 }
 
-/** A change of the set on its way to the controller. */
+/** An ISR change that the controller has not yet accepted. */
 export type InSyncProposal = {
   readonly kind: 'expanding' | 'shrinking';
-  /** The committed set. */
+  /** The committed ISR. */
   readonly inSync: readonly BrokerId[];
   readonly proposed: readonly BrokerId[];
 };
 
-/** The in-sync set. Identity matters: an answer of the controller counts only if its proposal is still the state. */
+/**
+ * The ISR state, compared by identity: a controller response applies only if its proposal is still the current state.
+ */
 export type InSyncState = { readonly kind: 'committed'; readonly inSync: readonly BrokerId[] } | InSyncProposal;
 
-/** `inSync` plus whoever is about to join: the high watermark must wait for all of them, as either set may be the true one. */
+/**
+ * The committed ISR plus any joining replica. The high watermark waits for all of them, because the controller may hold
+ * either set.
+ */
 export function maximalInSync(state: InSyncState): readonly BrokerId[] {
   return state.kind === 'expanding' ? state.proposed : state.inSync;
 }
@@ -127,7 +150,7 @@ export function isInFlight(state: InSyncState): boolean {
   return state.kind !== 'committed';
 }
 
-/** Whether `inSync` is what the change on its way asked for. */
+/** Whether `inSync` equals the set proposed by the pending change. */
 export function isProposalOf(state: InSyncState, inSync: readonly BrokerId[]): boolean {
   if (state.kind === 'committed' || state.proposed.length !== inSync.length) return false;
   return inSync.every((id) => state.proposed.includes(id));
@@ -142,7 +165,7 @@ export function shrinkBy(state: InSyncState, leaving: readonly BrokerId[]): InSy
   return { kind: 'shrinking', inSync: state.inSync, proposed };
 }
 
-/** Members of the ISR (other than the leader) that have lagged for too long. */
+/** The followers in the ISR that have lagged for longer than `replicaLagTimeMaxMs`. */
 export function outOfSyncReplicas(
   state: InSyncState,
   followers: readonly FollowerProgress[],

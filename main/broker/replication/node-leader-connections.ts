@@ -1,4 +1,5 @@
-// LeaderConnections over the wire: long polls have connections of their own, questions about offsets go beside them.
+// Implements LeaderConnections over the network. ListOffsets uses separate connections, so that it never waits behind a
+// long poll.
 
 import type { BrokerId } from '../../core/ids.ts';
 import type { NodeConnections } from '../../wire/net/node-connections.ts';
@@ -16,7 +17,7 @@ export class NodeLeaderConnections implements LeaderConnections {
   private readonly questions: NodeConnections;
   private readonly timeoutMs: number;
 
-  /** `timeoutMs`: `replica.socket.timeout.ms`, longer than any poll waits. */
+  /** `timeoutMs` is `replica.socket.timeout.ms`, which must cover the longest poll. */
   constructor(polls: NodeConnections, questions: NodeConnections, timeoutMs: number) {
     this.polls = polls;
     this.questions = questions;

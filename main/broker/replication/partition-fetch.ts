@@ -1,5 +1,9 @@
-// One partition's share of a fetch: the checks in Kafka's order, the follower's progress booked, the bytes read.
-// Knows nothing of sessions' queues or of waiting.
+// Serves one partition of a Fetch: runs Kafka's checks in Kafka's order, records a follower's progress and reads the
+// records.
+//
+// The order matters. A follower's offset is recorded only after its leader epoch and last fetched epoch have been
+// checked. A diverged follower holds different records at those offsets, and counting it would commit records that it
+// does not have.
 
 import { unreachable } from '../../core/assert.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -9,10 +13,10 @@ import type { ClusterMetadata } from './contract.ts';
 import type { FetchEntry } from './fetch-session.ts';
 import type { LeaderRole, Partition } from './partition.ts';
 
-/** What a fetch asks for as a whole. */
+/** The request-level parameters of a Fetch. */
 export type FetchParameters = {
   readonly version: number;
-  /** Broker id of a follower; −1 a consumer. */
+  /** The follower's broker id, or -1 for a consumer. */
   readonly replicaId: number;
   readonly brokerEpoch: number;
   readonly isFollower: boolean;
@@ -20,15 +24,18 @@ export type FetchParameters = {
   readonly maxWaitMs: number;
   readonly minBytes: number;
   readonly maxBytes: number;
-  /** Consumers from version 11 on may read from followers (KIP-392). */
+  /** False for consumers from version 11 on, which may read from followers (KIP-392). */
   readonly requiresLeader: boolean;
-  /** Rack of a consumer that says it; '' otherwise. */
+  /** The consumer's rack, or '' if it sent none. */
   readonly rackId: string;
-  /** Partitions that whoever asks may not read, by topic id (zero where it is named) and name; null: none. */
+  /**
+   * Returns true for a topic that the client may not read. The topic id is zero if the request uses names. Null if
+   * there is no authorizer.
+   */
   readonly refuses: ((topicId: string, topic: string) => boolean) | null;
 };
 
-/** A row of the response, as the codec writes it, with the size of its records. */
+/** One partition's entry in the Fetch response, plus the size of its records. */
 export type FetchedPartition = {
   readonly partitionIndex: number;
   readonly errorCode: number;
@@ -60,8 +67,8 @@ export function failedFetch(partitionIndex: number, errorCode: number): FetchedP
 }
 
 /**
- * Reads one entry. `isFirstRead`: the fetch has just come in, so a follower's offset is booked; a read after waiting
- * must not book it again, as it says nothing about now. Throws DiskError.
+ * Reads one partition. A follower's offset is recorded only when `isFirstRead` is set, as the request arrives. A read
+ * after parking is no new evidence that the follower is alive. Throws DiskError.
  */
 export function fetchPartition(
   entry: FetchEntry,
@@ -128,7 +135,7 @@ function readRecords(
     };
   } catch (error) {
     if (error instanceof OffsetOutOfRange) return failedFetch(entry.index, ErrorCode.OFFSET_OUT_OF_RANGE);
-    // Its own file is damaged; the other partitions of the request are served.
+    // This partition's log is damaged. The other partitions of the request are still served.
     if (error instanceof LogError) {
       partition.counters.failedFetchRequests++;
       return failedFetch(entry.index, error.errorCode);
@@ -137,7 +144,7 @@ function readRecords(
   }
 }
 
-/** The first offset that the fetch may not see. */
+/** The exclusive upper bound of the offsets that the fetch may read. */
 export function readableEnd({ log }: Partition, limit: ReadLimit): number {
   switch (limit) {
     case 'log-end':
@@ -159,9 +166,9 @@ function bookFollower(
   nowMs: number,
 ): number {
   const follower = partition.follower(fetch.replicaId);
-  // Not among the replicas as this leader knows them: metadata will bring one side up to date.
+  // The fetcher is not a replica in this leader's metadata. One of the two brokers has stale metadata.
   if (follower === null) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
-  // A fetch of the follower's previous life, late on the wire, proves nothing about its log now.
+  // Reject a delayed fetch from before the follower restarted. It may have lost those records since (KIP-903).
   if (fetch.brokerEpoch !== -1 && fetch.brokerEpoch < follower.brokerEpoch) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
   const { fetchOffset, logStartOffset } = entry;
   const { brokerEpoch, replicaId } = fetch;
@@ -190,7 +197,7 @@ function emptyFetch(index: number, partition: Partition, fetch: FetchParameters,
   };
 }
 
-/** The in-sync replica in the consumer's rack that is furthest ahead; −1: stay with the leader. */
+/** The most up-to-date in-sync follower in the consumer's rack, or -1 to keep reading from the leader. */
 function preferredReadReplica(
   partition: Partition,
   role: LeaderRole,

@@ -1,6 +1,15 @@
-// One partition on this broker, as leader or follower, with its log. All changes are synchronous. Waiting requests are
-// notified through watchers and commit waits, never through promises of this class. Legal transitions: unassigned →
-// leader | follower; leader ↔ follower, each with a rising leader epoch; any → closed.
+// One partition on this broker, as leader or follower, with its log. It starts unassigned, switches between leader and
+// follower as the leader epoch increases, and can be closed in any role.
+//
+// The leader keeps these invariants:
+// - The high watermark never decreases, and advances only over records that the whole maximal ISR has.
+// - An acks=all append succeeds only once the high watermark passes it. Pending appends fail when leadership is lost,
+//   because the next leader may truncate them and later commit other records at the same offsets.
+// - A follower joins the ISR only after reaching both the high watermark and the start of the leader's epoch.
+// - An assignment with an older partition epoch is ignored, so delayed metadata cannot undo an ISR change.
+//
+// Every method is synchronous, so no role change can occur between a check and the append that it guards. Waiting
+// requests are notified through watchers and commit waits.
 
 import { emptySet, withMember, withoutMember } from '../../core/sparse.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -46,16 +55,19 @@ import {
 } from './in-sync-replicas.ts';
 import type { IsrCounters, TopicCounters } from './replication-counters.ts';
 
-/** What happened: bytes the watcher may read now; watermarks moved without such bytes; leadership or existence changed. */
+/**
+ * `data`: the watcher has new records to read. `news`: only a watermark moved. `state`: the leader changed or the
+ * partition was closed.
+ */
 export type PartitionChange = 'data' | 'news' | 'state';
 
-/** A fetch (session) that covers this partition and wants to know when it is worth looking again. */
+/** A fetch session entry that is notified when this partition changes. */
 export type PartitionWatcher = {
   readonly isFollower: boolean;
   notify(change: PartitionChange): void;
 };
 
-/** What all partitions of a broker share. */
+/** The dependencies and state shared by all partitions of a broker. */
 export type PartitionSurroundings = {
   readonly nodeId: BrokerId;
   readonly clock: Clock;
@@ -64,17 +76,19 @@ export type PartitionSurroundings = {
   readonly journal: Journal;
   readonly isrCounters: IsrCounters;
   readonly alterPartitions: Pick<AlterPartitionSender, 'submit'>;
-  /** Partitions whose report changed since telemetry asked last. */
+  /** The partitions that changed since the last telemetry report. */
   readonly changed: Set<Partition>;
-  /** Led partitions in which some follower may lag; looked at by the ISR check. */
+  /**
+   * The leader partitions that the next ISR check must inspect, because a follower may be lagging or outside the ISR.
+   */
   readonly lagging: Set<Partition>;
-  /** The log lost its tail. */
+  /** Called after a partition's log is truncated. */
   readonly truncated: (partition: Partition) => void;
 };
 
 export type LeaderRole = {
   readonly kind: 'leader';
-  /** Where this leader's epoch begins: a follower must get there before it may join the ISR. */
+  /** The first offset of this leader's epoch. A follower must reach it before joining the ISR. */
   readonly epochStartOffset: number;
   readonly followers: readonly FollowerProgress[];
   inSync: InSyncState;
@@ -85,7 +99,7 @@ export type Role =
 
 type LowWatermarkWait = { readonly offset: number; settle(errorCode: number, lowWatermark: number): void };
 
-/** A follower's fetch as it concerns the leader's books. */
+/** The fields of a follower's fetch that update its progress. */
 export type FollowerFetch = {
   readonly replicaId: number;
   readonly brokerEpoch: number;
@@ -100,7 +114,7 @@ export class Partition {
   readonly partition: PartitionId;
   readonly name: string;
   log: PartitionLog;
-  /** Of its topic on this broker. */
+  /** The counters of this partition's topic on this broker. */
   readonly counters: TopicCounters;
   role: Role = { kind: 'unassigned' };
   leaderEpoch: LeaderEpoch = unknownLeaderEpoch;
@@ -131,21 +145,23 @@ export class Partition {
     this.surroundings = surroundings;
   }
 
-  /** The replica has moved to another log directory: the same records in other files. */
+  /** Switches to a copy of the log in another log directory, when a replica move completes. */
   replaceLog(log: PartitionLog): void {
     this.log = log;
     this.surroundings.changed.add(this);
   }
 
-  // ── leadership ──
-
-  /** Takes the lead or new facts about it; returns whether the leader epoch is new. Stale assignments change nothing. */
+  /**
+   * Becomes the leader, or updates the replicas and ISR of an existing leader. Returns true if the leader epoch is new.
+   * A stale assignment is ignored.
+   */
   becomeLeader(assignment: PartitionAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
     const { clock, nodeId, journal } = this.surroundings;
     const nowMs = clock.monotonicMs();
     const before = this.role;
-    // Known already from AlterPartition's answer. A proposal made since must stay: the controller may accept it.
+    // An AlterPartition response already delivered this state. Keep any proposal made since, because the controller may
+    // accept it.
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
@@ -155,7 +171,7 @@ export class Partition {
       .map((id) => known.find((follower) => follower.brokerId === id) ?? unknownFollower(id));
     let epochStartOffset = before.kind === 'leader' ? before.epochStartOffset : 0;
     if (isNewEpoch) {
-      // The cache must know the new epoch before anyone can fetch under it: a follower's truncation depends on it.
+      // Record the new epoch before serving any fetch, because followers use it to find their truncation point.
       epochStartOffset = this.log.logEndOffset;
       this.log.assignEpoch(assignment.leaderEpoch, this.log.logEndOffset);
       for (const follower of followers) {
@@ -166,7 +182,8 @@ export class Partition {
         }
       }
     }
-    // The metadata may bring what was accepted before the controller's answer does. (Kafka does not count it then.)
+    // Count an accepted proposal whose metadata arrives before the AlterPartition response. (Kafka does not count it in
+    // that case.)
     if (before.kind === 'leader' && isProposalOf(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
@@ -191,7 +208,9 @@ export class Partition {
     return isNewEpoch;
   }
 
-  /** Follows the assignment's leader; returns whether the leader epoch is new. */
+  /**
+   * Becomes a follower of the assignment's leader and fails all pending waits. Returns true if the leader epoch is new.
+   */
   becomeFollower(assignment: PartitionAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || this.role.kind !== 'follower';
@@ -215,7 +234,7 @@ export class Partition {
     return true;
   }
 
-  /** This broker no longer holds the partition. */
+  /** Stops serving the partition and fails all pending waits with `errorCode`. */
   close(errorCode: number): void {
     this.isClosed = true;
     this.role = { kind: 'unassigned' };
@@ -235,7 +254,7 @@ export class Partition {
     return this.role.kind === 'leader';
   }
 
-  /** Throws NOT_LEADER_OR_FOLLOWER unless this broker leads the partition. */
+  /** Returns the leader role, or throws ReplicationError NOT_LEADER_OR_FOLLOWER. */
   leaderRole(): LeaderRole {
     if (this.role.kind === 'leader') return this.role;
     throw new ReplicationError(
@@ -244,15 +263,18 @@ export class Partition {
     );
   }
 
-  /** NONE, or how the epoch that the other side believes in is wrong. −1: it doesn't say. */
+  /**
+   * Compares a request's leader epoch with the current one and returns the error code. An epoch of -1 skips the check.
+   */
   checkLeaderEpoch(currentLeaderEpoch: number): number {
     if (currentLeaderEpoch === -1 || currentLeaderEpoch === this.leaderEpoch) return ErrorCode.NONE;
     return currentLeaderEpoch < this.leaderEpoch ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH;
   }
 
-  // ── leader: append ──
-
-  /** `acks` −1 asks for enough in-sync replicas before. Throws ReplicationError or LogError. */
+  /**
+   * Appends to the log and notifies the followers' fetches. With acks=all (-1), nothing is written unless the ISR has
+   * at least `min.insync.replicas` members. Throws ReplicationError, LogError or DiskError.
+   */
   appendAsLeader(records: Buffer, acks: number, options: Omit<AppendAsLeaderOptions, 'leaderEpoch'>): AppendResult {
     const role = this.leaderRole();
     const inSyncMin = this.inSyncMin(role);
@@ -266,7 +288,7 @@ export class Partition {
     }
     const endBefore = this.log.logEndOffset;
     for (const follower of role.followers) settleBeforeAppend(follower, endBefore);
-    // Named one by one: V8 takes 3 µs to add a property to a copy of an object.
+    // List the properties instead of spreading `options`: V8 takes 3 µs to add a property to a copied object.
     const { origin, verificationGuard = null, transactionVersion = 0 } = options;
     const { leaderEpoch } = this;
     const result = this.log.appendAsLeader(records, { origin, leaderEpoch, verificationGuard, transactionVersion });
@@ -278,14 +300,14 @@ export class Partition {
     return result;
   }
 
-  /** Settles `wait` when the high watermark reaches its offset; at once if it has. */
+  /** Settles `wait` once the high watermark reaches its offset, which may be immediately. */
   whenCommitted(wait: CommitWait): void {
     if (this.role.kind !== 'leader') wait.settle(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     else if (this.log.highWatermark >= wait.requiredOffset) wait.settle(this.committedCode(this.role));
     else this.commitWaits.add(wait);
   }
 
-  // ── leader: followers ──
+  // The progress of a follower, or null if this broker is not the leader or `replicaId` is not one of its followers.
 
   follower(replicaId: number): FollowerProgress | null {
     if (this.role.kind !== 'leader') return null;
@@ -293,7 +315,10 @@ export class Partition {
     return null;
   }
 
-  /** Books a follower's valid fetch: its offset proves that it holds everything below. */
+  /**
+   * Records a validated follower fetch. The fetch offset acknowledges all earlier records, so it may expand the ISR and
+   * advance the high watermark.
+   */
   recordFollowerFetch(role: LeaderRole, follower: FollowerProgress, fetch: FollowerFetch, nowMs: number): void {
     const endBefore = follower.logEndOffset;
     const startBefore = follower.logStartOffset;
@@ -305,10 +330,11 @@ export class Partition {
   }
 
   /**
-   * Proposes to drop members that lag, or to take in a follower that polls, holds everything and could not join when
-   * it fetched last (it was fenced then). A poll counts once, as in Kafka, where each fetch weighs its follower: what a
-   * member polled before it fell out, or died, doesn't bring it back. Gives the milliseconds until the check must come
-   * again: Infinity while nobody is behind or outside.
+   * The periodic ISR check. It proposes removing members that lag, and adding idle followers that could not join at
+   * their last recorded fetch, for example because they were fenced. As in Kafka, each poll is evaluated once, so a
+   * poll made before a follower was removed or died cannot bring it back.
+   *
+   * Returns the milliseconds until the next check, or Infinity if every follower is in the ISR and at the log end.
    */
   checkInSync(nowMs: number): number {
     const role = this.role;
@@ -328,7 +354,8 @@ export class Partition {
     for (const follower of role.followers) {
       const isMember = role.inSync.inSync.includes(follower.brokerId);
       if (isMember && follower.logEndOffset === end) continue;
-      // An idle follower that may join does so with its next poll, which names no partition: it has to be looked for.
+      // An idle follower's polls list no partitions and so never trigger an expansion. Check again within one poll
+      // interval.
       const isPolling = follower.contact !== null && nowMs - follower.contact.lastFetchMs <= pollAgeMaxMs;
       againMs = Math.min(againMs, isPolling && !isMember ? replicaFetchWaitMaxMs : lagMaxMs / 2);
     }
@@ -339,10 +366,10 @@ export class Partition {
     return this.role.kind === 'leader' && this.role.inSync === proposal;
   }
 
-  /** The controller's answer; false when it must be sent again. */
+  /** Applies the controller's response to a proposal. Returns false if the proposal must be sent again. */
   alterPartitionDone(item: AlterPartitionItem, outcome: AlterPartitionOutcome): boolean {
     const role = this.role;
-    // Identity: a newer metadata record may have replaced the state this was proposed from.
+    // Ignore the response if newer metadata has replaced the proposal, which is compared by identity.
     if (
       this.isClosed ||
       role.kind !== 'leader' ||
@@ -360,7 +387,7 @@ export class Partition {
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
     this.surroundings.changed.add(this);
-    // Who is outside now may have caught up while the proposal was on its way.
+    // A follower outside the ISR may have caught up while the proposal was in flight, so check again.
     this.surroundings.lagging.add(this);
     this.raiseHighWatermark();
     return true;
@@ -376,7 +403,7 @@ export class Partition {
     switch (errorCode) {
       case ErrorCode.OPERATION_NOT_ATTEMPTED:
       case ErrorCode.INELIGIBLE_REPLICA:
-        // Surely not applied: back to what is committed; the next fetch or check proposes anew.
+        // The change was definitely not applied, so it is safe to revert. The next fetch or check proposes it again.
         role.inSync = { kind: 'committed', inSync: role.inSync.inSync };
         this.surroundings.lagging.add(this);
         return true;
@@ -386,7 +413,7 @@ export class Partition {
       case ErrorCode.INVALID_UPDATE_VERSION:
       case ErrorCode.INVALID_REQUEST:
       case ErrorCode.NEW_LEADER_ELECTED:
-        // The controller knows something newer, which is on its way here as metadata and replaces this state.
+        // The controller has newer state, which may include this change. Stay pending until its metadata arrives.
         return true;
       default:
         return false;
@@ -395,14 +422,18 @@ export class Partition {
 
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isInFlight(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
-    // One that may not join yet (it is fenced) is weighed when it may.
+    // Leave the poll of an ineligible (for example, fenced) follower unevaluated, so that it counts once the follower
+    // is eligible.
     if (!this.isEligible(follower)) return;
     weighPoll(follower);
     const isThere = follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
     if (isThere) this.propose(role, expandWith(role.inSync, follower.brokerId));
   }
 
-  /** May it join the ISR? */
+  /**
+   * Whether the follower may join the ISR: its broker is active, and its last fetch came from the current broker epoch
+   * (KIP-903).
+   */
   isEligible(follower: FollowerProgress): boolean {
     const epoch = this.surroundings.metadata.eligibleBrokerEpoch(follower.brokerId);
     return epoch !== null && (follower.brokerEpoch === -1 || follower.brokerEpoch === epoch);
@@ -429,14 +460,15 @@ export class Partition {
     return role.followers.find((follower) => follower.brokerId === brokerId)?.brokerEpoch ?? -1;
   }
 
-  // ── high and low watermark ──
-
-  /** `min.insync.replicas`, no more than there are replicas. */
+  /** `min.insync.replicas`, capped at the replication factor. */
   inSyncMin(role: LeaderRole): number {
     return Math.min(this.log.config.minInsyncReplicas, role.followers.length + 1);
   }
 
-  /** Raises the high watermark as far as the followers' progress allows and releases who waited for that. */
+  /**
+   * Advances the high watermark as far as the followers' progress allows, then completes the appends and notifies the
+   * fetches that were waiting for it.
+   */
   raiseHighWatermark(): void {
     const role = this.role;
     if (role.kind !== 'leader') return;
@@ -468,7 +500,7 @@ export class Partition {
       : ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
   }
 
-  /** The lowest log start of all live replicas: below it nothing can be read anywhere. −1 while one hasn't said. */
+  /** The lowest log start offset of all live replicas. -1 until every live follower has reported its own. */
   lowWatermark(role: LeaderRole): number {
     let lowest: number = this.log.logStartOffset;
     for (const follower of role.followers) {
@@ -478,7 +510,10 @@ export class Partition {
     return lowest;
   }
 
-  /** Raises the log start as the leader and waits until all live replicas have followed. Throws LogError. */
+  /**
+   * Raises the leader's log start offset and calls `settle` once all live replicas have done the same. Throws
+   * ReplicationError or LogError.
+   */
   deleteRecordsBefore(offset: number, settle: (errorCode: number, lowWatermark: number) => void): void {
     const role = this.leaderRole();
     if (this.log.incrementLogStartOffset(offset)) this.logStartMoved();
@@ -501,9 +536,10 @@ export class Partition {
     for (const wait of waits) if (wait.offset <= lowWatermark) wait.settle(ErrorCode.NONE, lowWatermark);
   }
 
-  // ── follower ──
-
-  /** Writes what the leader sent and takes over its watermarks. */
+  /**
+   * Appends fetched records and adopts the leader's high watermark and log start offset, as far as the local log
+   * allows.
+   */
   appendAsFollower(records: Buffer | null, leaderHighWatermark: number, leaderLogStartOffset: number): void {
     if (records !== null) {
       this.log.appendAsFollower(records, this.leaderEpoch);
@@ -541,8 +577,6 @@ export class Partition {
     this.surroundings.changed.add(this);
     this.surroundings.journal.record({ kind: 'replica.truncated', topic, partition, from, to: offset, leaderEpoch });
   }
-
-  // ── watchers ──
 
   watch(watcher: PartitionWatcher): void {
     if (watcher.isFollower) this.followerWatchers = withMember(this.followerWatchers, watcher);

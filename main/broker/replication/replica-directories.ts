@@ -1,5 +1,5 @@
-// Where this broker's replicas lie: their log directories, replicas that move between them, and those that are offline
-// because their directory failed (KIP-112, 113, 858).
+// Maps this broker's replicas to its log directories. Opens their logs, starts moves between directories, and tracks
+// the replicas that are offline because their directory failed (KIP-112, KIP-113, KIP-858).
 
 import { partitionName, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -17,18 +17,18 @@ export type ReplicaDirectoriesOptions = ReplicaMovesOptions & {
   readonly partitions: () => Iterable<Partition>;
   /** Stops serving a replica whose directory failed. */
   readonly takeOffline: (partition: Partition) => void;
-  /** A directory failed and the broker goes on without it. */
+  /** Called when a directory has failed and the broker continues without it. */
   readonly onDirectoryFailed: (directory: LogDirectory, error: DiskError) => void;
 };
 
-/** One row of DescribeLogDirs. */
+/** One partition's entry in a DescribeLogDirs response. */
 export type DescribedLog = { readonly log: PartitionLog; readonly isFuture: boolean; readonly offsetLag: number };
 
 export class ReplicaDirectories {
   readonly logs: LogDirectories;
   readonly moves: ReplicaMoves;
   readonly #options: ReplicaDirectoriesOptions;
-  /** Replicas that the metadata gives to this broker and whose directory is offline: indexes by topic id. */
+  /** The assigned replicas whose directory is offline, as partition indexes by topic id. */
   readonly #offline = new Map<TopicId, Set<number>>();
 
   constructor(options: ReplicaDirectoriesOptions) {
@@ -45,13 +45,13 @@ export class ReplicaDirectories {
     return this.#offline.get(topicId)?.has(partition) === true;
   }
 
-  // ── opening and removing ──
-
-  /** Null when the replica is offline: it lies, or may lie, in a directory that failed. Throws DiskError. */
+  /**
+   * Opens or creates a replica's log. Returns null if the log is, or may be, in a failed directory. Throws DiskError.
+   */
   openLog({ topic, topicId, partition, directoryId }: PartitionAssignment): PartitionLog | null {
     if (this.isOffline(topicId, partition)) return null;
     const existing = this.logs.getLog(topic, partition);
-    // A topic of this name that was deleted while this broker was away.
+    // A log with another topic id belongs to a topic of the same name that was deleted while this broker was down.
     const isStale = existing !== null && existing.topicId !== null && existing.topicId !== topicId;
     if (isStale) this.logs.deleteLog(topic, partition);
     if ((existing === null || isStale) && !this.logs.mayCreate(directoryId ?? null)) {
@@ -61,7 +61,10 @@ export class ReplicaDirectories {
     return this.logs.createLog(topic, partition, topicId, this.#options.logConfig(topic), directoryId ?? null);
   }
 
-  /** A replica was opened: tells the controller where it lies when that is news, and goes on with a move. */
+  /**
+   * Called after a replica is opened. Resumes an interrupted move, or deletes a future log that belongs to an older
+   * topic.
+   */
   opened(partition: Partition): void {
     const future = this.logs.futureOf(partition.topic, partition.partition);
     if (future === null) return;
@@ -70,11 +73,13 @@ export class ReplicaDirectories {
     else this.logs.directoryOf(future)?.deleteFuture(partition.topic, partition.partition);
   }
 
-  /** The metadata has the replica in `directoryId`; the controller hears where it really is. */
+  /**
+   * Reports the replica's actual directory to the controller if it differs from `directoryId`, the one in the metadata.
+   */
   checkAssignment(partition: Partition, directoryId: string): void {
     const actual = this.logs.directoryOf(partition.log)?.meta.directoryId;
     if (actual === undefined || actual === directoryId) return;
-    // A replica that is about to move is where it goes as soon as the controller has agreed.
+    // The metadata already names the target of a move that is about to complete. That needs no correction.
     if (this.#futureDirectory(partition)?.meta.directoryId === directoryId) return;
     this.#options.assignments.assign(partition.topicId, partition.partition, actual, () => undefined);
   }
@@ -91,20 +96,21 @@ export class ReplicaDirectories {
     this.#offline.set(topicId, indexes.add(partition));
   }
 
-  // ── failure ──
-
-  /** The directory in which the error happened; null: the node can't go on without it. */
+  /**
+   * The failed directory if the broker can continue without it. Null if the error is in the metadata directory or
+   * outside all online directories.
+   */
   expendable(error: DiskError): LogDirectory | null {
     const directory = this.logs.online.find(({ path }) => error.path === path || error.path.startsWith(`${path}/`));
     return directory === undefined || directory === this.logs.main ? null : directory;
   }
 
-  /** Everything in the directory is offline from now on. */
+  /** Takes the directory and all its replicas offline, and cancels the moves into or out of it. */
   fail(directory: LogDirectory, error: DiskError): void {
     if (!this.logs.online.includes(directory)) return;
     for (const partition of [...this.#options.partitions()]) {
       const future = this.moves.futureOf(partition);
-      // A log that is nowhere had just made room for its copy.
+      // A log that is in no directory was just deleted by a move that then failed, so its replica is offline too.
       const isHere = directory.holds(partition.log) || this.logs.directoryOf(partition.log) === null;
       if (isHere || (future !== null && directory.holds(future))) this.moves.cancel(partition);
       if (!isHere) continue;
@@ -115,11 +121,9 @@ export class ReplicaDirectories {
     this.#options.onDirectoryFailed(directory, error);
   }
 
-  // ── AlterReplicaLogDirs and DescribeLogDirs ──
-
   /**
-   * Sends a replica, hosted or not, to the directory at `path`; returns the error code. `index`: null when no partition
-   * can have the number that was asked for. Throws DiskError.
+   * Handles AlterReplicaLogDirs for one replica and returns the error code. `partition` is an error code if the replica
+   * is not hosted here, and `index` is null if the requested partition number is invalid. Throws DiskError.
    */
   alter(topic: string, index: PartitionId | null, path: string, partition: Partition | number): number {
     if (!this.logs.paths.includes(path)) return ErrorCode.LOG_DIR_NOT_FOUND;
@@ -128,7 +132,7 @@ export class ReplicaDirectories {
     if (this.logs.cordoned.includes(directory)) return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
     if (partition === ErrorCode.KAFKA_STORAGE_ERROR) return ErrorCode.KAFKA_STORAGE_ERROR;
     if (index === null || typeof partition === 'number') {
-      // It is made there when it comes; until then there is none.
+      // Remember the directory, in case this broker is assigned the replica later.
       if (index !== null) this.logs.prefer(topic, index, directory);
       const isElsewhere = partition === ErrorCode.NOT_LEADER_OR_FOLLOWER;
       return isElsewhere ? ErrorCode.REPLICA_NOT_AVAILABLE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
@@ -139,7 +143,7 @@ export class ReplicaDirectories {
       underway.deleteFuture(topic, index);
     }
     if (directory.logs.has(partitionName(topic, index)) || underway === directory) return ErrorCode.NONE;
-    // The log's copy may lie in the directory that is offline.
+    // An offline directory may already hold a future log for this partition.
     if (this.logs.offlinePaths.length > 0) return ErrorCode.KAFKA_STORAGE_ERROR;
     const future = directory.createFuture(topic, index, partition.topicId, this.#options.logConfig(topic));
     if (future === null) return ErrorCode.INVALID_TOPIC_EXCEPTION;

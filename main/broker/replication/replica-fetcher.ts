@@ -1,7 +1,16 @@
-// Follows one leader broker for all partitions it leads of which this broker holds a replica: one long poll in an
-// incremental session. The next fetch's offset is the proof that this replica holds what came before it.
-// A partition here is: ready (in the session) → delayed (after an error) → ready; ready → searching (out of range)
-// → ready; ready → syncing (after a cut) → ready; ready → fenced (until metadata brings a newer epoch).
+// Replicates all partitions that this broker follows from one leader, using one long poll in an incremental fetch
+// session.
+//
+// The fetch offset acknowledges every earlier record, so it is always the local log end offset. A response is applied
+// only if the partition still has the offset and leader epoch that were sent. Otherwise a delayed response could append
+// a deposed leader's records, or records that no longer follow the log end. When the leader reports a diverging epoch,
+// the follower truncates and fetches again.
+//
+// A partition is `ready` while it is being fetched, and otherwise in one of these states:
+// - `delayed`: backing off after an error, or throttled
+// - `searching`: requesting the leader's offsets after OFFSET_OUT_OF_RANGE
+// - `syncing`: syncing a truncation
+// - `fenced`: waiting for metadata with a newer leader epoch
 
 import type { BrokerId, TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -22,9 +31,9 @@ type FetchedRow = FetchResponse['responses'][number]['partitions'][number];
 type Followed = {
   readonly partition: Partition;
   state: 'ready' | 'delayed' | 'searching' | 'syncing' | 'fenced';
-  /** The leader's session holds it. */
+  /** True if the leader's fetch session includes this partition. */
   isInSession: boolean;
-  /** Position and epoch that the session holds, and the request that carried them. */
+  /** The fetch offset and leader epoch last sent, and the number of the request that carried them. */
   sentOffset: number;
   sentEpoch: number;
   sentIn: number;
@@ -34,13 +43,16 @@ type Followed = {
 
 type SentRequest = { readonly number: number; readonly generation: number; readonly isFull: boolean };
 
-/** One long poll, and one that interrupts it when partitions are added. */
+/** One long poll, plus one request that interrupts it when the set of partitions changes. */
 const inFlightMax = 2;
-/** So many partitions of an answer at most are written to in one turn of the event loop. */
+/** The maximum number of partitions of a response that are appended in one event-loop iteration. */
 const rowsPerTurn = 256;
-/** A throttled replica looks again so often: the limit may have been lifted. */
+/** The longest pause of a throttled replica, so that it notices when the quota is raised. */
 const throttleLookMs = 1000;
-/** First pause after a failure; doubles up to `replica.fetch.backoff.ms`. A new leader is mostly a moment late. */
+/**
+ * The first backoff after a failure, which doubles up to `replica.fetch.backoff.ms`. It is short because the usual
+ * cause is a new leader that has not yet applied its metadata.
+ */
 const firstBackoffMs = 20;
 
 export type ReplicaFetcherOptions = {
@@ -53,27 +65,30 @@ export type ReplicaFetcherOptions = {
   readonly brokerEpoch: () => number;
   readonly throttle: ReplicationThrottle | null;
   readonly onBytes: (count: number) => void;
-  /** A replica can't be written: its disk failed. */
+  /** Called when a disk error prevents writing to a replica. */
   readonly onStorageError: (partition: Partition, error: DiskError) => void;
-  /** Ends every event in which replicas may have changed: wakes waiting fetches. */
+  /** Called after replicas may have changed, to complete the parked fetches of consumers. */
   readonly afterEvent: () => void;
 };
 
 export class ReplicaFetcher {
   private readonly options: ReplicaFetcherOptions;
   private readonly followed = new Map<TopicId, Map<number, Followed>>();
-  /** Positions that the next request must carry. */
+  /** The partitions whose position the next request must include. */
   private readonly changed = new Set<Followed>();
-  /** What the leader's session still holds in vain, by topic. Not by replica: one may go and another come in its place. */
+  /**
+   * The partitions to remove from the leader's session. Keyed by topic id and index instead of by Partition object,
+   * because a replica may be removed and created again between two requests.
+   */
   private readonly forgotten = new Map<TopicId, Set<number>>();
   private readyCount = 0;
   private sessionId: number = noSessionId;
   private sessionEpoch = initialSessionEpoch;
-  /** The leader had no session for us last time: every fetch is a full one, and then it waits. */
+  /** True if the leader declined to create a session. Every fetch is then a full one and must long-poll. */
   private wasRefusedSession = false;
   private inFlight = 0;
   private requestCount = 0;
-  /** Answers of an earlier generation are void: the session they belong to was given up. */
+  /** Incremented when the session is abandoned. Responses from an earlier generation are ignored. */
   private generation = 0;
   private failureCount = 0;
   private pause: Deadline | null = null;
@@ -83,10 +98,10 @@ export class ReplicaFetcher {
     this.options = options;
   }
 
-  /** Begins to follow, or goes on under a newer leader epoch. `kick` must come after. */
+  /** Starts following a partition, or restarts it under a newer leader epoch. Call `kick` afterwards. */
   add(partition: Partition): void {
     const { log } = partition;
-    // Without any epoch there is nothing to compare with the leader's: only what is committed may stay.
+    // Without a leader epoch, divergence cannot be detected, so keep only the committed records.
     if (log.latestEpoch === null && log.logEndOffset > log.highWatermark) partition.truncateTo(log.highWatermark);
     this.removeEntry(partition);
     const entry: Followed = {
@@ -110,7 +125,10 @@ export class ReplicaFetcher {
     this.removeEntry(partition);
   }
 
-  /** Sends what has changed now, even while a long poll is under way: the leader counts on what it was not told is gone. */
+  /**
+   * Sends a fetch if none is in flight, or interrupts the long poll if partitions changed. Removals are sent promptly
+   * too, because the leader treats each poll as progress on every partition in the session.
+   */
   kick(): void {
     if (this.isClosed || this.pause !== null || this.readyCount === 0) return;
     const hasNews = this.changed.size > 0 || this.forgotten.size > 0;
@@ -167,7 +185,7 @@ export class ReplicaFetcher {
     });
   }
 
-  // ── requests ──
+  // Sends a full fetch to open a session, or an incremental one with only the changed partitions.
 
   private send(): void {
     const isFull = this.sessionEpoch === initialSessionEpoch;
@@ -213,7 +231,7 @@ export class ReplicaFetcher {
     this.changed.clear();
     return {
       replicaState: { replicaId: nodeId, replicaEpoch: brokerEpoch() },
-      // A session opens at once, so that partitions added later can interrupt its long poll.
+      // Do not wait in the fetch that opens a session. Only a long poll within a session can be interrupted.
       maxWaitMs: sent.isFull && !this.wasRefusedSession ? 0 : config.replicaFetchWaitMaxMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
@@ -231,7 +249,10 @@ export class ReplicaFetcher {
     else indexes.add(partition);
   }
 
-  /** The leader forgets what a request names last: it must not name what the same request asks for. */
+  /**
+   * Cancels a pending removal. The leader applies removals last, so a request must not both fetch and forget a
+   * partition.
+   */
   private followAgain({ topicId, partition }: Partition): void {
     const indexes = this.forgotten.get(topicId);
     if (indexes?.delete(partition) === true && indexes.size === 0) this.forgotten.delete(topicId);
@@ -256,7 +277,7 @@ export class ReplicaFetcher {
     });
   }
 
-  /** The next request is a full one; `closing` names a session that the leader may then drop. */
+  /** Makes the next request a full fetch. `closing` is the id of the old session, which the leader may then drop. */
   private restartSession(closing: number): void {
     this.generation++;
     this.inFlight = 0;
@@ -270,7 +291,7 @@ export class ReplicaFetcher {
     this.pause = null;
   }
 
-  // ── answers ──
+  // Handles a Fetch response. A session error restarts the session at once, and any other top-level error backs off.
 
   private answered(sent: SentRequest, response: FetchResponse): void {
     if (sent.generation !== this.generation) return;
@@ -290,7 +311,10 @@ export class ReplicaFetcher {
     else void taken.then(() => this.took(sent));
   }
 
-  /** The next fetch tells where this replica is now: it leaves when all that came has been written. */
+  /**
+   * Called once the whole response is appended. Only then is the next fetch sent, so that it acknowledges those
+   * records.
+   */
   private took(sent: SentRequest): void {
     if (this.isClosed) return;
     if (sent.generation === this.generation) this.inFlight--;
@@ -298,14 +322,17 @@ export class ReplicaFetcher {
     if (this.inFlight === 0) this.kick();
   }
 
-  /** A thousand new partitions are a thousand files to open: others are served in between. */
+  /**
+   * Applies the response one partition at a time. A thousand new partitions open a thousand files, so other work must
+   * be able to run in between.
+   */
   private *takeRows(sent: SentRequest, response: FetchResponse): Generator {
     const { generation } = this;
     for (const topic of response.responses) {
       const partitions = this.followed.get(topic.topicId as TopicId);
       if (partitions === undefined) continue;
       for (const row of topic.partitions) {
-        // The session was given up between two turns.
+        // The session was abandoned while this generator was suspended.
         if (generation !== this.generation) return;
         const entry = partitions.get(row.partitionIndex);
         if (entry !== undefined) yield this.takeRow(sent, entry, row);
@@ -325,7 +352,7 @@ export class ReplicaFetcher {
 
   private takeRow(sent: SentRequest, entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
-    // Void when the partition has a newer position on its way, or a newer leader epoch than the answer speaks of.
+    // Ignore the result if a later request carried a newer position, or if the leader epoch has changed since.
     if (entry.state !== 'ready' || entry.sentIn > sent.number || entry.sentEpoch !== partition.leaderEpoch) return;
     if (partition.isClosed || partition.role.kind !== 'follower') return;
     try {
@@ -339,7 +366,7 @@ export class ReplicaFetcher {
           void this.searchOffset(entry);
           return;
         case ErrorCode.FENCED_LEADER_EPOCH:
-          // The cluster has moved on; metadata with the newer epoch adds the partition again.
+          // The leader has a newer epoch. The partition is added again when that epoch arrives in the metadata.
           this.leaveReady(entry, 'fenced');
           return;
         default:
@@ -351,7 +378,7 @@ export class ReplicaFetcher {
         this.options.onStorageError(partition, error);
         return;
       }
-      // Corrupt or misplaced records: nothing of them was written; ask again.
+      // The records were corrupted or did not follow the log end, and were rejected. Fetch them again after a backoff.
       if (!isRefusedAppend(error)) throw error;
       this.delayEntry(entry);
     }
@@ -360,7 +387,7 @@ export class ReplicaFetcher {
   private append(entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
     const { log } = partition;
-    // The leader's session still held an older position; the newer one goes with the next request.
+    // The response is for an older fetch offset. Discard it and send the current offset with the next request.
     if (entry.sentOffset !== log.logEndOffset) {
       this.changed.add(entry);
       return;
@@ -373,7 +400,7 @@ export class ReplicaFetcher {
     if (records !== null) this.throttleEntry(entry, records.length);
   }
 
-  /** A replica that catches up under a limit pauses when it is used up. */
+  /** Charges the bytes to the follower quota, and pauses a throttled replica while the quota is exceeded. */
   private throttleEntry(entry: Followed, bytes: number): void {
     const { throttle, nodeId, deadlines, clock } = this.options;
     const { topic, partition } = entry.partition;
@@ -400,7 +427,10 @@ export class ReplicaFetcher {
     else this.changed.add(entry);
   }
 
-  /** A log syncs a cut before it writes behind it. Left to the append, that would block the whole broker. */
+  /**
+   * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would sync it and block the
+   * whole broker.
+   */
   private async syncCut(entry: Followed): Promise<void> {
     this.leaveReady(entry, 'syncing');
     const { partition } = entry;
@@ -417,7 +447,10 @@ export class ReplicaFetcher {
     this.kick();
   }
 
-  /** The leader has nothing at our offset: its log ends before (unclean election) or begins after (retention). */
+  /**
+   * Handles OFFSET_OUT_OF_RANGE. If the leader's log ends before the local one (unclean election), truncates to its
+   * end. If it starts after the local log end (retention), restarts the log at its start.
+   */
   private async searchOffset(entry: Followed): Promise<void> {
     this.leaveReady(entry, 'searching');
     const { partition } = entry;
@@ -436,7 +469,8 @@ export class ReplicaFetcher {
       } else {
         const earliest = await this.listOffset(partition, epoch, -4);
         if (!isCurrent()) return;
-        // Nothing to mend here: asked again at once, the leader would say the same.
+        // The offset is within the leader's range after all. Back off, because an immediate retry could fail the same
+        // way.
         if (earliest <= partition.log.logEndOffset) return this.delayEntry(entry);
         partition.truncateFullyAndStartAt(earliest);
       }

@@ -18,7 +18,7 @@ async function threeNodes(seed: number): Promise<ReplicaCluster> {
   return cluster;
 }
 
-/** Settled or not yet, without waiting. */
+/** Exposes a promise's outcome, so that a test can check it without awaiting. */
 function watch(promise: Promise<ProducedRow>): { row: ProducedRow | null; error: unknown } {
   const watched: { row: ProducedRow | null; error: unknown } = { row: null, error: null };
   promise.then(
@@ -29,7 +29,7 @@ function watch(promise: Promise<ProducedRow>): { row: ProducedRow | null; error:
 }
 
 describe('replication', () => {
-  test('what acks=all acknowledged is on all replicas, and the followers learn the high watermark', async () => {
+  test('records acknowledged with acks=all are on all replicas, and followers learn the high watermark', async () => {
     const cluster = await threeNodes(1);
     const row = await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     expect(row).toMatchObject({ errorCode: 0, baseOffset: 0 });
@@ -38,7 +38,7 @@ describe('replication', () => {
     for (const id of [1, 2, 3]) expect(cluster.node(id).partition().log.highWatermark).toBe(2);
   });
 
-  test('an acks=all write takes round trips, not poll intervals', async () => {
+  test('an acks=all write completes without waiting for a poll interval', async () => {
     const cluster = await threeNodes(2);
     await cluster.world.runFor(3000);
     const startMs = cluster.world.nowMs;
@@ -46,7 +46,7 @@ describe('replication', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(5);
   });
 
-  test('acks=1 is answered without the followers, and their loss does not matter to it', async () => {
+  test('acks=1 succeeds while the followers are unreachable', async () => {
     const cluster = await threeNodes(3);
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
@@ -55,7 +55,7 @@ describe('replication', () => {
     expect(cluster.node(1).partition().log.highWatermark).toBe(0);
   });
 
-  test('acks=all waits for the whole ISR, and goes on when the lagging member has been dropped', async () => {
+  test('acks=all waits for the whole ISR and completes once the lagging follower is removed', async () => {
     const cluster = await threeNodes(4);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
@@ -67,7 +67,7 @@ describe('replication', () => {
     expect(cluster.controller.partitions.get(cluster.key)?.inSyncReplicas).toEqual([1, 2]);
   });
 
-  test('a follower that catches up again joins the ISR', async () => {
+  test('a follower rejoins the ISR after catching up', async () => {
     const cluster = await threeNodes(5);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['a']));
@@ -80,14 +80,14 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a']);
   });
 
-  test('a member that fell out is not brought back by what it polled before', async () => {
+  test('a removed follower does not rejoin the ISR because of a poll made before its removal', async () => {
     const cluster = await threeNodes(6);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(50);
     cluster.world.cutBoth(1, 2);
     cluster.world.cutBoth(1, 3);
     await cluster.world.settle(cluster.produce(1, ['b'], { acks: 1 }));
-    // Both polled once more, from where they were: they hold all that is committed, and are gone.
+    // Record one last fetch from each follower. Both have all committed records but remain unreachable.
     const leader = cluster.node(1).partition();
     await cluster.world.runFor(700);
     const { clock } = cluster.world.runtimeFor(1);
@@ -104,12 +104,12 @@ describe('replication', () => {
     expect(cluster.controller.partitions.get(cluster.key)?.partitionEpoch).toBe(before + 1);
   });
 
-  test('a replica that its broker has let go of is not brought back by the last poll before', async () => {
+  test('a partition forgotten by the fetch session does not rejoin the ISR because of an earlier poll', async () => {
     const cluster = new ReplicaCluster({ seed: 8, nodeCount: 2 });
     await cluster.createTopic(2);
     const inSync = (index: number) => cluster.controller.partitions.get(`${testTopicId}:${index}`)?.inSyncReplicas;
     cluster.world.kill(2);
-    // From here on the test is broker 2, one of whose directories fails.
+    // From here on the test acts as broker 2, which loses one log directory.
     const poll = (more: Writable<FetchRequest>) =>
       cluster.world.settle(cluster.send(1, fetchApi, { replicaState: { replicaId: 2, replicaEpoch: -1 }, ...more }));
     const partitions = [0, 1].map((partition) => ({ partition, fetchOffset: 0, partitionMaxBytes: 1000 }));
@@ -125,9 +125,9 @@ describe('replication', () => {
     expect([inSync(0), inSync(1)]).toEqual([[1], [1, 2]]);
   });
 
-  // The answer to the leader and the metadata with it come in either order, by the seed.
+  // Depending on the seed, the AlterPartition response arrives before or after the metadata.
   test.each([7, 9, 10, 11])(
-    'who caught up while its removal was on its way comes back unasked (seed %i)',
+    'an idle follower that caught up while its removal was in flight rejoins the ISR (seed %i)',
     async (seed) => {
       const cluster = await threeNodes(seed);
       await cluster.world.settle(cluster.produce(1, ['a']));
@@ -145,7 +145,7 @@ describe('replication', () => {
     },
   );
 
-  test('below min.insync.replicas acks=all is refused before anything is written', async () => {
+  test('acks=all is rejected before the append when the ISR is below min.insync.replicas', async () => {
     const cluster = await threeNodes(6);
     cluster.controller.fence(toBrokerId(2));
     cluster.controller.fence(toBrokerId(3));
@@ -155,7 +155,7 @@ describe('replication', () => {
     expect(cluster.node(1).partition().log.logEndOffset).toBe(0);
   });
 
-  test('a write whose time is up is answered REQUEST_TIMED_OUT and stays in the log', async () => {
+  test('a write that times out returns REQUEST_TIMED_OUT and stays in the log', async () => {
     const cluster = await threeNodes(7);
     cluster.world.cutBoth(1, 3);
     const row = await cluster.world.settle(cluster.produce(1, ['a'], { timeoutMs: 200 }), 400);
@@ -163,7 +163,7 @@ describe('replication', () => {
     expect(cluster.values(1)).toEqual(['a']);
   });
 
-  test('writes that wait fail at once when the lead moves away', async () => {
+  test('pending writes fail immediately when leadership moves', async () => {
     const cluster = await threeNodes(8);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
@@ -173,7 +173,7 @@ describe('replication', () => {
     expect(watched.row?.errorCode).toBe(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   });
 
-  test('after the leader died the new one serves within moments and nothing acknowledged is missing', async () => {
+  test('a new leader accepts writes promptly after a failover and has all acknowledged records', async () => {
     const cluster = await threeNodes(9);
     await cluster.world.settle(cluster.produce(1, ['a', 'b']));
     cluster.world.kill(1);
@@ -186,7 +186,7 @@ describe('replication', () => {
     expect(cluster.values(3)).toEqual(['a', 'b', 'c']);
   });
 
-  test('a leader that comes back cuts off what it alone had', async () => {
+  test('a former leader truncates its unreplicated records when it returns', async () => {
     const cluster = await threeNodes(10);
     await cluster.world.settle(cluster.produce(1, ['a']));
     cluster.world.isolate(1);
@@ -209,12 +209,12 @@ describe('replication', () => {
     expect(back.journal.filter(({ kind }) => kind === 'replica.truncated')).toMatchObject([{ from: 3, to: 1 }]);
   });
 
-  test('a leader that the cluster has replaced can acknowledge nothing any more', async () => {
+  test('a deposed leader cannot acknowledge an acks=all write', async () => {
     const cluster = await threeNodes(11);
     cluster.world.isolate(1);
     cluster.world.heal(900, 1);
     cluster.world.heal(1, 900);
-    // The controller replaces it, and it hears nothing of that.
+    // The controller replaces the leader, which receives no metadata about it.
     const deaf = cluster.node(1);
     deaf.hearsController = false;
     cluster.controller.fence(toBrokerId(1));
@@ -232,7 +232,7 @@ describe('replication', () => {
     expect(cluster.values(1)).toEqual(['new']);
   });
 
-  test('a follower that has cut its log waits for a slow disk without blocking, and then goes on', async () => {
+  test('a follower syncs a truncation asynchronously and resumes fetching afterwards', async () => {
     const cluster = await threeNodes(11);
     await cluster.world.settle(cluster.produce(1, ['first']));
     cluster.world.isolate(1);
@@ -246,7 +246,7 @@ describe('replication', () => {
     cluster.world.healAll();
     cluster.controller.unfence(toBrokerId(1));
     await cluster.world.runUntil(() => !cluster.values(1).includes('stale'), 30_000);
-    // A sync that blocks takes no virtual time: the new record would be there at once.
+    // A blocking sync takes no simulated time, so with one the new record would already be here.
     await cluster.world.runFor(2000);
     expect(cluster.values(1)).toEqual(['first']);
     await cluster.world.runUntil(() => cluster.values(1).length === 2, 30_000);
@@ -266,9 +266,9 @@ describe('replication', () => {
     expect(cluster.world.nowMs - startMs).toBeLessThan(60);
   });
 
-  test('a replica that was taken away and given back within one poll is fetched again', async () => {
+  test('a replica that is removed and added again during one poll is fetched again', async () => {
     const cluster = new ReplicaCluster({ seed: 17, nodeCount: 2 });
-    // Partitions 0 and 2 are led by node 1: its session with node 2 outlives the replica that goes.
+    // Node 1 leads partitions 0 and 2, so node 2's fetch session outlives the removed replica.
     await cluster.createTopic(3);
     await cluster.world.settle(cluster.produce(1, ['a']));
     await cluster.world.runFor(3000);
@@ -282,7 +282,7 @@ describe('replication', () => {
     expect(cluster.values(2)).toEqual(['a', 'b']);
   });
 
-  test('a replica that lost everything starts where the leader starts', async () => {
+  test("a replica that lost its log restarts at the leader's log start offset", async () => {
     const cluster = await threeNodes(13);
     for (const value of ['a', 'b', 'c']) await cluster.world.settle(cluster.produce(1, [value]));
     const leader = cluster.node(1).partition();
@@ -300,7 +300,7 @@ describe('replication', () => {
     expect(cluster.node(3).partition().log.logStartOffset).toBe(2);
   });
 
-  test('so it does where the leader starts inside a batch: it takes the whole batch', async () => {
+  test("a replica that lost its log catches up when the leader's log start offset is inside a batch", async () => {
     const cluster = await threeNodes(15);
     await cluster.world.settle(cluster.produce(1, ['a', 'b', 'c', 'd']));
     cluster
@@ -322,7 +322,7 @@ describe('replication', () => {
     expect(cluster.values(3).at(-1)).toBe('f');
   });
 
-  test('a deleted topic fails whoever waits for it and leaves no replica behind', async () => {
+  test('deleting a topic fails its pending writes and removes its replica', async () => {
     const cluster = await threeNodes(14);
     cluster.world.cutBoth(1, 3);
     const watched = watch(cluster.produce(1, ['a']));
@@ -333,16 +333,16 @@ describe('replication', () => {
     expect([...cluster.node(1).replicas.partitions()]).toEqual([]);
   });
 
-  test('idle followers poll twice a second and nothing more', async () => {
+  test('idle followers poll only twice per second', async () => {
     const cluster = await threeNodes(15);
     await cluster.world.runFor(5000);
     const before = cluster.world.eventCount;
     await cluster.world.runFor(10_000);
-    // Two followers, 20 polls each; a poll is a handful of events (bytes there, timer, bytes back).
+    // Two followers with 20 polls each. A poll takes a few events: the request, a timer and the response.
     expect(cluster.world.eventCount - before).toBeLessThan(2 * 20 * 12);
   });
 
-  test('a new leader notes where its epoch begins before it has written anything', async () => {
+  test("a new leader records its epoch's start offset before the first append", async () => {
     const cluster = await threeNodes(16);
     await cluster.world.settle(cluster.produce(1, ['a']));
     cluster.controller.elect(cluster.key, toBrokerId(2));
@@ -354,8 +354,8 @@ describe('replication', () => {
   });
 });
 
-describe('for coordinators', () => {
-  test('a write is known at once and committed when the ISR holds it', async () => {
+describe('PartitionHost', () => {
+  test('append returns the offsets immediately and commits once the ISR has the records', async () => {
     const cluster = await threeNodes(20);
     const { replicas } = cluster.node(1);
     const seen: number[] = [];
@@ -379,7 +379,7 @@ describe('for coordinators', () => {
     expect(seen).toEqual([2]);
   });
 
-  test('a write in another epoch, on another broker or below min.insync.replicas is refused', async () => {
+  test('append is rejected in another epoch, on a follower and below min.insync.replicas', async () => {
     const cluster = await threeNodes(21);
     const append = (id: number, epoch: number): number => {
       try {
@@ -398,7 +398,7 @@ describe('for coordinators', () => {
     expect(append(1, 0)).toBe(ErrorCode.NOT_ENOUGH_REPLICAS);
   });
 
-  test('a write that its leader can no longer commit is rejected', async () => {
+  test('the commit promise rejects when leadership moves', async () => {
     const cluster = await threeNodes(22);
     cluster.world.cutBoth(1, 3);
     const { committed } = cluster
@@ -414,7 +414,7 @@ describe('for coordinators', () => {
 });
 
 describe('telemetry', () => {
-  test('names only replicas that changed, and those that went', async () => {
+  test('reports only changed and removed replicas', async () => {
     const cluster = new ReplicaCluster({ seed: 23 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
@@ -433,7 +433,7 @@ describe('telemetry', () => {
     expect(replicas.takeReports(100)).toEqual({ changed: [], removed: [`${testTopic}-0`] });
   });
 
-  test('leaves what is too much for one report to the next', async () => {
+  test('defers replicas beyond the limit to the next report', async () => {
     const cluster = new ReplicaCluster({ seed: 25 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);
@@ -441,7 +441,7 @@ describe('telemetry', () => {
     expect([told(), told(), told()]).toEqual([[0], [1], []]);
   });
 
-  test('a leader tells how many replicas must be in sync, and tells it anew when the settings of its topic change', async () => {
+  test('a leader reports its minimum ISR size, and again after a topic config change', async () => {
     const cluster = new ReplicaCluster({ seed: 24 });
     await cluster.createTopic(2);
     const { replicas } = cluster.node(1);

@@ -1,5 +1,9 @@
-// All partitions that this broker hosts, and the entry point of replication. Applies metadata changes, serves appends,
-// fetches and offset lookups, and follows other leaders. Knows no connections, handlers or the controller.
+// All partitions hosted by this broker, and the entry point of replication. It applies metadata changes, serves appends
+// and fetches, and runs one fetcher per leader broker.
+//
+// Each change is applied synchronously, and each event that can change a partition finishes with `endEvent`, which
+// completes the fetches that the change has satisfied. A partition is in at most one fetcher, and is removed from it
+// before this broker becomes its leader. Otherwise fetched and produced records could be appended to the same log.
 
 import {
   metadataTopicName,
@@ -63,15 +67,15 @@ export type ReplicaManagerOptions = {
   readonly alterPartitions: AlterPartitionChannel;
   readonly connections: LeaderConnections;
   readonly journal: Journal;
-  /** This broker's epoch of registration; −1 before. */
+  /** This broker's registration epoch, or -1 before it has registered. */
   readonly brokerEpoch: () => number;
-  /** How much records of one answer may hold now; without: as much as was asked for. */
+  /** The current limit on the record bytes of one Fetch response. Unlimited if absent. */
   readonly answerBytesMax?: () => number;
-  /** Without: replication is never slowed down. */
+  /** If absent, replication is never throttled. */
   readonly throttles?: ReplicationThrottles;
-  /** A log directory failed and this broker goes on with the others. */
+  /** Called when a log directory has failed and the broker continues with the others. */
   readonly onDirectoryFailed?: (directory: LogDirectory, error: DiskError) => void;
-  /** A log directory failed without which this broker can't go on. */
+  /** Called on a disk error that the broker cannot survive, such as one in the metadata directory. */
   readonly onStorageError: (topic: string, partition: number, error: DiskError) => void;
 };
 
@@ -84,14 +88,14 @@ export class ReplicaManager implements PartitionHost {
     replicationBytesOut: 0,
   };
   readonly isrCounters: IsrCounters = { expands: 0, shrinks: 0, failedUpdates: 0 };
-  /** Of hosted topics; what the others had counts in `formerTopics`. */
+  /** The counters of the hosted topics. Those of topics no longer hosted are summed in `formerTopics`. */
   readonly topicCounters = new Map<string, TopicCounters>();
   private readonly formerTopics = newTopicCounters();
   readonly metadata: ClusterMetadata;
   readonly nodeId: BrokerId;
   private readonly options: ReplicaManagerOptions;
   private readonly hosted = new Map<TopicId, Map<number, Partition>>();
-  /** Topic ids of hosted topics: what a client that speaks names means. */
+  /** The ids of the hosted topics by name, for requests that use topic names. */
   private readonly topicIds = new Map<string, TopicId>();
   private readonly fetchers = new Map<BrokerId, ReplicaFetcher>();
   private readonly deadlines: DeadlineQueue;
@@ -173,16 +177,14 @@ export class ReplicaManager implements PartitionHost {
     });
   }
 
-  // ── metadata ──
-
   /**
-   * Takes in one metadata delta, or a part of it: `isMore`, the rest follows. Leaders come first: a follower elsewhere may
-   * already be asking.
+   * Applies a metadata delta, or one chunk of it if `isMore` is set. Leader transitions come before follower
+   * transitions, because other brokers may already be fetching.
    */
   applyChanges(changes: AssignmentChanges, isMore = false): void {
     if (this.isClosed) return;
     for (const each of changes.removed) {
-      // What a directory that fails keeps of it is a stray once it is back.
+      // If the directory fails during the removal, the log is found as a stray when the directory returns.
       this.guarded(each, () => this.removePartition(each.topic, each.topicId, each.partition));
     }
     const following: PartitionAssignment[] = [];
@@ -198,19 +200,19 @@ export class ReplicaManager implements PartitionHost {
       if (partition !== undefined && directoryId !== undefined)
         this.directories.checkAssignment(partition, directoryId);
     }
-    // It looks at all that lag: once is enough.
+    // The check covers all lagging partitions, so run it only after the last chunk.
     if (!isMore) this.checkInSync();
     this.endEvent();
   }
 
-  /** Brokers came, went or changed: followers may now be eligible for the ISR. */
+  /** Rechecks the ISRs after a broker registration changed, because followers may have become eligible. */
   brokersChanged(): void {
     if (this.isClosed) return;
     this.checkInSync();
     this.endEvent();
   }
 
-  /** A topic's configuration changed. */
+  /** Applies a topic's changed configuration to its logs. */
   topicConfigChanged(topic: string): void {
     const topicId = this.topicIds.get(topic);
     const partitions = topicId === undefined ? undefined : this.hosted.get(topicId);
@@ -272,7 +274,10 @@ export class ReplicaManager implements PartitionHost {
     return fetcher;
   }
 
-  /** Null when its log can't be opened: the partition stays unhosted, the broker hears of it. */
+  /**
+   * Returns the hosted partition, opening its log if needed. Returns null if the replica is offline or its log cannot
+   * be opened.
+   */
   private open(assignment: PartitionAssignment): Partition | null {
     const { topic, topicId, partition: index } = assignment;
     const known = this.hosted.get(topicId)?.get(index);
@@ -298,7 +303,7 @@ export class ReplicaManager implements PartitionHost {
     return partition;
   }
 
-  /** Its log directory failed: it is served and followed no more, until the broker starts anew. */
+  /** Stops serving and replicating a partition whose log directory failed, until the broker restarts. */
   private takeOffline(partition: Partition): void {
     const { topic, topicId, partition: index, role } = partition;
     if (role.kind === 'follower' && role.leader !== -1) this.fetchers.get(role.leader)?.remove(partition);
@@ -330,7 +335,7 @@ export class ReplicaManager implements PartitionHost {
     this.directories.removed(topic, topicId, index, partition);
   }
 
-  /** A replica whose files can't be changed is offline with its directory; the others of the delta go on. */
+  /** Runs one partition's change. A disk error fails its log directory without aborting the rest of the delta. */
   private guarded(where: { readonly topic: string; readonly partition: PartitionId }, action: () => void): void {
     try {
       action();
@@ -346,16 +351,17 @@ export class ReplicaManager implements PartitionHost {
     this.topicCounters.delete(topic);
   }
 
-  /** Totals of this broker: of the topics that it hosts and of those that it hosted. */
+  /** The broker's totals, including topics that it no longer hosts. */
   allTopicCounters(): TopicCounters {
     const sum = { ...this.formerTopics };
     for (const counters of this.topicCounters.values()) addTopicCounters(sum, counters);
     return sum;
   }
 
-  // ── finding partitions ──
-
-  /** The hosted partition, or the error code that Kafka gives for why it can't be had here. Empty topic: by id. */
+  /**
+   * Returns the hosted partition, or Kafka's error code for why it is unavailable here. Looks up by name if `topicId`
+   * is the zero id.
+   */
   find(topicId: TopicId, topic: string, index: number): Partition | number {
     const id = topicId !== zeroTopicId ? topicId : this.topicIds.get(topic);
     const partition = id === undefined ? undefined : this.hosted.get(id)?.get(index);
@@ -381,16 +387,14 @@ export class ReplicaManager implements PartitionHost {
     for (const partitions of this.hosted.values()) yield* partitions.values();
   }
 
-  // ── the data plane ──
-
-  /** Appends to all targets as the leader. Without a promise unless acks=all has to wait. */
+  /** Appends to all targets as the leader. Returns a promise only if acks=all has to wait. */
   appendRecords(targets: readonly AppendTarget[], terms: AppendTerms): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes = this.appends.append(targets, terms);
     this.endEvent();
     return outcomes;
   }
 
-  /** Serves a Fetch of a consumer or follower; see FetchRequests. */
+  /** Serves a Fetch from a consumer or a follower; see FetchRequests. */
   fetch(
     request: FetchRequest,
     version: number,
@@ -401,7 +405,10 @@ export class ReplicaManager implements PartitionHost {
     return response;
   }
 
-  /** Raises the log start of a led partition; settles when all live replicas have followed, or with what went wrong. */
+  /**
+   * Raises a leader partition's log start offset. Calls `settle` once all live replicas have done the same, or with an
+   * error or timeout.
+   */
   deleteRecords(
     partition: Partition,
     offset: number,
@@ -428,7 +435,7 @@ export class ReplicaManager implements PartitionHost {
     this.endEvent();
   }
 
-  /** Sends a replica to another log directory of this broker, as `ReplicaDirectories.alter` does. */
+  /** Moves a replica to another log directory of this broker; see `ReplicaDirectories.alter`. */
   alterLogDirectory(topic: string, index: PartitionId | null, path: string): number {
     try {
       return this.directories.alter(topic, index, path, this.findByName(topic, index ?? -1));
@@ -439,7 +446,7 @@ export class ReplicaManager implements PartitionHost {
     }
   }
 
-  // ── for coordinators ──
+  // Implements `PartitionHost.append` for the coordinators.
 
   append(
     topic: string,
@@ -508,7 +515,7 @@ export class ReplicaManager implements PartitionHost {
     return found;
   }
 
-  // ── in-sync replicas ──
+  // Schedules the ISR check within `inMs`, unless no partition needs one.
 
   private armInSyncCheck(inMs: number): void {
     if (this.isClosed || this.surroundings.lagging.size === 0) return;
@@ -535,7 +542,10 @@ export class ReplicaManager implements PartitionHost {
     if (againMs < Infinity) this.armInSyncCheck(againMs);
   }
 
-  /** What every event ends with: whoever can be answered now is. */
+  /**
+   * Must run at the end of every event that can change a partition. Completes the satisfied fetches and schedules the
+   * ISR check.
+   */
   private endEvent(): void {
     this.fetches.wakeAll();
     if (this.inSyncTimer === null) this.armInSyncCheck(this.options.config.replicaLagTimeMaxMs / 2);
@@ -545,12 +555,15 @@ export class ReplicaManager implements PartitionHost {
     this.diskFailed(error, partition);
   }
 
-  /** A directory failed in the background: a flush, a checkpoint, maintenance. */
+  /** Handles a disk error from background work: a flush, a checkpoint or maintenance. */
   directoryFailed(error: DiskError): void {
     this.diskFailed(error, null);
   }
 
-  /** Not in the same event: whoever met the error is amid its partitions. */
+  /**
+   * Takes the failed directory offline, or reports a fatal error. Going offline is deferred to the next event-loop
+   * iteration, because the caller may still be iterating over the directory's partitions.
+   */
   private diskFailed(
     error: DiskError,
     where: { readonly topic: string; readonly partition: PartitionId } | null,
@@ -567,19 +580,17 @@ export class ReplicaManager implements PartitionHost {
     });
   }
 
-  // ── telemetry and the end ──
-
-  /** Replicas that changed since they were told, at most so many. */
+  /** Returns up to `max` replicas that changed since they were last reported, and the removed ones. */
   takeReports(max: number): ReplicaChanges {
     return this.reports.take(max);
   }
 
-  /** All replicas anew: for a reader that has just come. */
+  /** Marks every replica as changed, so that a new telemetry reader gets the full state. */
   reportAll(): void {
     for (const partition of this.partitions()) this.reports.changed.add(partition);
   }
 
-  /** Leads and follows nothing any more; the logs stay open, they are the log directory's. */
+  /** Stops all replication and fails the pending requests. The logs stay open, because LogDirectory owns them. */
   close(): void {
     if (this.isClosed) return;
     this.isClosed = true;

@@ -1,8 +1,12 @@
-// Replicas on their way from one log directory of this broker to another (KIP-113): the future log copies the current
-// one, piece by piece between other work, until it has all; the controller is told where the replica is going to be
-// (KIP-858); then the future log takes the current one's place in one step.
+// Moves replicas between the log directories of this broker (KIP-113). A move has three states, and can be cancelled in
+// any of them:
+// - `copying`: the future log copies the current log in chunks, between other work.
+// - `asked`: the copy has caught up, and the new directory is being reported to the controller (KIP-858).
+// - `accepted`: the controller has recorded it. The future log copies the rest and replaces the current log.
 //
-// copying → asked (caught up, the controller is being told) → accepted → done. Any → cancelled.
+// The last chunk and the swap happen in one synchronous step, so no append can be lost between them. The controller is
+// informed before the swap, because after a crash during the swap the metadata decides whether the future log is
+// promoted.
 
 import { toLeaderEpoch, toOffset, type PartitionId, type TopicId } from '../../core/ids.ts';
 import { present } from '../../core/assert.ts';
@@ -12,12 +16,12 @@ import { DiskError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import type { ReplicationThrottle } from './contract.ts';
 import type { Partition } from './partition.ts';
 
-/** Tells the controller in which directory a replica is; tries until it hears that it was accepted. */
+/** Reports a replica's log directory to the controller, retrying until the controller accepts it. */
 export type DirectoryAssignments = {
   assign(topicId: TopicId, partition: PartitionId, directoryId: string, onAccepted: () => void): void;
 };
 
-/** Copied in one event: some 2 ms. */
+/** The bytes copied per event-loop iteration, which takes about 2 ms. */
 const pieceBytesMax = 1024 * 1024;
 
 type Move = {
@@ -32,7 +36,7 @@ export type ReplicaMovesOptions = {
   readonly clock: Clock;
   readonly logs: LogDirectories;
   readonly assignments: DirectoryAssignments;
-  /** `replica.alter.log.dirs.io.max.bytes.per.second`; null: as fast as it goes. */
+  /** `replica.alter.log.dirs.io.max.bytes.per.second`, or null for no limit. */
   readonly throttle: Pick<ReplicationThrottle, 'record' | 'waitMs'> | null;
   readonly onDiskError: (error: DiskError) => void;
 };
@@ -59,14 +63,14 @@ export class ReplicaMoves {
     this.#soon(move);
   }
 
-  /** The future log stays where it is: whoever calls this decides what becomes of it. */
+  /** Stops a move. The caller decides whether to delete the future log. */
   cancel(partition: Partition): void {
     const move = this.#moves.get(partition);
     if (move === undefined) return;
     move.timer?.cancel();
     this.#moves.delete(partition);
     if (move.state === 'copying') return;
-    // The controller may believe that the replica has moved.
+    // The controller may already have recorded the new directory, so report the current one again.
     const directory = this.#options.logs.directoryOf(partition.log);
     const { topicId, partition: index } = partition;
     if (directory !== null && !partition.isClosed) {
@@ -74,7 +78,7 @@ export class ReplicaMoves {
     }
   }
 
-  /** The current log lost its tail: the copy of it must go, too. */
+  /** Called when the current log is truncated. The future log is truncated to match before its next chunk. */
   truncated(partition: Partition): void {
     const move = this.#moves.get(partition);
     if (move !== undefined) move.isAligned = false;
@@ -143,7 +147,8 @@ export class ReplicaMoves {
     this.#moves.delete(partition);
     const { epochEntries } = partition.log;
     const log = this.#options.logs.replaceByFuture(partition.log, future);
-    // Epochs without a record came with no copy. A leader that does not know its own refuses its followers' fetches.
+    // Epochs without records were not copied. A leader whose log lacks its own epoch would reject its followers'
+    // fetches.
     for (const { epoch, startOffset } of epochEntries) {
       if (epoch > (log.latestEpoch ?? -1)) log.assignEpoch(toLeaderEpoch(epoch), toOffset(startOffset));
     }
@@ -151,7 +156,7 @@ export class ReplicaMoves {
   }
 }
 
-/** Cuts the future log where it parts from the current one, by leader epochs, as a follower does. */
+/** Truncates the future log where it diverges from the current log, by comparing leader epochs as a follower does. */
 function align(future: PartitionLog, log: PartitionLog): void {
   for (;;) {
     const epoch = future.latestEpoch;

@@ -1,4 +1,4 @@
-// The replicas that changed since the last telemetry report. Marking a change is one Set.add.
+// Tracks the replicas that changed since the last telemetry report. Marking a change costs a single Set.add.
 
 import type { ReplicaReport } from '../contract.ts';
 import type { Partition } from './partition.ts';
@@ -6,7 +6,7 @@ import type { Partition } from './partition.ts';
 export type ReplicaChanges = { readonly changed: readonly ReplicaReport[]; readonly removed: readonly string[] };
 
 export class ReplicaReports {
-  /** Bounded by the partitions of this broker. */
+  /** Holds each hosted partition at most once. */
   readonly changed = new Set<Partition>();
   private readonly removedNames = new Set<string>();
 

@@ -1,15 +1,15 @@
-// What replication counts: totals since the start, per broker and per topic, under the names of Kafka's
-// BrokerTopicMetrics. Whoever shows them computes rates.
+// Cumulative counters per broker and per topic, named after Kafka's BrokerTopicMetrics. Their readers compute the
+// rates.
 
-/** As Kafka, produce and fetch requests count once for each partition in them. */
+/** As in Kafka, a produce or fetch request counts once for each of its partitions. */
 export type TopicCounters = {
   bytesIn: number;
   messagesIn: number;
   bytesOut: number;
-  /** Of batches that were too large. */
+  /** Bytes rejected with MESSAGE_TOO_LARGE. */
   bytesRejected: number;
   produceRequests: number;
-  /** Without those that a client can cause by not knowing the leader or by sending too much. */
+  /** Excludes the errors that Kafka does not count, such as a wrong leader or an oversized batch. */
   failedProduceRequests: number;
   fetchRequests: number;
   failedFetchRequests: number;
@@ -23,7 +23,7 @@ export type ReplicationCounters = {
   replicationBytesOut: number;
 };
 
-/** What became of proposed changes of in-sync sets. */
+/** The outcomes of proposed ISR changes. */
 export type IsrCounters = { expands: number; shrinks: number; failedUpdates: number };
 
 export function newTopicCounters(): TopicCounters {

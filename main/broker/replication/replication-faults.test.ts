@@ -1,5 +1,5 @@
-// Random faults over many seeds: whatever is killed, cut off or elected, nothing acknowledged with acks=all is lost or
-// moved, nothing a consumer could read changes afterwards, and in the end all replicas hold the same bytes.
+// Seeded runs with random kills, network partitions and elections. No record acknowledged with acks=all may be lost or
+// change its offset, no record visible to consumers may change, and all replicas must end up identical.
 
 import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
@@ -14,7 +14,7 @@ type Acknowledged = { readonly value: string; readonly offset: number };
 class Run {
   readonly cluster: ReplicaCluster;
   readonly acknowledged: Acknowledged[] = [];
-  /** By offset: what a consumer could have read below some leader's high watermark. */
+  /** The values seen below any leader's high watermark, by offset. */
   readonly read = new Map<number, string>();
   private readonly down = new Set<number>();
   private readonly cutOff = new Set<number>();
@@ -53,7 +53,7 @@ class Run {
         const row = await cluster.produce(leader === -1 ? 1 : leader, [value], { acks, timeoutMs: 1500 });
         if (row.errorCode === 0 && acks === -1) this.acknowledged.push({ value, offset: row.baseOffset });
       } catch {
-        // The connection broke: nobody knows. The next value goes to whoever leads then.
+        // The connection broke, so the outcome is unknown. Send the next value to the current leader.
       }
       await new Promise<void>((resolve) =>
         cluster.world.at(cluster.world.nowMs + 1 + cluster.world.random.below(20), resolve),
@@ -85,7 +85,7 @@ class Run {
         });
         return;
       case 3: {
-        // A slow or one-way link: the follower lags, the leader may drop it.
+        // Cut a link in one direction, so that a follower lags and may be removed from the ISR.
         const other = nodeIds[world.random.below(3)] ?? 1;
         if (other !== id) world.cut(id, other);
         return;
@@ -108,7 +108,7 @@ class Run {
     this.cutOff.clear();
     cluster.controller.reconnect();
     for (const id of this.down) {
-      // Its session has to be over before its new life registers, as in a real cluster.
+      // As in a real cluster, the old broker session must expire before the restarted broker registers.
       cluster.controller.fence(toBrokerId(id));
       cluster.start(id);
       cluster.controller.unfence(toBrokerId(id));
@@ -116,7 +116,7 @@ class Run {
     this.down.clear();
   }
 
-  /** All in sync, at the same end, with everything committed. */
+  /** Whether all replicas are in the ISR, with the same log end offset and everything committed. */
   private isWhole(): boolean {
     const { cluster } = this;
     if (cluster.controller.partitions.get(cluster.key)?.inSyncReplicas.length !== 3) return false;
@@ -144,7 +144,7 @@ class Run {
 
 describe('under random faults', () => {
   for (let seed = 1; seed <= seedCount; seed++) {
-    test(`seed ${seed}: what was acknowledged stays`, async () => {
+    test(`seed ${seed}: no acknowledged record is lost`, async () => {
       const run = new Run(seed);
       await run.run();
       const { cluster } = run;

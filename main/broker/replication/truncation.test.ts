@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { toLeaderEpoch, toOffset, type LeaderEpoch, type Offset } from '../../core/ids.ts';
 import { truncationOffset } from './truncation.ts';
 
-/** Epochs with their start offsets, as a leader-epoch cache holds them. */
+/** A fake log with the given [epoch, start offset] entries. */
 function log(
   entries: readonly (readonly [number, number])[],
   end: number,
@@ -20,8 +20,8 @@ function log(
   };
 }
 
-describe('truncation', () => {
-  test('within an epoch that both know, the shorter end wins', () => {
+describe('truncationOffset', () => {
+  test('returns the lower end offset of an epoch that both logs have', () => {
     expect(truncationOffset(log([[1, 0]], 120), { epoch: 1, endOffset: 100 })).toBe(100);
     expect(
       truncationOffset(
@@ -37,7 +37,7 @@ describe('truncation', () => {
     ).toBe(80);
   });
 
-  test('where ours lacks the epoch of the leader, the older epoch is cut back and asked about next', () => {
+  test("returns the end of the preceding local epoch if the local log lacks the leader's epoch", () => {
     expect(
       truncationOffset(
         log(
@@ -52,11 +52,11 @@ describe('truncation', () => {
     ).toBe(60);
   });
 
-  test('where ours has nothing that old, the end of the leader decides', () => {
+  test("returns the leader's end offset if the local log has no epoch that old", () => {
     expect(truncationOffset(log([[4, 60]], 120), { epoch: 2, endOffset: 90 })).toBe(90);
   });
 
-  test('a leader that knows no such epoch leaves only what is committed', () => {
+  test('returns the high watermark if the leader knows no such epoch', () => {
     expect(truncationOffset(log([[4, 60]], 120, 70), { epoch: -1, endOffset: -1 })).toBe(70);
   });
 });

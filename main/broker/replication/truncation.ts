@@ -1,13 +1,20 @@
-// Where a follower cuts its log when the leader says that they diverge. Pure: asks the log, changes nothing.
+// Computes where a follower must truncate when the leader reports a diverging epoch (KIP-101, KIP-279). It only reads
+// the log.
+//
+// Comparing epochs removes exactly the records that the leader does not have. Truncating to the follower's high
+// watermark instead could drop committed records, because that value lags the leader's.
 
 import type { PartitionLog } from '../log/partition-log.ts';
 
-/** The leader's answer: its largest epoch not above ours, and where that ends. −1: it knows none. */
+/**
+ * The leader's largest epoch that is at most the follower's last epoch, and its end offset. Both are -1 if there is
+ * none.
+ */
 export type DivergingEpoch = { readonly epoch: number; readonly endOffset: number };
 
 /**
- * The largest offset up to which both logs may agree. It may still be too large where our log lacks the leader's
- * epoch; then the next fetch, with an older last epoch, finds the next point of divergence.
+ * The largest offset up to which the two logs can match. It may still be too high if the local log lacks the leader's
+ * epoch. The next fetch then carries an older last epoch and finds an earlier divergence.
  */
 export function truncationOffset(
   log: Pick<PartitionLog, 'logEndOffset' | 'highWatermark' | 'endOffsetForEpoch'>,

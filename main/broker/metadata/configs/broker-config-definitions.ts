@@ -1,5 +1,5 @@
-// Every broker setting of Apache Kafka 4.3.1 that the other file lacks: type, default, valid values, and
-// whether it can change at run time.
+// The broker settings of Apache Kafka 4.3.1, except those in coordination-config-definitions.ts: type, default, valid
+// values, and whether each can change at run time.
 
 import type { ConfigDefinition } from './config-definition.ts';
 

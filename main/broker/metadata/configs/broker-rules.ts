@@ -1,8 +1,10 @@
-// What broker settings must be to each other. Kafka: KafkaConfig.validateValues.
+// Constraints between broker settings, from Kafka's KafkaConfig.validateValues.
 
 const bytesPerCleanerMin = 1024 * 1024;
 
-/** In Kafka's words; null: they go together. `number`: a setting as it would be. */
+/**
+ * Returns Kafka's message for the first violated constraint, or null. `number` returns the proposed value of a setting.
+ */
 export function brokerRuleError(number: (name: string) => number): string | null {
   const [buffer, cleaners] = [number('log.cleaner.dedupe.buffer.size'), number('log.cleaner.threads')];
   const fetchWaitMs = number('replica.fetch.wait.max.ms');

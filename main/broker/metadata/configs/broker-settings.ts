@@ -1,5 +1,5 @@
-// The settings of one broker: server.properties under what was changed at run time. Typed reads; bad values of
-// server.properties are found when it is made.
+// Typed access to one broker's settings: server.properties, overridden by dynamic configs. The constructor validates
+// server.properties.
 
 import { logConfigFrom, type LogConfig } from '../../log/log-config.ts';
 import type { MetadataImage } from '../metadata-image.ts';
@@ -13,13 +13,16 @@ export class InvalidSettingsError extends Error {
 
 const nothing: ReadonlyMap<string, string> = new Map();
 
-/** Settings that act inside the log, under the names that logConfigFrom knows. */
+/** The broker settings that are passed to logConfigFrom along with the topic's settings. */
 const logBrokerSettings = ['producer.id.expiration.ms', 'transaction.partition.verification.enable'] as const;
 
 export class BrokerSettings {
   readonly #fixed: ReadonlyMap<string, string>;
 
-  /** Throws InvalidSettingsError naming the setting. Unknown names are kept and described, as Kafka does. */
+  /**
+   * Throws InvalidSettingsError, naming the invalid setting. As in Kafka, unknown settings are kept and appear in
+   * DescribeConfigs.
+   */
   constructor(properties: Readonly<Record<string, string>>) {
     const fixed = new Map<string, string>();
     for (const [name, value] of Object.entries(properties)) {
@@ -28,7 +31,7 @@ export class BrokerSettings {
       if (error !== null) throw new InvalidSettingsError(error);
       fixed.set(name, value);
     }
-    // Two names for one thing: Kafka fills in whichever is missing.
+    // `node.id` and `broker.id` are synonyms, and Kafka fills in whichever is missing.
     const nodeId = fixed.get('node.id') ?? fixed.get('broker.id');
     if (nodeId !== undefined) fixed.set('node.id', nodeId).set('broker.id', nodeId);
     this.#fixed = fixed;
@@ -38,12 +41,12 @@ export class BrokerSettings {
     return this.number('node.id');
   }
 
-  /** What server.properties says. */
+  /** The static settings from server.properties. */
   get fixed(): ReadonlyMap<string, string> {
     return this.#fixed;
   }
 
-  /** With `image`, including what was changed at run time. */
+  /** The settings by precedence. Dynamic configs are included only if `image` is given. */
   layers(image?: MetadataImage): BrokerConfigLayers {
     if (image === undefined) return { perBroker: nothing, clusterWide: nothing, fixed: this.#fixed };
     return {
@@ -81,7 +84,7 @@ export function topicLogConfig(image: MetadataImage, settings: BrokerSettings, t
     const value = settings.text(name, image);
     if (value !== null) values.set(name, value);
   }
-  // For tests with small segments: wins over segment.bytes.
+  // `internal.segment.bytes` overrides `segment.bytes`, so that tests can use small segments.
   const internalSegmentBytes = values.get('internal.segment.bytes');
   if (internalSegmentBytes !== undefined) values.set('segment.bytes', internalSegmentBytes);
   values.delete('internal.segment.bytes');

@@ -1,20 +1,20 @@
-// One setting: its type, default and valid values; parsing and validation with Kafka's own messages. Values are kept
-// as text everywhere, as the metadata log and the wire have them.
+// The definition of a setting (type, default and valid values) and its validation, with Kafka's error messages. Values
+// are always stored as text, as in the metadata log and on the wire.
 
 export type ConfigType = 'BOOLEAN' | 'STRING' | 'INT' | 'SHORT' | 'LONG' | 'DOUBLE' | 'LIST' | 'CLASS' | 'PASSWORD';
 
 export type ConfigDefinition = {
   readonly name: string;
   readonly type: ConfigType;
-  /** Missing: the setting must be given. Null: it has no value unless it is given. */
+  /** Absent if the setting is required. Null if it is optional and has no default. */
   readonly default?: string | null;
-  /** As Kafka words it, e.g. `[0,...]`. */
+  /** The valid values in Kafka's notation, such as `[0,...]`. */
   readonly validValues?: string;
-  /** Missing: only by a restart. */
+  /** Absent if changing the setting requires a restart. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
-  /** The broker setting that gives a topic's or group's default. */
+  /** The broker setting that provides the default of this topic or group setting. */
   readonly brokerDefaultFrom?: string;
-  /** Works, and is never described. */
+  /** An internal setting takes effect, but DescribeConfigs lists it only if it is set. */
   readonly isInternal?: boolean;
 };
 
@@ -28,13 +28,13 @@ export function isSensitive(definition: ConfigDefinition): boolean {
   return definition.type === 'PASSWORD';
 }
 
-/** The elements of a list setting. */
+/** Splits a comma-separated setting into trimmed elements. */
 export function listValues(value: string): string[] {
   const text = value.trim();
   return text === '' ? [] : text.split(',').map((element) => element.trim());
 }
 
-/** Null when `value` may stand for the setting, else Kafka's words for what is wrong. */
+/** Returns Kafka's error message if `value` is invalid for the setting, or null. */
 export function configError(definition: ConfigDefinition, value: string): string | null {
   return typeError(definition, value.trim()) ?? rangeError(definition, value.trim());
 }
@@ -148,7 +148,9 @@ function listError(definition: ConfigDefinition, value: string, rule: string): s
     : invalid(definition, unknown, `String must be one of: ${allowed.join(', ')}`);
 }
 
-/** A valid number setting as a number; Java's Long.MAX_VALUE ends at the largest safe integer, which is as far away. */
+/**
+ * Parses a validated numeric setting and clamps it to the safe integer range, which also covers Java's Long.MAX_VALUE.
+ */
 export function numberValue(value: string): number {
   const number = Number(value.trim());
   return Math.max(-Number.MAX_SAFE_INTEGER, Math.min(Number.MAX_SAFE_INTEGER, number));

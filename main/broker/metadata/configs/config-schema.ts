@@ -1,5 +1,6 @@
-// The tables of settings by resource, and how a topic's or group's setting falls back to the broker's: through
-// synonyms in several units (log.retention.ms, .minutes, .hours). Resolution only; what is set comes from callers.
+// The setting definitions by resource type, and the rules by which topic and group settings fall back to broker
+// settings, including synonyms in other units (log.retention.ms, .minutes, .hours). Callers supply the configured
+// values.
 
 import { assert, present } from '../../../core/assert.ts';
 import { ConfigResourceType } from '../settings-image.ts';
@@ -23,12 +24,15 @@ export const topicConfigs: Table = table(topicConfigDefinitions);
 export const groupConfigs: Table = table(groupConfigDefinitions);
 export const clientMetricsConfigs: Table = table(clientMetricsConfigDefinitions);
 
-/** Also of a setting of one listener, which is of the kind of the one for all; undefined: not known. */
+/**
+ * The definition of a broker setting, or undefined if it is unknown. A listener-prefixed name resolves to its base
+ * setting.
+ */
 export function brokerConfigNamed(name: string): ConfigDefinition | undefined {
   return brokerConfigs.get(listenerSettingNamed(name)?.base ?? name);
 }
 
-/** Settings by resource type; null for a type that has none. */
+/** The setting definitions of a resource type, or null if it has none. */
 export function configTable(resourceType: number): Table | null {
   switch (resourceType) {
     case ConfigResourceType.TOPIC:
@@ -59,19 +63,22 @@ export const ConfigSource = {
 
 export type ConfigSynonym = { readonly name: string; readonly value: string; readonly source: number };
 
-/** What is set for one broker, strongest first. */
+/** The configured values of one broker, in order of precedence. */
 export type BrokerConfigLayers = {
-  /** Dynamic, for this broker. */
+  /** Dynamic configs of this broker. */
   readonly perBroker: ReadonlyMap<string, string>;
-  /** Dynamic, for all brokers. */
+  /** Dynamic defaults for all brokers. */
   readonly clusterWide: ReadonlyMap<string, string>;
-  /** server.properties. */
+  /** Static settings from server.properties. */
   readonly fixed: ReadonlyMap<string, string>;
 };
 
 const minuteMs = 60_000;
 const hourMs = 3_600_000;
-/** Broker settings for one and the same thing, strongest first, with the factor that brings them to the first's unit. */
+/**
+ * Groups of synonymous broker settings in order of precedence, each with the factor that converts it to the first one's
+ * unit.
+ */
 const unitSynonyms: readonly (readonly (readonly [name: string, factor: number])[])[] = [
   [
     ['log.retention.ms', 1],
@@ -99,7 +106,7 @@ const topicSynonyms: Readonly<Record<string, string>> = {
   'flush.ms': 'log.flush.interval.ms',
 };
 
-/** All names under which a broker setting can be given, the strongest first. */
+/** The synonyms of a broker setting with their unit factors, in order of precedence. */
 function withFactors(name: string): readonly (readonly [name: string, factor: number])[] {
   if (name === flushSynonyms[0][0]) return flushSynonyms;
   const family = unitSynonyms.find((members) => members.some(([member]) => member === name));
@@ -115,7 +122,10 @@ export function brokerSynonymOf(definition: ConfigDefinition): string | null {
   );
 }
 
-/** Everything that is set for a broker setting under all its names, strongest first, as DescribeConfigs lists it. */
+/**
+ * The configured and default values of a broker setting and its synonyms, in order of precedence, as DescribeConfigs
+ * lists them.
+ */
 export function brokerConfigSynonyms(name: string, layers: BrokerConfigLayers): ConfigSynonym[] {
   const ofListener = listenerSettingNamed(name);
   const names = ofListener === null ? withFactors(name).map(([member]) => member) : [name, ofListener.base];
@@ -136,13 +146,13 @@ export function brokerConfigSynonyms(name: string, layers: BrokerConfigLayers): 
   return found;
 }
 
-/** The value in force for a broker setting under its own name; null when it has none. */
+/** The value of a broker setting under exactly this name, ignoring synonyms. Null if it has none. */
 export function brokerConfigValue(name: string, layers: BrokerConfigLayers): string | null {
   const set = layers.perBroker.get(name) ?? layers.clusterWide.get(name) ?? layers.fixed.get(name);
   return set ?? brokerConfigs.get(name)?.default ?? null;
 }
 
-/** The value in force for a broker setting, whatever name and unit it was given in; in the unit of the first name. */
+/** The effective value of a broker setting across all its synonyms, in the unit of the first synonym. */
 export function effectiveBrokerValue(name: string, layers: BrokerConfigLayers): string | null {
   const members = withFactors(name);
   for (const values of [layers.perBroker, layers.clusterWide, layers.fixed]) {
@@ -158,21 +168,21 @@ export function effectiveBrokerValue(name: string, layers: BrokerConfigLayers): 
   return null;
 }
 
-/** A negative time means "never" in every unit. */
+/** Converts a value to the first synonym's unit. A negative duration means "unlimited" in every unit and becomes -1. */
 function scaled(value: string, factor: number): string {
   if (factor === 1) return value;
   const number = Number(value);
   return number < 0 ? '-1' : String(number * factor);
 }
 
-/** What a topic or group without settings of its own has, on a broker with these settings. */
+/** The value that a topic or group inherits if it does not override the setting. */
 export function inheritedValue(definition: ConfigDefinition, layers: BrokerConfigLayers): string | null {
   const synonym = brokerSynonymOf(definition);
   const inherited = synonym === null ? null : effectiveBrokerValue(synonym, layers);
   return inherited ?? definition.default ?? null;
 }
 
-/** All settings of a topic in force, by name; those without a value are left out. */
+/** The effective settings of a topic, by name. Settings without a value are omitted. */
 export function effectiveTopicConfig(
   set: ReadonlyMap<string, string>,
   layers: BrokerConfigLayers,

@@ -1,4 +1,4 @@
-// Settings: validation in Kafka's words, fallbacks through units and layers, and what is described.
+// Config validation with Kafka's messages, fallback across units and layers, and the output of DescribeConfigs.
 
 import { describe, expect, it } from 'vitest';
 import { MetadataDelta } from '../metadata-delta.ts';
@@ -24,7 +24,7 @@ function imageWith(
 }
 
 describe('validation', () => {
-  // Each line as Apache Kafka 4.3.1's own LogConfig.validate answered.
+  // The expected results come from LogConfig.validate in Apache Kafka 4.3.1.
   it.each([
     ['retention.bytes', '-2', null],
     ['retention.bytes', 'abc', 'Invalid value abc for configuration retention.bytes: Not a number of type LONG'],
@@ -86,19 +86,19 @@ describe('validation', () => {
   it('accepts every default', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === undefined || definition.default === null) continue;
-      // Kafka's own: an empty list where one must not be empty only matters when it is given.
+      // Some of Kafka's defaults are empty lists under a "non-empty list" rule, and must still be accepted.
       expect([definition.name, configError(definition, definition.default)]).toEqual([definition.name, null]);
     }
   });
 
-  it('refuses server.properties with a bad value, naming it', () => {
+  it('rejects an invalid value in server.properties and names the setting', () => {
     expect(() => new BrokerSettings({ 'node.id': 'one' })).toThrow(InvalidSettingsError);
     expect(() => new BrokerSettings({ 'node.id': 'one' })).toThrow(/node\.id: Not a number of type INT/);
   });
 });
 
-describe('a topic without settings of its own', () => {
-  it('takes hours from the broker where neither ms nor minutes are given', () => {
+describe('a topic without overrides', () => {
+  it('inherits log.retention.hours unless minutes or milliseconds are set', () => {
     expect(effectiveTopicConfig(new Map(), layersOf({ 'log.retention.hours': '2' })).get('retention.ms')).toBe(
       '7200000',
     );
@@ -108,7 +108,7 @@ describe('a topic without settings of its own', () => {
     expect(effectiveTopicConfig(new Map(), layersOf({})).get('retention.ms')).toBe('604800000');
   });
 
-  it('follows what was changed at run time, for one broker before all brokers', () => {
+  it('inherits per-broker configs before cluster-wide ones, and both before static ones', () => {
     const settings = new BrokerSettings({ 'node.id': '1', 'log.segment.bytes': '2000000' });
     expect(topicLogConfig(emptyMetadataImage, settings, 'any').segmentBytes).toBe(2_000_000);
     const clusterWide = [4, '', 'log.segment.bytes', '3000000'] as const;
@@ -118,8 +118,8 @@ describe('a topic without settings of its own', () => {
   });
 });
 
-describe('a topic with settings of its own', () => {
-  it('wins over the broker, and the internal segment size over the public one', () => {
+describe('a topic with overrides', () => {
+  it("uses them instead of the broker's values, with internal.segment.bytes before segment.bytes", () => {
     const settings = new BrokerSettings({ 'node.id': '1' });
     const image = imageWith([2, 'small', 'segment.bytes', '2000000'], [2, 'small', 'internal.segment.bytes', '8192']);
     expect(topicLogConfig(image, settings, 'small').segmentBytes).toBe(8192);
@@ -133,8 +133,8 @@ describe('a topic with settings of its own', () => {
   });
 });
 
-describe('descriptions', () => {
-  it('name sources and synonyms as Kafka does', () => {
+describe('described configs', () => {
+  it('list sources and synonyms as Kafka does', () => {
     const layers = {
       ...layersOf({ 'min.insync.replicas': '2' }),
       clusterWide: new Map([['min.insync.replicas', '3']]),
@@ -150,7 +150,7 @@ describe('descriptions', () => {
         { name: 'min.insync.replicas', value: '1', source: 5 },
       ],
     });
-    // The default stands under another unit's name: Kafka shows no synonym then.
+    // The default comes from a synonym in another unit (log.retention.hours), so Kafka lists no synonyms.
     expect(described.find((config) => config.name === 'retention.ms')).toMatchObject({
       value: '604800000',
       source: 5,
@@ -159,21 +159,21 @@ describe('descriptions', () => {
     expect(described.some((config) => config.name === 'internal.segment.bytes')).toBe(false);
   });
 
-  it('the rates of throttled replicas are shown where somebody has set them', () => {
+  it('include a configured throttle rate and hide the values of unknown settings', () => {
     const name = 'leader.replication.throttled.rate';
     const described = describeBrokerConfigs(layersOf({ [name]: '123', 'nobody.knows': 'x' }));
     expect(described.find((each) => each.name === name)).toMatchObject({ value: '123', isSensitive: false });
     expect(described.find((each) => each.name === 'nobody.knows')).toMatchObject({ value: null, isSensitive: true });
   });
 
-  it('an internal setting is shown where somebody has set it', () => {
+  it('include an internal setting only if it is set', () => {
     const name = 'unstable.api.versions.enable';
     const isShown = (layers: ReturnType<typeof layersOf>) =>
       describeBrokerConfigs(layers).some((each) => each.name === name);
     expect([isShown(layersOf({})), isShown(layersOf({ [name]: 'true' }))]).toEqual([false, true]);
   });
 
-  it('never show a secret', () => {
+  it('never include the value of a sensitive setting', () => {
     const described = describeBrokerConfigs(layersOf({ 'ssl.key.password': 'hunter2' }));
     expect(JSON.stringify(described)).not.toContain('hunter2');
     const secret = described.find((config) => config.name === 'ssl.key.password');

@@ -1,5 +1,4 @@
-// The broker settings of coordinators and of SSL and SASL, as Apache Kafka 4.3.1 describes them. SSL and SASL
-// settings have no effect here.
+// The broker settings for coordinators, delegation tokens, SSL and SASL, as defined by Apache Kafka 4.3.1.
 
 import type { ConfigDefinition } from './config-definition.ts';
 

@@ -1,4 +1,5 @@
-// Settings as DescribeConfigs and CreateTopics show them: value in force, where it comes from, and its synonyms.
+// Builds the config entries of DescribeConfigs and CreateTopics responses: the effective value, its source and its
+// synonyms.
 
 import { isSensitive, type ConfigDefinition, type ConfigType } from './config-definition.ts';
 import {
@@ -19,13 +20,13 @@ import { toldValue } from './told-value.ts';
 
 export type DescribedConfig = {
   readonly name: string;
-  /** Null when there is none, and when it is sensitive. */
+  /** Null if the setting has no value or is sensitive. */
   readonly value: string | null;
   readonly source: number;
   readonly isReadOnly: boolean;
   readonly isSensitive: boolean;
   readonly synonyms: readonly { readonly name: string; readonly value: string | null; readonly source: number }[];
-  /** As the protocol numbers types; 0: unknown. */
+  /** The protocol's config type code, or 0 if unknown. */
   readonly type: number;
 };
 
@@ -44,8 +45,8 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * As DescribeConfigs tells what was set. Of the synonyms only the resource's own is the value in force; the others stand
- * as somebody has written them.
+ * Normalizes the value as Kafka's DescribeConfigs does. Of the synonyms, only the topic's or group's own override is
+ * normalized. The others keep their configured spelling.
  */
 export function asTold(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;
@@ -63,7 +64,10 @@ function hidden(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms']
   return synonyms.map((synonym) => ({ ...synonym, value: null }));
 }
 
-/** Topic or group settings: what is set, else the broker's synonym, else the default. */
+/**
+ * Describes topic, group or client metrics settings. Each value is the override, or else the broker's synonym, or else
+ * the default.
+ */
 function describeInherited(
   definitions: ReadonlyMap<string, ConfigDefinition>,
   set: ReadonlyMap<string, string>,
@@ -94,14 +98,14 @@ function describeInherited(
   return described;
 }
 
-/** Kafka shows a default of a setting that no broker setting stands behind for groups only. */
+/** The default as a synonym, for a setting with no broker fallback. Kafka lists it only for groups. */
 function ownDefault(definition: ConfigDefinition, source: number): ConfigSynonym[] {
   const value = definition.default ?? null;
   if (value === null || source !== ConfigSource.GROUP_CONFIG) return [];
   return [{ name: definition.name, value, source: ConfigSource.DEFAULT_CONFIG }];
 }
 
-/** A filter that drops what comes before the first entry with the name asked for, as Kafka does. */
+/** A filter that drops the synonyms before the first one called `name`, as Kafka does. */
 function startingAt(name: string): (synonym: ConfigSynonym) => boolean {
   let isStarted = false;
   return (synonym) => {
@@ -125,10 +129,10 @@ export function describeClientMetricsConfigs(set: ReadonlyMap<string, string>): 
 
 /** Every setting of one broker. */
 export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
-  // Settings that Kafka does not know are shown too: plugins have some.
+  // Settings that Kafka does not define are listed too, because plugins may use them.
   const given = new Set([...layers.perBroker.keys(), ...layers.clusterWide.keys(), ...layers.fixed.keys()]);
   const unknown = [...given].filter((name) => !brokerConfigs.has(name)).sort();
-  // Internal ones only where somebody has set them.
+  // Internal settings are listed only if they are set.
   const known = [...brokerConfigs.values()].filter(({ isInternal, name }) => isInternal !== true || given.has(name));
   return [
     ...known.map((definition) => describeBrokerConfig(definition, layers, () => true)),
@@ -136,7 +140,7 @@ export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConf
   ];
 }
 
-/** What is set for all brokers at once: the entity without a name. */
+/** Describes the dynamic defaults for all brokers, which belong to the broker resource with an empty name. */
 export function describeClusterWideConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
   const isClusterWide = (synonym: ConfigSynonym): boolean =>
     synonym.source === ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG;
@@ -147,14 +151,20 @@ export function describeClusterWideConfigs(layers: BrokerConfigLayers): Describe
   });
 }
 
-/** In no table since they have no value until somebody sets one; kafka-reassign-partitions.sh does. */
+/**
+ * Throttle rates, which are missing from the definition tables because they exist only once set, usually by
+ * kafka-reassign-partitions.sh.
+ */
 const throttles: ReadonlySet<string> = new Set([
   'leader.replication.throttled.rate',
   'follower.replication.throttled.rate',
   'replica.alter.log.dirs.io.max.bytes.per.second',
 ]);
 
-/** Of a setting that is in no table. What nobody knows may be a secret. */
+/**
+ * A definition for a setting that is in no table. An unknown setting is treated as a password, because it may be a
+ * secret.
+ */
 function givenDefinition(name: string): ConfigDefinition {
   if (throttles.has(name)) return { name, type: 'LONG' };
   return { name, type: brokerConfigNamed(name)?.type ?? 'PASSWORD' };

@@ -1,4 +1,4 @@
-// Every group setting of Apache Kafka 4.3.1. `brokerDefaultFrom` names the broker setting that gives its default.
+// Every group setting of Apache Kafka 4.3.1. `brokerDefaultFrom` names the broker setting that provides the default.
 
 import type { ConfigDefinition } from './config-definition.ts';
 

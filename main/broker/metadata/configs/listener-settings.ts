@@ -1,11 +1,11 @@
-// Settings of one listener: `listener.name.<listener>.<setting>`, or `listener.name.<listener>.<mechanism>.<setting>`. What
-// they stand for, and which of them change at run time.
+// Parses listener-specific settings, `listener.name.<listener>.<setting>` and
+// `listener.name.<listener>.<mechanism>.<setting>`, into their base setting and their dynamic update mode.
 
 import type { ConfigDefinition } from './config-definition.ts';
 
 const pattern = /^listener\.name\.([^.]*)\.(.*)$/;
 
-/** Those that a SASL mechanism may have for itself. */
+/** The settings that can be specified per SASL mechanism. */
 const mechanismSettings: readonly string[] = [
   'sasl.jaas.config',
   'sasl.login.callback.handler.class',
@@ -14,7 +14,7 @@ const mechanismSettings: readonly string[] = [
   'connections.max.reauth.ms',
 ];
 
-/** Where TLS finds keys and certificates: they change on a running broker, for one listener at a time. */
+/** The TLS keystore and truststore settings, which can be updated dynamically per broker and listener. */
 export const storeSettings: ReadonlySet<string> = new Set([
   'ssl.keystore.type',
   'ssl.keystore.location',
@@ -28,7 +28,7 @@ export const storeSettings: ReadonlySet<string> = new Set([
   'ssl.truststore.certificates',
 ]);
 
-/** The same at once for the listener of all brokers. */
+/** The listener settings that can be updated dynamically for all brokers at once. */
 const clusterWideSettings: ReadonlySet<string> = new Set([
   'max.connections',
   'max.connection.creation.rate',
@@ -36,15 +36,15 @@ const clusterWideSettings: ReadonlySet<string> = new Set([
 ]);
 
 export type ListenerSetting = {
-  /** In lower case. */
+  /** The listener name in lower case. */
   readonly listener: string;
-  /** As it is called without the listener, and holds for all that have none of their own. */
+  /** The setting's name without the prefix, which provides the default for all listeners. */
   readonly base: string;
-  /** Null: only by a restart. */
+  /** Null if changing the setting requires a restart. */
   readonly dynamic: ConfigDefinition['dynamic'] | null;
 };
 
-/** Null: it belongs to no listener. */
+/** Returns null if the name has no listener prefix. */
 export function listenerSettingNamed(name: string): ListenerSetting | null {
   const match = pattern.exec(name);
   if (match === null) return null;

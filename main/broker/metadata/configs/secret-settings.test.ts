@@ -3,7 +3,7 @@ import { isSecretSetting } from '../../../core/secret-settings.ts';
 import { isSensitive } from './config-definition.ts';
 import { brokerConfigs, topicConfigs } from './config-schema.ts';
 
-test('what the app hides is what Kafka calls sensitive', () => {
+test('isSecretSetting matches exactly the settings that Kafka marks as sensitive', () => {
   const definitions = [...brokerConfigs.values(), ...topicConfigs.values()];
   const names = (isHidden: (each: (typeof definitions)[number]) => boolean) =>
     definitions.filter(isHidden).map(({ name }) => name);
@@ -14,4 +14,4 @@ test.each([
   'listener.name.sasl_ssl.plain.sasl.jaas.config',
   'listener.name.ssl.ssl.keystore.password',
   'my.authorizer.api.token',
-])('%s is hidden', (name) => expect(isSecretSetting(name)).toBe(true));
+])('%s is treated as a secret', (name) => expect(isSecretSetting(name)).toBe(true));

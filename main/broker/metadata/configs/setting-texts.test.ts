@@ -6,12 +6,15 @@ import { settingText } from './setting-texts.ts';
 
 const { TOPIC, BROKER, GROUP, CLIENT_METRICS } = ConfigResourceType;
 
-it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])('every setting that resources of type %i show has a text', (type) => {
-  const shown = [...(configTable(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
-  expect(shown.filter(({ name }) => settingText(texts, type, name) === null).map(({ name }) => name)).toEqual([]);
-});
+it.each([TOPIC, BROKER, GROUP, CLIENT_METRICS])(
+  'every public setting of resource type %i has a description',
+  (type) => {
+    const shown = [...(configTable(type)?.values() ?? [])].filter((each) => each.isInternal !== true);
+    expect(shown.filter(({ name }) => settingText(texts, type, name) === null).map(({ name }) => name)).toEqual([]);
+  },
+);
 
-it('nothing is told of settings that there are not', () => {
+it('there are no descriptions for undefined settings', () => {
   const known = (type: number, name: string): boolean => configTable(type)?.has(name) === true;
   const unknown = [
     ...Object.keys(texts.topic).filter((name) => !known(TOPIC, name)),
@@ -19,11 +22,11 @@ it('nothing is told of settings that there are not', () => {
     ...Object.keys(texts.clientMetrics).filter((name) => !known(CLIENT_METRICS, name)),
     ...Object.keys(texts.broker).filter((name) => !known(BROKER, name)),
   ];
-  // The authorizer's own.
+  // These two belong to the authorizer, which has no definition table.
   expect(unknown.sort()).toEqual(['allow.everyone.if.no.acl.found', 'super.users']);
 });
 
-it('a broker’s setting tells what topics and groups have from it, and one of a listener what it is', () => {
+it('broker setting descriptions are derived from topic, group and base settings', () => {
   expect(settingText(texts, BROKER, 'log.retention.ms')).toMatch(
     /^Topics without a retention.ms of their own have this\. How long/,
   );

@@ -1,12 +1,12 @@
-// What a setting does, put together from the texts in core/setting-texts: what topics and groups inherit from a broker is told
-// as theirs. The texts are given, since they are loaded only when somebody asks.
+// Builds the description of a setting from the texts in core/setting-texts. A broker setting that topics or groups
+// inherit reuses their description. The caller passes in the texts, because they are loaded on demand.
 
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerSynonymOf, groupConfigs, topicConfigs } from './config-schema.ts';
 import type { SettingTexts } from '../../../core/setting-texts/index.ts';
 import { listenerSettingNamed } from './listener-settings.ts';
 
-/** Null: nobody knows the setting. */
+/** Returns the setting's description, or null if it is unknown. */
 export function settingText(texts: SettingTexts, resourceType: number, name: string): string | null {
   const text = textOf(texts, resourceType, name);
   return text !== null && texts.unused.test(name) ? `${text} Highwater has no use for it.` : text;

@@ -1,4 +1,4 @@
-// What ConfigDef of Kafka 4.3.1 makes of the same texts (`parseType`, then `convertToString`).
+// The expected values come from ConfigDef in Kafka 4.3.1 (`parseType`, then `convertToString`).
 
 import { expect, it } from 'vitest';
 import { toldValue } from './told-value.ts';
@@ -22,6 +22,6 @@ it.each([
   ['LIST', 'a,,b', 'a,,b'],
   ['STRING', ' x ', ' x '],
   ['CLASS', ' java.lang.String ', 'java.lang.String'],
-] as const)('%s "%s" is told as "%s"', (type, text, told) => {
+] as const)('%s "%s" is normalized to "%s"', (type, text, told) => {
   expect(toldValue(type, text)).toBe(told);
 });

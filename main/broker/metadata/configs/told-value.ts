@@ -1,8 +1,8 @@
-// How DescribeConfigs writes a value that somebody has set: as Java writes what Kafka has parsed, whatever its spelling was.
+// Normalizes a configured value as Kafka's DescribeConfigs does, which parses the value and prints it in Java's format.
 
 import type { ConfigType } from './config-definition.ts';
 
-/** From here on, and below the other one, Java writes a number with an exponent. */
+/** Java prints a double without an exponent if its magnitude is in [plainFrom, plainBelow). */
 const plainBelow = 1e7;
 const plainFrom = 1e-3;
 
