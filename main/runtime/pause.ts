@@ -1,4 +1,4 @@
-// Lets time pass on a clock that may be a simulated one.
+// Waits for `ms` on the given clock, which may be simulated.
 
 import type { Clock } from './runtime.ts';
 

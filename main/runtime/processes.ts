@@ -1,16 +1,16 @@
-// Processes as the fleet sees them: started from the current executable, told things over a channel, sent real
-// signals. The real side is runtime/node/node-processes.ts; a simulated world can implement the same verbs.
+// The interface for broker processes, which run in the current executable, exchange messages over a channel and receive
+// real signals. It is implemented in runtime/node/node-processes.ts.
 
 export type ExitStatus = { readonly code: number | null; readonly signal: string | null };
 
 export type ChildProcess = {
   readonly pid: number;
-  /** Sends one JSON-safe message; false when the channel is gone. */
+  /** Sends one JSON-safe message. Returns false if the channel is closed. */
   send(message: unknown): boolean;
   onMessage(receive: (message: unknown) => void): void;
-  /** Comes exactly once, after the last message. */
+  /** `receive` is called exactly once, even if the process has already exited. */
   onExit(receive: (status: ExitStatus) => void): void;
-  /** False when the process is gone already. */
+  /** Returns false if the process has already exited. */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
 };
 
@@ -18,7 +18,7 @@ export type SpawnOptions = {
   /** Path of the bundled script. */
   readonly script: string;
   readonly args: readonly string[];
-  /** Where stdout and stderr go (appended); null discards them. */
+  /** The file that stdout and stderr are appended to, or null to discard them. */
   readonly outputFile: string | null;
 };
 
@@ -27,11 +27,14 @@ export type Processes = {
   spawn(options: SpawnOptions): ChildProcess;
   /** Whether a process with this pid exists. */
   isAlive(pid: number): boolean;
-  /** The living process that holds the lock file `path`; null: nobody does. A process id alone may be another program's by now. */
+  /**
+   * Returns the pid of the live process that holds the lock file, or null if there is none. Unlike `isAlive`, this
+   * detects a reused pid.
+   */
   lockHolder(path: string): number | null;
-  /** Command line of a process where the platform tells, else null. */
+  /** Returns a process's command line, or null if the platform cannot provide it. */
   commandLine(pid: number): string | null;
   signal(pid: number, name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
-  /** Resident bytes of a process where the platform tells, else null. */
+  /** Returns a process's resident memory in bytes, or null if the platform cannot provide it. */
   residentBytes(pid: number): number | null;
 };

@@ -1,32 +1,32 @@
-// Programs of the person who uses Highwater, as a drill or a probe sees them: any command, with its output, real signals
-// and all that it started itself. The real side is runtime/node/node-programs.ts.
+// The interface for running the user's own programs in a drill or a probe. It starts any command, captures its output,
+// and sends real signals to it and its children. It is implemented in runtime/node/node-programs.ts.
 
 export type ProgramCommand = {
   readonly command: readonly string[];
-  /** Beside the environment of this process. */
+  /** Variables to add to this process's environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** Null: where this process runs. */
+  /** The working directory, or null to use this process's. */
   readonly directory: string | null;
 };
 
 export type ProgramExit = {
   readonly code: number | null;
   readonly signal: string | null;
-  /** Why the command could not be started; null when it was. */
+  /** Why the command could not be started, or null if it did start. */
   readonly problem: string | null;
 };
 
 export type Program = {
-  /** A line of its standard output or standard error. */
+  /** `receive` is called for each line of standard output and standard error. */
   onLine(receive: (line: string) => void): void;
-  /** Comes exactly once, also where the command could not be started. */
+  /** `receive` is called exactly once, even if the command could not be started. */
   onExit(receive: (exit: ProgramExit) => void): void;
-  /** To the program and all that it started. False: it is gone, or the platform has no such signal. */
+  /** Signals the program and all of its children. Returns false if it has exited or the platform lacks the signal. */
   signal(name: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): boolean;
 };
 
 export type Programs = {
-  /** SIGSTOP and SIGCONT work. */
+  /** Whether the platform supports SIGSTOP and SIGCONT. */
   readonly canFreeze: boolean;
   start(command: ProgramCommand): Program;
 };

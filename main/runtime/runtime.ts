@@ -1,17 +1,19 @@
-// The machine as the engine sees it. Everything non-deterministic enters through a Runtime, so that the same
-// broker runs as a real process (runtime/node) or as one of many under a virtual clock (runtime/simulated).
-// Disk calls are synchronous: a page-cache write costs 16 µs, an async one twice the CPU and a lost order.
+// The engine's interface to the machine. All nondeterminism enters through a Runtime, so the same broker code runs as a
+// real process (runtime/node) or as one of many nodes under a virtual clock (runtime/simulated).
+//
+// Disk calls are synchronous. A write to the page cache takes 16 µs, whereas an asynchronous one costs twice the CPU
+// and loses ordering.
 
 import type { ClientTls, ClientTlsContext, ServerTls, TlsContext, TlsPeer } from './tls.ts';
 
 export type Timer = { cancel(): void };
 
 export type Clock = {
-  /** Milliseconds since 1970; may jump. For timestamps that people and Kafka's files see. */
+  /** Milliseconds since the Unix epoch. It may jump, so use it only for timestamps that are displayed or stored. */
   wallMs(): number;
-  /** Milliseconds with a fraction, never falls. For deadlines and durations. */
+  /** Fractional milliseconds that never decrease. Use it for deadlines and durations. */
   monotonicMs(): number;
-  /** Runs `action` once `monotonicMs() >= deadlineMs`; from the scheduler, never inline. */
+  /** Runs `action` once `monotonicMs() >= deadlineMs`. It is never called synchronously. */
   at(deadlineMs: number, action: () => void): Timer;
   /** Runs `action` after the current event and its microtasks (setImmediate). */
   soon(action: () => void): Timer;
@@ -20,20 +22,20 @@ export type Clock = {
 export type ProcessUsage = {
   readonly residentBytes: number;
   readonly cpuMs: number;
-  /** The longest that this process was busy without looking at sockets and timers, in the last half minute or so. */
+  /** The longest event-loop iteration in roughly the last 30 seconds. */
   readonly longestTurnMs: number;
 };
 
 export type Random = {
-  /** Uniform in [0, 1). */
+  /** Returns a uniformly distributed number in [0, 1). */
   next(): number;
-  /** Uniform integer in [0, limit). */
+  /** Returns a uniformly distributed integer in [0, limit). */
   below(limit: number): number;
-  /** `count` bytes, for uuids and tokens. */
+  /** Returns `count` random bytes, for UUIDs and tokens. */
   bytes(count: number): Uint8Array;
 };
 
-/** Errors that the engine tells apart; anything else keeps the platform's code in `cause`. */
+/** The disk errors that the engine distinguishes. The platform's original error is kept in `cause`. */
 export type DiskErrorCode =
   | 'not-found'
   | 'exists'
@@ -41,7 +43,7 @@ export type DiskErrorCode =
   | 'denied'
   | 'io'
   | 'busy'
-  /** Nothing more can be opened (EMFILE, ENFILE): no fault of the disk; what is open goes on. */
+  /** Out of file descriptors (EMFILE, ENFILE). The disk is healthy, and open files keep working. */
   | 'exhausted';
 
 export class DiskError extends Error {
@@ -55,20 +57,23 @@ export class DiskError extends Error {
   }
 }
 
-/** An open file. Bytes written are visible to reads at once, and safe from power loss only after a sync. */
+/** An open file. Writes are visible to reads immediately, but survive a power loss only after a sync. */
 export type File = {
   readonly path: string;
   size(): number;
-  /** Reads up to `length` bytes into `target` at `targetStart`; returns how many (short only at the end of the file). */
+  /**
+   * Reads up to `length` bytes into `target` at `targetStart`. Returns the count, which is smaller only at the end of
+   * the file.
+   */
   read(target: Uint8Array, targetStart: number, length: number, position: number): number;
   /** Writes all of `source` at `position`. */
   write(source: Uint8Array, position: number): void;
-  /** Writes all chunks one after another starting at `position` with one system call where possible. */
+  /** Writes the chunks consecutively from `position`, with a single system call where possible. */
   writeAll(sources: readonly Uint8Array[], position: number): void;
   truncate(length: number): void;
   /** Blocks until the bytes are on the device (fdatasync). */
   syncNow(): void;
-  /** The same without blocking the process. */
+  /** Like `syncNow`, but without blocking the process. */
   sync(): Promise<void>;
   close(): void;
 };
@@ -82,66 +87,74 @@ export type Disk = {
   open(path: string, mode: OpenMode): File;
   exists(path: string): boolean;
   isDirectory(path: string): boolean;
-  /** Names (not paths) in a directory, sorted. */
+  /** Returns the sorted names (not paths) of a directory's entries. */
   list(path: string): string[];
-  /** Makes a directory and its parents; mode 0700. Returns the first that was missing; null: none was. */
+  /**
+   * Creates a directory and its parents with mode 0700. Returns the first directory created, or null if all existed.
+   */
   makeDirectory(path: string): string | null;
-  /** Removes a file or an empty directory; missing is fine. */
+  /** Removes a file or an empty directory. Does nothing if it does not exist. */
   remove(path: string): void;
-  /** Removes a directory with all in it; missing is fine. */
+  /** Removes a directory recursively. Does nothing if it does not exist. */
   removeTree(path: string): void;
-  /** Removes a file, or a directory with all in it, without blocking the process: large ones take long. */
+  /** Removes a file or a directory tree without blocking the process, since large ones take a long time. */
   discard(path: string): Promise<void>;
-  /** Atomic replace within one file system. */
+  /** Renames within one file system, atomically replacing any existing file. */
   rename(from: string, to: string): void;
-  /** Makes a directory's entries (created, renamed, removed names) safe from power loss. */
+  /** Makes the creations, renames and removals in a directory survive a power loss. */
   syncDirectory(path: string): void;
-  /** The same without blocking the process. */
+  /** Like `syncDirectory`, but without blocking the process. */
   settleDirectory(path: string): Promise<void>;
   readFile(path: string): Uint8Array;
-  /** Writes a temporary file, syncs it, renames it over `path` and syncs the directory: all or nothing. */
+  /** Replaces a file atomically: writes a temporary file, syncs it, renames it over `path` and syncs the directory. */
   writeFileAtomic(path: string, bytes: Uint8Array): void;
   modifiedMs(path: string): number;
   setModifiedMs(path: string, ms: number): void;
   /** Writes a small file for `hasKeptPower`. */
   markPower(path: string): void;
   /**
-   * Whether the machine is sure to have run on since `markPower(path)`: then all writes to that disk that had returned are there,
-   * synced or not, and only one that a kill has cut short can be missing.
+   * Whether the machine has certainly kept running since `markPower(path)`. If so, every completed write to that disk
+   * is intact, synced or not. Only a write that a kill interrupted can be incomplete.
    */
   hasKeptPower(path: string): boolean;
   /** Total and usable bytes of the volume that holds `path`. */
   volume(path: string): { totalBytes: number; usableBytes: number };
-  /** Takes the exclusive lock file `path`, or throws DiskError 'busy' naming the holder when it is known. Stale locks (holder dead) are taken over. */
+  /**
+   * Acquires the exclusive lock file `path`, taking it over if its holder is dead. Otherwise throws a 'busy' DiskError
+   * that names the holder if it is known.
+   */
   lock(path: string): { release(): void };
 };
 
-/** A stream of bytes in both directions. Chunks arrive with arbitrary borders. */
+/** A bidirectional byte stream. Data arrives in chunks with arbitrary boundaries. */
 export type Connection = {
   readonly remoteAddress: string;
   readonly remotePort: number;
-  /** Set by the time that the first bytes arrive on a connection with TLS. */
+  /** On a TLS connection, this is set before the first bytes are delivered. */
   readonly tlsPeer?: TlsPeer | null;
   /**
-   * Sets the receivers; called once, before the event that opened the connection ends. `onClose` comes exactly once.
-   * A chunk is valid during `onData` only: the next bytes land in the same memory, so copy what is kept.
+   * Sets the receivers. Call it once, before the end of the event that opened the connection. `onClose` is called
+   * exactly once. A chunk is valid only during `onData`, because its memory is reused, so copy anything that must be
+   * kept.
    */
   handle(receivers: {
     onData(chunk: Buffer): void;
-    /** Asked after `onData`: memory of the receiver's for the next chunk, so that it need not copy it. Null: none. */
+    /**
+     * Called after `onData`. Returns a buffer to read the next chunk into, which saves the receiver a copy, or null.
+     */
     roomForNext?(): Buffer | null;
     onClose(reason: Error | null): void;
     onDrain(): void;
   }): void;
-  /** Queues bytes in order. Returns false when the peer reads too slowly: wait for onDrain. */
+  /** Queues bytes in order. Returns false if the peer is reading too slowly, in which case wait for `onDrain`. */
   write(chunks: readonly Uint8Array[]): boolean;
-  /** Bytes accepted by write and not yet taken by the operating system. */
+  /** Bytes that `write` has accepted but the operating system has not yet taken. */
   readonly bufferedBytes: number;
   pause(): void;
   resume(): void;
   /** Flushes what was written, then closes. */
   end(): void;
-  /** Closes at once. */
+  /** Closes immediately, discarding unsent data. */
   destroy(): void;
 };
 
@@ -149,15 +162,15 @@ export type ListenOptions = {
   readonly host: string;
   readonly port: number;
   /**
-   * Absent: plaintext. Otherwise a connection is handed out when it is accepted and its handshake begins when it is
-   * handled and not paused; one that fails ends it with NetworkError 'handshake'.
+   * Omit for plaintext. With TLS, a connection is handed out as soon as it is accepted, and its handshake starts once
+   * it has receivers and is not paused. A failed handshake closes it with a 'handshake' NetworkError.
    */
   readonly tls?: TlsContext | undefined;
 };
 
 export type Listener = {
   readonly port: number;
-  /** Of a listener with TLS: handshakes that begin from now on use it. */
+  /** Replaces the context of a TLS listener for all later handshakes. */
   changeTls?(tls: TlsContext): void;
   close(): Promise<void>;
 };
@@ -165,9 +178,12 @@ export type Listener = {
 export type ConnectOptions = {
   readonly host: string;
   readonly port: number;
-  /** Of the whole way to a connection that takes bytes. */
+  /** The time limit for establishing the connection, including any TLS handshake. */
   readonly timeoutMs: number;
-  /** Absent: plaintext. Otherwise there is no connection until both sides have agreed; NetworkError 'handshake'. */
+  /**
+   * Omit for plaintext. With TLS, `connect` resolves only after the handshake, or rejects with a 'handshake'
+   * NetworkError.
+   */
   readonly tls?: ClientTlsContext | null;
 };
 
@@ -182,7 +198,7 @@ export class NetworkError extends Error {
     | 'unreachable'
     | 'overloaded'
     | 'handshake'
-    /** What arrived can't be read. Whoever sent it may have done what it was asked for. */
+    /** The received data is malformed. The peer may still have carried out the request. */
     | 'damaged';
   constructor(code: NetworkError['code'], message: string, cause?: unknown) {
     super(message, { cause });
@@ -191,12 +207,15 @@ export class NetworkError extends Error {
 }
 
 export type Network = {
-  /** Throws NetworkError 'address-in-use' naming host and port. Port 0 picks a free one. */
+  /**
+   * Port 0 picks a free port. Rejects with an 'address-in-use' NetworkError that names the host and port if it is
+   * taken.
+   */
   listen(options: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener>;
   connect(options: ConnectOptions): Promise<Connection>;
-  /** Checks key, certificates and ciphers; throws TlsError. */
+  /** Validates the key, certificates and ciphers, and builds a context for `listen`. Throws TlsError. */
   tlsContext(tls: ServerTls): TlsContext;
-  /** The same for connections of one's own. */
+  /** Like `tlsContext`, but for outgoing connections. */
   clientTlsContext(tls: ClientTls): ClientTlsContext;
 };
 
@@ -205,10 +224,10 @@ export type Runtime = {
   readonly random: Random;
   readonly disk: Disk;
   readonly network: Network;
-  /** Ends this process (or simulated node) after a broken invariant: nothing after it runs. */
+  /** Terminates this process or simulated node after a fatal error. No further code of it runs. */
   fatal(error: unknown): never;
-  /** Resource use of this process, for telemetry; zeros in the simulation. */
+  /** The resource usage of this process, for telemetry. All values are zero in the simulation. */
   usage(): ProcessUsage;
-  /** What this process may fill with its objects before it is ended. */
+  /** The heap size limit, beyond which the process runs out of memory. */
   readonly heapBytesMax: number;
 };

@@ -1,57 +1,57 @@
-// TLS as the engine sees it: what a node shows the other side, what it asks of it, and what can be wrong with that.
-// The machine does the rest, since keys and handshakes are nothing that a simulation could repeat.
+// The engine's TLS types: identities, trust settings and errors. The runtime implements TLS itself, and the simulation
+// has none because handshakes are not deterministic.
 
-/** Who a node is: the key and the certificates up to the authority's, as PEM. */
+/** A node's private key and certificate chain, as PEM. */
 export type TlsIdentity = {
   readonly certificateChain: string;
-  /** PKCS #8. */
+  /** The key in PKCS #8 format. */
   readonly privateKey: string;
-  /** Null: the key is not encrypted. */
+  /** Null if the key is not encrypted. */
   readonly keyPassword: string | null;
 };
 
 export type TlsVersion = 'TLSv1.2' | 'TLSv1.3';
 
-/** On both sides of a connection. */
+/** The settings that servers and clients share. */
 export type TlsSettings = {
-  /** PEM of the authorities whose certificates are taken; null: those that the platform trusts. */
+  /** The trusted certificate authorities as PEM, or null to use the platform's trust store. */
   readonly trusted: string | null;
   readonly oldestVersion: TlsVersion;
   readonly newestVersion: TlsVersion;
-  /** In OpenSSL's names; null: the platform's own choice. */
+  /** Cipher suites by their OpenSSL names, or null for the platform's defaults. */
   readonly ciphers: readonly string[] | null;
 };
 
 export type ServerTls = TlsSettings & {
   readonly identity: TlsIdentity;
-  /** Of a certificate of the client: not asked for, taken when there is one, or a must. */
+  /** Whether a client certificate is not requested, optional or required. */
   readonly clientAuth: 'none' | 'requested' | 'required';
 };
 
 export type ClientTls = TlsSettings & {
-  /** Shown when the server asks who it is; null: nobody. */
+  /** The client certificate to present if the server requests one, or null for none. */
   readonly identity: TlsIdentity | null;
-  /** The server's certificate must be for the host that was asked for. */
+  /** Whether the server's certificate must match the host name. */
   readonly checksHost: boolean;
 };
 
-/** Settings that were found to be right, for `listen`. */
+/** Validated server settings, for `listen`. */
 export type TlsContext = {
   readonly clientAuth: ServerTls['clientAuth'];
-  /** The listener's own certificate, DER. */
+  /** The listener's own certificate, in DER format. */
   readonly certificate: Uint8Array;
-  /** The hosts that it is for, each with its kind: `DNS:localhost`. */
+  /** The certificate's subject alternative names with their types, such as `DNS:localhost`. */
   readonly certificateHosts: readonly string[];
-  /** Whether whoever has `other` takes this certificate. */
+  /** Whether a peer that uses `other` would trust this context's certificate. */
   isTrustedBy(other: TlsContext): boolean;
-  /** After this the listener's certificate is refused by clients. */
+  /** The wall-clock time at which the certificate expires. */
   readonly certificateEndsMs: number;
 };
 
-/** The same for `connect`. */
+/** Validated client settings, for `connect`. */
 export type ClientTlsContext = { readonly side: 'client' };
 
-/** What was given as `part` can't be used; `message` says why. */
+/** An unusable TLS setting. `part` identifies it, and `message` gives the reason. */
 export class TlsError extends Error {
   override readonly name = 'TlsError';
   readonly part: 'key' | 'certificate' | 'trusted' | 'ciphers';
@@ -61,8 +61,8 @@ export class TlsError extends Error {
   }
 }
 
-/** A connection that came over TLS, once its handshake is done. */
+/** The peer of a TLS connection whose handshake has completed. */
 export type TlsPeer = {
-  /** DER of the certificate that the client showed and that is trusted; null: it showed none, or was not asked. */
+  /** The client's verified certificate in DER format, or null if it presented none or none was requested. */
   readonly certificate: Uint8Array | null;
 };

@@ -1,4 +1,4 @@
-// Connections that this machine opens over TLS: whom they trust, what they show, and what is said when it does not fit.
+// Tests outgoing TLS connections: server verification, client certificates, and the errors reported for each failure.
 
 import { afterEach, describe, expect, it } from 'vitest';
 import { testCertificates, type TestCertificates } from '../../../tests/support/certificates.ts';
@@ -23,7 +23,7 @@ const identityOf = ({ certificate, privateKey }: TestCertificates['broker']): Tl
 const valid = { startsMs: Date.now() - 1000, endsMs: Date.now() + 3_600_000 };
 const versions = { oldestVersion: 'TLSv1.2', newestVersion: 'TLSv1.3', ciphers: null } as const;
 
-/** Sends back what it is sent; resolves to its port. */
+/** Starts a TLS echo server and resolves to its port. */
 async function echo(changes: Partial<ServerTls> = {}): Promise<number> {
   const { authority, broker } = await testCertificates();
   const tls = network.tlsContext({
@@ -53,7 +53,7 @@ async function open(port: number, changes: Partial<ClientTls> = {}, host = '127.
   return network.connect({ host, port, timeoutMs: 5000, tls });
 }
 
-/** What comes back; rejects with the reason for which the connection closed. */
+/** Sends the text and resolves to the reply. Rejects with the close reason if the connection closes first. */
 function said(connection: Connection, text: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const onData = (chunk: Buffer): void => {
@@ -65,15 +65,15 @@ function said(connection: Connection, text: string): Promise<string> {
   });
 }
 
-describe('a connection over TLS', () => {
+describe('an outgoing TLS connection', () => {
   it.each(['none', 'requested', 'required'] as const)(
-    'goes both ways where certificates are %s',
+    'carries data in both directions with clientAuth %s',
     async (clientAuth) => {
       expect(await said(await open(await echo({ clientAuth })), 'hello')).toBe('hello');
     },
   );
 
-  it('is refused when its certificate comes from a stranger, and nothing is sent over it', async () => {
+  it('fails if the server’s certificate is signed by an untrusted authority', async () => {
     const other = await createAuthority('CN=Other', valid);
     const stranger = await issueCertificate(other, { subject: 'CN=broker', hosts: ['127.0.0.1'], ...valid });
     const port = await echo({ identity: identityOf(stranger) });
@@ -83,7 +83,7 @@ describe('a connection over TLS', () => {
     });
   });
 
-  it('is refused when its certificate has expired, or is for another host, unless hosts are not looked at', async () => {
+  it('fails if the server’s certificate has expired, or is for another host and hostname checks are enabled', async () => {
     const { authority, expiredBroker } = await testCertificates();
     await expect(open(await echo({ identity: identityOf(expiredBroker) }))).rejects.toThrow(/it has expired/);
     const elsewhere = await issueCertificate(authority, { subject: 'CN=broker', hosts: ['elsewhere'], ...valid });
@@ -92,14 +92,14 @@ describe('a connection over TLS', () => {
     expect(await said(await open(port, { checksHost: false }), 'hello')).toBe('hello');
   });
 
-  it('tells that the other side does not take our certificate', async () => {
+  it('reports a handshake error if the server rejects the client certificate', async () => {
     const { stranger } = await testCertificates();
     const port = await echo({ clientAuth: 'required' });
     const refused = open(port, { identity: identityOf(stranger) }).then((connection) => said(connection, 'hello'));
     await expect(refused).rejects.toMatchObject({ code: 'handshake' });
   });
 
-  it('tells that the other side does not speak TLS', async () => {
+  it('reports a handshake error if the server does not use TLS', async () => {
     const listener = await network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
       const onData = (): void => void connection.write([Buffer.from('not a word of it')]);
       connection.handle({ onData, onClose: () => undefined, onDrain: () => undefined });

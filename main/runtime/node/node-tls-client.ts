@@ -1,4 +1,4 @@
-// TLS on connections that this machine opens: the handshake, whom it met, and what is wrong with them.
+// Outgoing TLS connections: the handshake, server verification, and descriptive errors.
 
 import { isIP } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
@@ -11,7 +11,7 @@ import { loadTls, messageOf, type NodeClientTlsContext } from './node-tls-contex
 
 type Place = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 
-/** An encrypted connection to whom the certificate names. Throws NetworkError. */
+/** Opens a TLS connection and verifies the server's certificate. Throws NetworkError. */
 export async function connectOverTls(where: ConnectOptions, { options }: NodeClientTlsContext): Promise<Connection> {
   const socket = await shakeHands(where, options);
   const connection = encryptedConnection(socket);
@@ -24,8 +24,8 @@ export async function connectOverTls(where: ConnectOptions, { options }: NodeCli
 }
 
 /**
- * A certificate that is not trusted is no failure yet: `authorized` says so, and nothing may be sent then. Throws
- * NetworkError: `refused`, `unreachable`, `timeout`, or `handshake` when the two could not agree.
+ * Performs the TLS handshake. An untrusted certificate does not fail it, so the caller must check `authorized` before
+ * sending anything. Throws a NetworkError with the code `refused`, `unreachable`, `timeout` or `handshake`.
  */
 export function shakeHands({ host, port, timeoutMs }: Place, options: ConnectionOptions): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
@@ -41,7 +41,7 @@ export function shakeHands({ host, port, timeoutMs }: Place, options: Connection
     }, timeoutMs);
     try {
       const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...attemptsWithin(timeoutMs) };
-      // Looked at afterwards, so that a refused certificate can be told by name.
+      // The caller checks the certificate afterwards, so that it can report exactly why one was rejected.
       socket = loadTls().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
     } catch (error) {
       fail('handshake', `the certificate or key given here can't be used: ${messageOf(error)}`, error);
@@ -60,15 +60,21 @@ export function shakeHands({ host, port, timeoutMs }: Place, options: Connection
   });
 }
 
-/** To be called within the event that ended the handshake: an error that nobody hears would end the process. */
+/**
+ * Wraps a TLS socket in a Connection. Call it in the same event as the end of the handshake, or an unhandled socket
+ * error could crash the process.
+ */
 export function encryptedConnection(socket: TLSSocket): Connection {
   const connection = new EncryptedConnection(socket, lossOf);
-  // Whoever asked takes charge of the connection before the next turn of the loop.
+  // The caller attaches its receivers before the next event-loop iteration.
   setImmediate(() => socket.on('data', (chunk: Buffer) => connection.receive(chunk)));
   return connection;
 }
 
-/** Who does not take our certificate may close without a word, and after the handshake: Node's servers do, ours too. */
+/**
+ * Reports a close before the first response as a handshake error. A server that rejects the client certificate may
+ * close silently after the handshake, as Node's servers (including Highwater's) do.
+ */
 class EncryptedConnection extends NodeConnection {
   #hasAsked = false;
 
@@ -101,7 +107,7 @@ function unheard(): NetworkError {
   return new NetworkError('handshake', message);
 }
 
-/** In TLS 1.3 the other side says only after the handshake that it does not take our certificate. */
+/** In TLS 1.3, the server rejects a client certificate only after the client's handshake has completed. */
 function lossOf(error: Error): NetworkError {
   const { code } = error as { code?: unknown };
   if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return lost(error);

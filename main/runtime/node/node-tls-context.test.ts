@@ -3,7 +3,7 @@ import { messageOf } from './node-tls-context.ts';
 
 const line = (rest: string): Error => new Error(`140735:error:${rest}:592:\n`);
 
-test('OpenSSL’s reasons and those of BoringSSL, which Electron has, read the same', () => {
+test('messageOf gives the same text for errors from OpenSSL and from Electron’s BoringSSL', () => {
   expect(messageOf(line('0A00010B:SSL routines:ssl3_get_record:wrong version number:record.c'))).toBe(
     'wrong version number',
   );

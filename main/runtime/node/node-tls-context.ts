@@ -1,5 +1,5 @@
-// Keys and certificates of a node, checked one by one so that an error names what is wrong. OpenSSL's words follow
-// ours; `node:tls` itself is loaded by the first that needs it: a broker without TLS stays as small as it was.
+// Builds TLS contexts. Keys and certificates are validated one at a time, so that an error can name the faulty part
+// before quoting OpenSSL. `node:tls` is loaded lazily, so a broker without TLS does not pay for its memory.
 
 import { createPrivateKey, constants, X509Certificate, type KeyObject } from 'node:crypto';
 import type * as Tls from 'node:tls';
@@ -27,26 +27,27 @@ export class NodeTlsContext implements TlsContext {
   readonly certificateHosts: readonly string[];
   readonly clientAuth: ServerTls['clientAuth'];
   readonly options: TlsOptions;
-  /** The own one first; those of the authorities above it, as far as they are known. */
+  /** The node's own certificate, followed by its issuers as far as they were provided. */
   readonly #chain: readonly X509Certificate[];
-  /** Null: whom the platform trusts. */
+  /** Null means that the platform's trust store is used. */
   readonly #trusted: readonly X509Certificate[] | null;
 
-  /** Throws TlsError. */
+  /** Throws TlsError if a key, certificate or cipher is unusable. */
   constructor(tls: ServerTls) {
     checkParts(tls);
     this.clientAuth = tls.clientAuth;
     this.options = {
       ...identityOptions(tls.identity),
-      // Without clients to judge nobody is trusted, and the platform's authorities need not be read.
+      // Without client authentication, trust nothing, which avoids loading the platform's authorities.
       ...(tls.clientAuth === 'none' ? { ca: [] } : tls.trusted === null ? {} : { ca: tls.trusted }),
-      // As in Java, any certificate that is trusted ends a chain, not only one that signed itself.
+      // As in Java, any trusted certificate can anchor a chain, not only a self-signed one.
       allowPartialTrustChain: true,
       requestCert: tls.clientAuth !== 'none',
-      // OpenSSL then refuses whoever shows none with an alert. What 'requested' refuses is the listener's to see.
+      // With 'required', OpenSSL sends an alert to clients without a certificate. With 'requested', the listener does
+      // the checking itself.
       rejectUnauthorized: tls.clientAuth === 'required',
       ...versionsAndCiphers(tls),
-      // Nor does Kafka's SslTransportLayer renegotiate.
+      // Kafka's SslTransportLayer does not support renegotiation either.
       secureOptions: constants.SSL_OP_NO_RENEGOTIATION,
     };
     secureContext(this.options, tls);
@@ -63,7 +64,7 @@ export class NodeTlsContext implements TlsContext {
     if (trusted === null) return true;
     const nowMs = Date.now();
     let last = this.#chain[0];
-    // A chain is as long as it has certificates, each of which signs one.
+    // Each step moves to an issuer in the chain, so the chain's length bounds the loop.
     for (let depth = 0; last !== undefined && depth <= this.#chain.length; depth++) {
       if (Date.parse(last.validTo) < nowMs) return false;
       const signed = last;
@@ -79,12 +80,15 @@ function isSignedBy(certificate: X509Certificate, issuer: X509Certificate): bool
   return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
-/** Of connections that this node opens. Made once: keys and authorities are not read again for each. */
+/**
+ * The context for outgoing connections. It is created once, so that keys and authorities are not parsed for every
+ * connection.
+ */
 export class NodeClientTlsContext implements ClientTlsContext {
   readonly side = 'client';
   readonly options: ConnectionOptions;
 
-  /** Throws TlsError. */
+  /** Throws TlsError if a key, certificate or cipher is unusable. */
   constructor(tls: ClientTls) {
     checkParts(tls);
     const context = secureContext(
@@ -107,7 +111,7 @@ function checkParts({ identity, trusted }: Tls): void {
   if (trusted !== null) certificatesOf(trusted, 'trusted');
 }
 
-/** Throws TlsError naming the part that can't be used. */
+/** Throws a TlsError that names the unusable part. */
 function secureContext(options: SecureContextOptions, { identity, ciphers }: Tls): SecureContext {
   const { createSecureContext } = loadTls();
   const made = (tried: SecureContextOptions, part: TlsError['part']): SecureContext => {
@@ -129,7 +133,10 @@ function identityOptions(identity: TlsIdentity | null): SecureContextOptions {
   return { cert: certificateChain, key: privateKey, ...(keyPassword === null ? {} : { passphrase: keyPassword }) };
 }
 
-/** Node offers its own suites of TLS 1.3 beside those that are listed unless that version is left out. */
+/**
+ * Restricts the TLS versions to those that have a listed cipher. Otherwise Node would add its default suites for the
+ * other version.
+ */
 function versionsAndCiphers({ oldestVersion, newestVersion, ciphers }: TlsSettings): SecureContextOptions {
   if (ciphers === null) return { minVersion: oldestVersion, maxVersion: newestVersion };
   const isNew = (name: string): boolean => name.startsWith('TLS_');
@@ -163,8 +170,8 @@ function certificatesOf(pem: string, part: 'certificate' | 'trusted'): X509Certi
 }
 
 /**
- * OpenSSL's line is for programs: `…:error:0A00010B:SSL routines:ssl3_get_record:wrong version number:…:350:`. BoringSSL,
- * which Electron has, writes the same reason as WRONG_VERSION_NUMBER.
+ * Extracts the readable reason from an OpenSSL error such as `…:error:0A00010B:SSL routines:ssl3_get_record:wrong
+ * version number:…:350:`. Electron's BoringSSL writes the same reason as WRONG_VERSION_NUMBER.
  */
 export function messageOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);

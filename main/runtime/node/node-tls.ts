@@ -1,6 +1,6 @@
-// TLS on the real machine. A connection is handed out as soon as it is accepted, so that whoever limits connections
-// limits handshakes too; it delivers bytes once its handshake is done. Handshakes that are slow, fail, or come in crowds
-// concern those clients and nobody else.
+// Accepts TLS connections. A connection is handed to its owner as soon as it is accepted, so connection limits also
+// limit handshakes. It delivers data once the handshake completes. Slow, failing or numerous handshakes affect only the
+// clients involved.
 
 import type { Socket } from 'node:net';
 import type { Server, TLSSocket } from 'node:tls';
@@ -10,9 +10,9 @@ import type { TlsPeer } from '../tls.ts';
 import { NodeConnection } from './node-connection.ts';
 import { loadTls, messageOf, type NodeTlsContext } from './node-tls-context.ts';
 
-/** Whoever connects and does not finish its handshake is let go. */
+/** A client that does not complete its handshake in this time is disconnected. */
 const handshakeMsMax = 15_000;
-/** More handshakes than this at once, and the oldest has to go: the others take milliseconds. */
+/** Beyond this many concurrent handshakes, the oldest is aborted. A normal handshake takes only milliseconds. */
 const handshakesMax = 256;
 
 type Receivers = Parameters<Connection['handle']>[0];
@@ -21,7 +21,7 @@ export class TlsAcceptor {
   #server: Server;
   #clientAuth: NodeTlsContext['clientAuth'];
   readonly #timeoutMs: number;
-  /** In the order in which they began. */
+  /** The handshakes in progress, oldest first. */
   readonly #handshakes = new Map<Socket, NodeTlsConnection>();
 
   constructor(context: NodeTlsContext, timeoutMs = handshakeMsMax) {
@@ -30,7 +30,7 @@ export class TlsAcceptor {
     this.#server = this.#serverWith(context);
   }
 
-  /** Handshakes that have begun end as they began. */
+  /** Switches to a new context. Handshakes in progress finish with the old certificate. */
   use(context: NodeTlsContext): void {
     this.#clientAuth = context.clientAuth;
     this.#server = this.#serverWith(context);
@@ -43,7 +43,7 @@ export class TlsAcceptor {
     return server;
   }
 
-  /** `onConnection` handles the connection before it returns. */
+  /** `onConnection` must call `handle` on the connection before it returns. */
   accept(raw: Socket, onConnection: (connection: Connection) => void): void {
     const connection = new NodeTlsConnection(raw, {
       begin: () => this.#begin(raw, connection),
@@ -66,12 +66,15 @@ export class TlsAcceptor {
     const connection = this.#of(socket);
     if (connection === null) return void socket.destroy();
     const shown = this.#clientAuth === 'none' ? undefined : socket.getPeerX509Certificate();
-    // Java refuses a certificate that it does not trust also where none would do.
+    // Like Java, reject an untrusted certificate even if certificates are optional.
     if (shown !== undefined && !socket.authorized) return connection.failed(untrusted(socket));
     connection.secured(socket, { certificate: shown?.raw ?? null });
   }
 
-  /** Node does not say which accepted socket a TLS socket stands on; its port may be gone when it failed. */
+  /**
+   * Finds the connection of a TLS socket. Node has no public link to the underlying socket, and the remote port may be
+   * unavailable after a failure.
+   */
   #of(socket: TLSSocket): NodeTlsConnection | null {
     const { _parent: raw } = socket as unknown as { _parent?: Socket | null };
     if (raw !== undefined && raw !== null) return this.#handshakes.get(raw) ?? null;
@@ -83,11 +86,11 @@ export class TlsAcceptor {
   }
 }
 
-/** Null: the client left, which is no failure of anybody's. */
+/** Returns the reason for a failed handshake, or null if the client simply disconnected. */
 function refusalOf(error: Error, socket: TLSSocket): string | null {
   const { code } = error as { code?: unknown };
   if (code !== 'ECONNRESET') return messageOf(error);
-  // Set when the certificate was looked at and the socket destroyed over it.
+  // `authorizationError` is set if the socket was destroyed because of its certificate.
   return (socket.authorizationError as unknown) ? untrusted(socket) : null;
 }
 
@@ -113,7 +116,7 @@ class NodeTlsConnection implements Connection {
     this.remoteAddress = raw.remoteAddress ?? '';
     this.remotePort = raw.remotePort ?? 0;
     raw.on('error', () => undefined);
-    // What went wrong in a handshake is told just after the socket has closed.
+    // Defer, because Node reports a handshake error just after the socket has closed.
     raw.on('close', () => setImmediate(() => this.#ended()));
   }
 
@@ -136,7 +139,7 @@ class NodeTlsConnection implements Connection {
     const inner = new NodeConnection(socket);
     this.#inner = inner;
     inner.handle(receivers);
-    // What is decrypted comes as a stream: there is no handle that could read into a buffer of ours.
+    // Decrypted data is only available as a stream, so it cannot be read into a reused buffer.
     socket.on('data', (chunk: Buffer) => inner.receive(chunk));
     if (this.#isPaused) socket.pause();
   }
@@ -176,7 +179,7 @@ class NodeTlsConnection implements Connection {
     else this.#inner.destroy();
   }
 
-  /** Once secured, the connection inside tells its end itself. */
+  /** Reports a close before the handshake has completed. After that, the inner connection reports it. */
   #ended(): void {
     if (this.#state === 'secured' || this.#state === 'ended') return;
     this.#state = 'ended';

@@ -1,5 +1,6 @@
-// A small file that tells whether the machine has run on since it was written. A process that is killed loses no write that
-// had returned: the system holds them all. Only a machine that loses power does, or a device that is pulled out.
+// A power mark is a small file that shows whether the machine has kept running since it was written. A killed process
+// loses no completed write, because the OS still has the data. Writes are lost only if the machine loses power or the
+// device is unplugged.
 
 import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
@@ -15,7 +16,7 @@ export function writePowerMark(path: string): void {
   }
 }
 
-/** False also where the system does not tell one run of the machine from the next. */
+/** Whether the mark was written during the current boot. Always false on platforms that provide no boot id. */
 export function isPowerMarkTrue(path: string): boolean {
   let descriptor: number;
   try {
@@ -31,7 +32,7 @@ export function isPowerMarkTrue(path: string): boolean {
   }
 }
 
-/** The run of the machine, and the file itself: a copy of it vouches for nothing. */
+/** Identifies the current boot and the file itself, so that a copy of the mark is invalid. */
 function markOf(descriptor: number): string | null {
   const run = runOfMachine();
   if (run === null) return null;
@@ -57,7 +58,10 @@ function readRun(): string | null {
   }
 }
 
-/** Linux counts how often a device was connected; a partition's count is its disk's. Null: it is no single device. */
+/**
+ * Returns Linux's disk sequence number, which changes whenever the device is reattached. A partition uses that of its
+ * disk. Returns null if the file system is not on a single block device.
+ */
 function connectionOf(device: number): string | null {
   const major = (device >>> 8) & 0xfff;
   const minor = (device & 0xff) | ((device >>> 12) & 0xfff00);
@@ -65,7 +69,7 @@ function connectionOf(device: number): string | null {
     try {
       return readFileSync(`/sys/dev/block/${major}:${minor}/${place}diskseq`, 'latin1').trim();
     } catch {
-      // Not there: another system, or no device.
+      // Not Linux, or not a block device.
     }
   }
   return null;

@@ -1,13 +1,13 @@
-// Ports that only this account can reach: instead of TCP on loopback, which every account of the machine may connect to,
-// a socket in a folder that only its owner may enter. Whoever is given the folder connects to the same host and port as
-// ever and finds the socket by the port's number.
+// Ports that only the current OS account can reach. Any local account can connect to loopback TCP, so a private port is
+// a Unix domain socket in a directory that only its owner can enter. Clients that know the directory use the usual host
+// and port, and the socket is found by its port number.
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 export type PrivateSockets = {
   readonly directory: string;
-  /** Those to listen on in this way. */
+  /** The ports to serve as private sockets. */
   readonly ports: readonly number[];
 };
 
@@ -15,16 +15,16 @@ export function socketPath(directory: string, port: number): string {
   return join(directory, String(port));
 }
 
-/** Null: the port is one of TCP. */
+/** Returns the socket path to listen on, or null if the port uses TCP. */
 export function pathToListen(sockets: PrivateSockets | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);
-  // Left behind by a process that was killed: the lock of the data directory says that there is no other.
+  // Remove a socket left by a killed process. The data directory's lock guarantees that no other process is using it.
   rmSync(path, { force: true });
   return path;
 }
 
-/** Null: the port is one of TCP. */
+/** Returns the socket path to connect to, or null if the port uses TCP. */
 export function pathToConnect(directory: string | undefined, port: number): string | null {
   if (directory === undefined) return null;
   const path = socketPath(directory, port);

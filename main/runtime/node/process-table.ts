@@ -1,4 +1,4 @@
-// What the system tells of any process: Linux in /proc, macOS by `ps`. Windows has no cheap way.
+// Looks up other processes, through /proc on Linux and `ps` on macOS. Windows has no cheap equivalent.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ export type ProcessEntry = {
   readonly commandLine: string;
 };
 
-/** On Windows the path may lead to another system's: that of Linux below Wine. */
+/** Whether /proc is available. On Windows, the path could belong to the Linux host under Wine. */
 const hasFiles = process.platform !== 'win32' && existsSync('/proc/self/stat');
 
 /** Whether a process with this pid exists. A killed process that its parent has not reaped does not count. */
@@ -48,7 +48,7 @@ function readProcFile(name: string): string | null {
   }
 }
 
-/** Null: there is none, or the system does not tell. */
+/** Returns null if there is no such process or the platform cannot look it up. */
 export function processEntry(pid: number): ProcessEntry | null {
   return hasFiles ? entryInFiles(pid) : entryByPs(pid);
 }
@@ -60,7 +60,7 @@ function entryInFiles(pid: number): ProcessEntry | null {
   return { parent: Number(fields[1]), commandLine: commandLine.replaceAll('\0', ' ').trim() };
 }
 
-/** 5 ms a call. */
+/** Looks up a process with `ps`, which takes about 5 ms. */
 export function entryByPs(pid: number): ProcessEntry | null {
   const line = ps(pid, 'ppid=,command=');
   const found = /^\s*(\d+)\s+(.*)$/.exec(line ?? '');
@@ -104,7 +104,7 @@ function startedMsByPowerShell(pid: number): number | null {
   }
 }
 
-/** When a process began, to the second; null as above. */
+/** Returns a process's start time from `ps`, with one-second resolution, or null if it is unknown. */
 export function startedMsByPs(pid: number): number | null {
   const startedMs = Date.parse(ps(pid, 'lstart=') ?? '');
   return Number.isNaN(startedMs) ? null : startedMs;
@@ -119,7 +119,7 @@ function ps(pid: number, columns: string): string | null {
       stdio: ['ignore', 'pipe', 'ignore'],
     }).trim();
   } catch {
-    // It ends with 1 for a process that is gone.
+    // `ps` exits with code 1 if the process does not exist.
     return null;
   }
 }

@@ -1,6 +1,6 @@
-// Freezing a process where the system has no signal for it (Windows). The process is told over its channel and then waits in
-// a read of its standard input that blocks its only thread: it answers nobody and notices nothing, while the system keeps
-// its connections open. A byte wakes it up. So does the end of the program that would send it, whose side of the pipe closes.
+// Freezes a process on platforms without SIGSTOP (Windows). On a command over its IPC channel, the process blocks its
+// only thread in a read from standard input. It then responds to nothing, while the OS keeps its connections open. It
+// resumes when the parent writes a byte, or exits and thereby closes the pipe.
 
 import { readSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -8,7 +8,7 @@ import { constants } from 'node:os';
 /** Windows has neither SIGSTOP nor SIGCONT. */
 export const hasStopSignal = 'SIGSTOP' in constants.signals;
 
-/** What a parent sends over the channel. */
+/** The IPC message that a parent sends to freeze its child. */
 export const standStillCommand = { type: 'stand-still' } as const;
 
 export function isStandStillCommand(message: unknown): boolean {
@@ -17,7 +17,7 @@ export function isStandStillCommand(message: unknown): boolean {
   );
 }
 
-/** Returns when the parent has sent a byte, or is gone. */
+/** Blocks until the parent writes a byte or exits. */
 export function standStill(): void {
   readSync(0, Buffer.alloc(1));
 }

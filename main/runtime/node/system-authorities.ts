@@ -1,9 +1,10 @@
-// Whom this machine trusts: Node's own list and the system's, where companies add theirs.
+// The certificate authorities that this machine trusts: Node's bundled list plus the system store, where companies add
+// their own.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { loadTls } from './node-tls-context.ts';
 
-/** Where systems without an interface for it keep them, as OpenSSL and Go look for them. */
+/** The CA bundle locations that OpenSSL and Go search, used if Node cannot read the system store. */
 const files = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',
@@ -12,10 +13,10 @@ const files = [
   '/etc/ssl/cert.pem',
 ];
 
-/** PEM texts, read anew each time: a person may just have added one. */
+/** Returns the authorities as PEM. They are read on every call, because the user may have just added one. */
 export function platformAuthorities(): string[] {
   const tls = loadTls();
-  // Since Node.js 22.15; it knows the key chain of macOS and the store of Windows, too.
+  // Available since Node.js 22.15. It also reads the macOS keychain and the Windows certificate store.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
   return [...tls.rootCertificates, ...(getCACertificates?.('system') ?? fromFile())];
 }

@@ -4,7 +4,7 @@ import { nodeClock } from './node-clock.ts';
 import { TurnWatch } from './turn-watch.ts';
 
 test.each(['at', 'soon'] as const)(
-  'work of a clock’s %s that keeps the process busy is told as its longest turn',
+  'reports a blocking clock.%s action as the longest event-loop iteration',
   async (how) => {
     const turns = new TurnWatch();
     const clock = turns.watched(nodeClock());
@@ -17,7 +17,7 @@ test.each(['at', 'soon'] as const)(
       if (how === 'soon') clock.soon(work(done));
       else clock.at(clock.monotonicMs(), work(done));
     });
-    // The round ends after this continuation.
+    // The event-loop iteration ends only after this continuation.
     await new Promise((resolve) => setImmediate(resolve));
     expect(before).toBe(0);
     expect(turns.longestMs).toBeGreaterThanOrEqual(59);

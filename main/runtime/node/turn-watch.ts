@@ -1,11 +1,11 @@
-// How long this process leaves its sockets and timers alone: from the first callback of a round of the event loop to the
-// round's end. While it lasts nobody is answered and no heartbeat leaves. Costs one setImmediate per round with work, and
-// never wakes an idle process.
+// Measures how long the event loop is busy, from the first callback of an iteration to its end. During that time, the
+// process serves no requests and sends no heartbeats. This costs one setImmediate per busy iteration, and never wakes
+// an idle process.
 
 import { performance } from 'node:perf_hooks';
 import type { Clock } from '../runtime.ts';
 
-/** What is told is the longest of the last one to two of these. */
+/** The reported maximum covers the last one to two periods. */
 const periodMs = 30_000;
 
 export class TurnWatch {
@@ -15,7 +15,7 @@ export class TurnWatch {
   #longestMs = 0;
   #formerLongestMs = 0;
 
-  /** Called where a socket or a timer comes in. */
+  /** Call at the start of every socket or timer callback. */
   begin(): void {
     if (this.#isOpen) return;
     this.#isOpen = true;
@@ -23,7 +23,7 @@ export class TurnWatch {
     setImmediate(this.#end);
   }
 
-  /** The clock, its actions measured. */
+  /** Wraps a clock so that its actions are measured. */
   watched(clock: Clock): Clock {
     return {
       ...clock,
@@ -32,7 +32,8 @@ export class TurnWatch {
           this.begin();
           action();
         }),
-      // These run at a round's end: the next round would be counted into a turn that began here.
+      // Immediates run at the end of an iteration, so measure them directly. Calling `begin` here would include the
+      // next iteration.
       soon: (action) =>
         clock.soon(() => {
           const beganMs = performance.now();

@@ -10,7 +10,7 @@ const surroundings = {
 };
 const commandOf = (...command: string[]) => windowsCommand(command, surroundings);
 
-test('a program is started as it is, also one that nobody finds', () => {
+test('starts an executable directly, even if it cannot be found', () => {
   expect(commandOf('node', 'app.js', 'a b')).toEqual({ file: 'node', args: ['app.js', 'a b'], isVerbatim: false });
   expect(commandOf('nothing')).toEqual({ file: 'nothing', args: [], isVerbatim: false });
 });
@@ -20,11 +20,11 @@ test.each([
   [['gradlew.bat', 'run'], 'C:\\work\\gradlew.bat ^^^"run^^^"'],
   [['bin\\run', 'a b', 'c&d'], 'C:\\work\\bin\\run.cmd ^^^"a^^^ b^^^" ^^^"c^^^&d^^^"'],
   [['npm', 'say "x\\"', 'C:\\'], 'C:\\node\\npm.cmd ^^^"say^^^ \\^^^"x\\\\\\^^^"^^^" ^^^"C:\\\\^^^"'],
-])('%j is a script, which the shell runs', (command, line) => {
+])('runs the script %j through cmd.exe', (command, line) => {
   expect(commandOf(...command)).toEqual({ file: 'cmd.exe', args: ['/d', '/s', '/c', `"${line}"`], isVerbatim: true });
 });
 
-test('a line for the shell reaches it with its own quotes', () => {
+test('passes an explicit cmd.exe command line through with its own quotes', () => {
   const line = 'type "my results.txt" | findstr order';
   expect(commandOf('cmd.exe', '/d', '/s', '/c', line)).toEqual({
     file: 'cmd.exe',

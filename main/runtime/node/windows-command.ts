@@ -1,11 +1,11 @@
-// Windows starts programs only, and npm, npx, mvn or gradlew are scripts there: its shell has to run them. That reads the line in
-// its own way first, so that what belongs to it in an argument is marked as plain text. Pure.
+// Builds the command line for running a program on Windows. There, npm, npx, mvn and gradlew are batch scripts that
+// only cmd.exe can run. The shell parses the line first, so its special characters must be escaped in the arguments.
 
 type Surroundings = {
-  /** As `PATH` and `PATHEXT` say it. */
+  /** The values of `PATH` and `PATHEXT`. */
   readonly path: string;
   readonly extensions: string;
-  /** Where the program is to run. */
+  /** The program's working directory. */
   readonly directory: string;
   exists(path: string): boolean;
 };
@@ -13,7 +13,7 @@ type Surroundings = {
 type WindowsCommand = {
   readonly file: string;
   readonly args: readonly string[];
-  /** The arguments are for the shell, which must get them as they are. */
+  /** Whether the arguments must reach cmd.exe without any further quoting. */
   readonly isVerbatim: boolean;
 };
 
@@ -21,7 +21,7 @@ const shell = 'cmd.exe';
 const shellOptions = ['/d', '/s', '/c'];
 
 export function windowsCommand([file = '', ...args]: readonly string[], surroundings: Surroundings): WindowsCommand {
-  // A line of the shell's own: it takes off the outer quotes alone.
+  // An explicit cmd.exe command line is passed through. The shell strips only the outer quotes.
   const line = args[shellOptions.length];
   if (file === shell && line !== undefined && args.slice(0, -1).join() === shellOptions.join()) return inShell(line);
   const found = findProgram(file, surroundings);
@@ -33,7 +33,10 @@ function inShell(line: string): WindowsCommand {
   return { file: shell, args: [...shellOptions, `"${line}"`], isVerbatim: true };
 }
 
-/** As the shell looks for it: here, then along the path, by each ending that it runs. Null: not there. */
+/**
+ * Searches like cmd.exe: in the working directory, then along the path, trying each executable extension. Returns null
+ * if the program is not found.
+ */
 function findProgram(file: string, { path, extensions, directory, exists }: Surroundings): string | null {
   const endings = /\.[^\\/.]+$/.test(file) ? ['', ...extensions.split(';')] : extensions.split(';');
   const folders = /[\\/]/.test(file) ? [''] : [directory, ...path.split(';').filter((each) => each !== '')];
@@ -48,12 +51,15 @@ function findProgram(file: string, { path, extensions, directory, exists }: Surr
   return null;
 }
 
-/** As programs take their line apart: a backslash counts only in front of a quote. */
+/** Quotes an argument for Windows' argument parsing, where a backslash is special only before a quote. */
 function quoted(argument: string): string {
   return `"${argument.replace(/(\\*)"/g, '$1$1\\"').replace(/(\\+)$/, '$1$1')}"`;
 }
 
-/** Once for the shell; a script that passes its arguments on has them read a second time. */
+/**
+ * Escapes cmd.exe's special characters. Arguments need this twice, because a script that forwards them parses them
+ * again.
+ */
 function marked(text: string): string {
   return text.replace(/[()[\]%!^"`<>&|;, *?]/g, '^$&');
 }

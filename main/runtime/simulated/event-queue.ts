@@ -1,11 +1,14 @@
-// The events to come, in order of virtual time and, at the same time, of their making: a binary heap.
+// A binary heap of pending events, ordered by virtual time and then by creation order.
 
 export type QueuedEvent = {
   timeMs: number;
   sequence: number;
-  /** Null once cancelled or run, so that what it holds can be collected. */
+  /** Set to null once the event has run or was cancelled, so that its closure can be garbage collected. */
   action: (() => void) | null;
-  /** The life of a node to which the event belongs; it is dropped when that life is over. Null: the world's own. */
+  /**
+   * The node incarnation that owns the event, which is dropped if that incarnation ends. Null for the world's own
+   * events.
+   */
   readonly owner: EventOwner | null;
 };
 
@@ -15,7 +18,7 @@ function isBefore(a: QueuedEvent, b: QueuedEvent): boolean {
   return a.timeMs < b.timeMs || (a.timeMs === b.timeMs && a.sequence < b.sequence);
 }
 
-/** Below this many, cancelled events are left to be popped in their turn. */
+/** With fewer cancelled events than this, the heap is not compacted and they are skipped when popped. */
 const cancelledCountMin = 1024;
 
 export class EventQueue {
@@ -48,7 +51,10 @@ export class EventQueue {
     return event;
   }
 
-  /** Most deadlines are cancelled long before their time: without this the heap would fill with them. */
+  /**
+   * Cancels an event and occasionally compacts the heap. Most timers are cancelled long before they are due, and would
+   * otherwise fill it.
+   */
   cancel(event: QueuedEvent): void {
     if (event.action === null) return;
     event.action = null;
@@ -60,7 +66,9 @@ export class EventQueue {
     this.#heap = remaining.sort((a, b) => (isBefore(a, b) ? -1 : 1));
   }
 
-  /** An event that was held back comes due now; its maker can still cancel it, so it stays the same object. */
+  /**
+   * Reschedules an event that was held during a pause. It stays the same object, so that its timer can still cancel it.
+   */
   requeue(event: QueuedEvent, timeMs: number): void {
     event.timeMs = timeMs;
     event.sequence = this.#nextSequence++;

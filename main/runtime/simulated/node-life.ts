@@ -1,16 +1,16 @@
-// One life of a simulated node, from its start to its crash: its clock, its events, its failure. What a dead life
-// scheduled never runs, and what still runs of it can't touch the world any more.
+// One life (incarnation) of a simulated node, from its start until it dies. It owns the node's clock and events. After
+// it ends, its scheduled events never run, and any of its code that is still running can no longer affect the world.
 
 import { NetworkError } from '../runtime.ts';
 import type { Clock } from '../runtime.ts';
 import type { EventOwner, EventQueue, QueuedEvent } from './event-queue.ts';
 
-/** Thrown into code of a node that is no more; the world swallows it at the end of the event. */
+/** Thrown into the code of a node that has stopped. The world catches and ignores it at the end of the event. */
 export class NodeStopped extends Error {
   override readonly name = 'NodeStopped';
 }
 
-/** Larger than the error of adding and dividing milliseconds of some hours. */
+/** Exceeds the floating-point error of converting several hours of milliseconds between clocks. */
 const roundingMs = 1e-6;
 
 export type VirtualTime = { readonly nowMs: number; readonly wallStartMs: number };
@@ -21,11 +21,11 @@ export class NodeLife implements EventOwner {
   readonly #time: VirtualTime;
   #isAlive = true;
   #isPaused = false;
-  /** Events that came due while the node stood still, in order. */
+  /** The events that became due while the node was paused, in order. */
   #held: QueuedEvent[] = [];
-  /** The node's wall clock is off by so much. */
+  /** The offset of the node's wall clock. */
   wallSkewMs = 0;
-  /** How fast this life's clocks go, and when it began. */
+  /** The speed of this life's clocks relative to the world's. */
   readonly #rate: number;
   readonly #startMs: number;
   readonly clock: Clock;
@@ -53,24 +53,24 @@ export class NodeLife implements EventOwner {
   }
 
   #ownMs(): number {
-    // Without a drift the numbers are the world's own, bit for bit.
+    // Without drift, return the world's time exactly, with no rounding error.
     if (this.#rate === 1) return this.#time.nowMs;
     return this.#startMs + (this.#time.nowMs - this.#startMs) * this.#rate;
   }
 
   #worldMs(ownMs: number): number {
-    // A little later rather than a rounding error too early: who looks must find the deadline passed.
+    // Round up slightly, so that the node's own clock has passed the deadline when the action runs.
     return this.#rate === 1 ? ownMs : this.#startMs + (ownMs - this.#startMs) / this.#rate + roundingMs;
   }
 
-  /** In the world's time. */
+  /** Schedules an action at a deadline given in the world's time. */
   at(deadlineMs: number, action: () => void): { cancel(): void } {
     if (!this.#isAlive) return { cancel: () => undefined };
     const event = this.#queue.push(Math.max(deadlineMs, this.#time.nowMs), this, action);
     return { cancel: () => this.#queue.cancel(event) };
   }
 
-  /** In an event of its own, now. */
+  /** Schedules an action as a separate event at the current time. */
   after(action: () => void): void {
     this.at(this.#time.nowMs, action);
   }
@@ -91,7 +91,7 @@ export class NodeLife implements EventOwner {
     this.#isPaused = true;
   }
 
-  /** Goes on with everything that came due meanwhile, at once and in its order. */
+  /** Resumes the node and immediately runs, in order, the events that became due during the pause. */
   resume(): void {
     this.#isPaused = false;
     const held = this.#held;

@@ -1,8 +1,8 @@
-// A small deterministic generator (sfc32): the same seed words give the same numbers on every machine.
+// A small deterministic random generator (sfc32). The same seed gives the same numbers on every machine.
 
 import type { Random } from '../runtime.ts';
 
-/** Spreads the words of a seed over 32 bits (FNV-1a with a final mix); order matters. */
+/** Hashes the seed's parts into 32 bits (FNV-1a with a final mix). The order of the parts matters. */
 function hashWords(words: readonly (string | number)[], salt: number): number {
   let hash = 0x811c9dc5 ^ salt;
   for (const character of words.join('\u0000')) hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193);
@@ -11,7 +11,7 @@ function hashWords(words: readonly (string | number)[], salt: number): number {
   return (hash ^ (hash >>> 15)) >>> 0;
 }
 
-/** A generator for its own purpose: different words (seed, node, incarnation) give independent streams. */
+/** Creates a generator. Different seed parts, such as seed, node and incarnation, give independent streams. */
 export function seededRandom(...words: readonly (string | number)[]): Random {
   let a = hashWords(words, 1);
   let b = hashWords(words, 2);

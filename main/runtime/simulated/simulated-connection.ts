@@ -1,13 +1,13 @@
-// One end of a simulated TCP connection. Bytes travel in order with the link's delay; a cut link holds them back,
-// as a network that loses packets does, and hands them over when it heals.
+// One end of a simulated TCP connection. Bytes arrive in order, after the link's delay. A cut link holds them back, as
+// packet loss would, and delivers them when it heals.
 
 import type { Connection } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { NodeLife } from './node-life.ts';
 
-/** Bytes under way that count as taken by the operating systems at both ends. */
+/** The number of in-flight bytes that fit in the kernel socket buffers of both ends. */
 const socketBufferBytes = 128 * 1024;
-/** More than this waiting in the sender and `write` asks to wait for the drain. */
+/** Beyond this many bytes buffered in the sender, `write` signals backpressure. */
 const writeBufferBytesMax = 64 * 1024;
 
 type Receivers = Parameters<Connection['handle']>[0];
@@ -15,10 +15,10 @@ type Receivers = Parameters<Connection['handle']>[0];
 export type Segment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' } | { readonly kind: 'reset' };
 
-/** Carries segments from one end to the other: the network's part. */
+/** The network's side of a connection, which carries segments between the two ends. */
 export type Wire = {
   send(from: SimulatedConnection, segment: Segment): void;
-  /** Splits what arrives as chunks with arbitrary borders. */
+  /** Returns a position at which to split an arriving chunk, or 0 to deliver it whole. */
   splitAt(bytes: Buffer): number;
   forget(connection: SimulatedConnection): void;
 };
@@ -37,7 +37,7 @@ export class SimulatedConnection implements Connection {
   #isDrainAwaited = false;
   #bytesUnderWay = 0;
   readonly #received: Segment[] = [];
-  /** When the last segment sent arrives: later ones never overtake it. */
+  /** The arrival time of the last segment sent. Later segments never overtake it. */
   lastArrivalMs = 0;
   /** Segments held back by a cut link. */
   readonly heldSegments: Segment[] = [];
@@ -73,7 +73,7 @@ export class SimulatedConnection implements Connection {
 
   write(chunks: readonly Uint8Array[]): boolean {
     if (this.#isClosed || this.#isEnding || !this.life.isAlive) return false;
-    // Copied: the other end may change what it receives in place, and so may this one what it sent.
+    // Copy the data, because both the sender and the receiver may modify their buffers in place.
     const bytes = Buffer.concat(chunks);
     if (bytes.length === 0) return true;
     this.#bytesUnderWay += bytes.length;
@@ -97,7 +97,7 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed || this.#isEnding) return;
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
-    // The owner is told once everything before is with the peer, or now when nothing is under way.
+    // Report the close now if nothing is in flight. Otherwise, `wasTaken` does so once the peer has read everything.
     if (this.#bytesUnderWay === 0) this.life.after(() => this.#close(null));
   }
 
@@ -108,17 +108,17 @@ export class SimulatedConnection implements Connection {
     this.#markClosed();
   }
 
-  /** The world takes the connection away: reported at this end only. */
+  /** Breaks the connection, and reports that at this end only. */
   breakNow(message: string): void {
     this.#close(new NetworkError('closed', message));
   }
 
-  /** This end's process is gone; nothing is reported to it. */
+  /** Closes this end without reporting it, because its process is gone. */
   abandon(): void {
     this.#markClosed();
   }
 
-  /** A segment arrives at this end. */
+  /** Handles a segment that arrives at this end. */
   arrive(segment: Segment): void {
     if (this.#isClosed) {
       if (segment.kind === 'data' && this.life.isAlive) this.#wire.send(this, { kind: 'reset' });
@@ -146,7 +146,7 @@ export class SimulatedConnection implements Connection {
     this.#receivers?.onData(first);
   }
 
-  /** The peer took bytes; the room this makes is reported in an event of the sender's own. */
+  /** Called when the peer has read bytes. The drain is reported in a separate event of the sender. */
   wasTaken(count: number): void {
     this.#bytesUnderWay -= count;
     if (this.#isClosed || !this.life.isAlive) return;
@@ -160,7 +160,7 @@ export class SimulatedConnection implements Connection {
 
   #close(reason: Error | null): void {
     if (this.#isClosed) return;
-    // As a socket without half-open: the peer's end is answered with ours.
+    // Like a socket without half-open support, respond to the peer's end by ending this side too.
     if (!this.#isEnding && reason === null) this.#wire.send(this, { kind: 'end' });
     this.#markClosed();
     this.#report(reason);

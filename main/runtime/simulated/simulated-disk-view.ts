@@ -1,4 +1,5 @@
-// The Disk seam over a SimulatedDisk, as one life of a node sees it: checks for faults, space and the node's death.
+// The Disk interface for one life of a node, backed by a SimulatedDisk. It checks for faults, free space, and whether
+// the node is still alive.
 
 import type { Clock, Disk, File, OpenMode } from '../runtime.ts';
 import { pause } from '../pause.ts';
@@ -7,7 +8,7 @@ import type { SimulatedDisk } from './simulated-disk.ts';
 import { SimulatedDirectory, sizeOf } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
-/** What a disk needs to know of the life that uses it. */
+/** The parts of a node's life that its disk needs. */
 export type DiskUser = { requireAlive(): void; readonly clock: Clock };
 
 type Operation = 'read' | 'write' | 'sync';
@@ -110,7 +111,7 @@ export class SimulatedDiskView implements Disk {
     destination.directory.names.set(destination.name, entry);
   }
 
-  /** A rename to the same name in other letters changes how it is spelt. */
+  /** Handles a rename that changes only the case of a name. */
   #spell(path: string): void {
     const { directory, name } = this.#disk.parentOf(path);
     const entry = directory.names.get(name);
@@ -275,7 +276,7 @@ export class SimulatedDiskView implements Disk {
     return entry;
   }
 
-  /** What the operating system says when a process has no descriptor left, in the words of the real disk. */
+  /** Fails like the real disk does when the process has no file descriptors left. */
   #checkOpens(path: string): void {
     if (this.#disk.fault !== 'too-many-files' || !this.#isUnderFault(path)) return;
     throw new DiskError('exhausted', path, `${path}: too many open files in this process: raise \`ulimit -n\` (open)`);
@@ -290,7 +291,7 @@ export class SimulatedDiskView implements Disk {
     this.#user.requireAlive();
     const { fault } = this.#disk;
     if (fault === null || fault === 'too-many-files' || !this.#isUnderFault(path)) return;
-    // A full or read-only disk still reads and still syncs what it has.
+    // A full or read-only disk can still read and sync.
     if (fault === 'io' || operation === 'write')
       throw new DiskError(fault, path, `${path}: disk fault '${fault}' at ${operation}`);
   }

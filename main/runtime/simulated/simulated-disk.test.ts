@@ -19,8 +19,8 @@ function put(disk: Disk, path: string, content: string, isSynced: boolean): void
   file.close();
 }
 
-describe('power loss', () => {
-  it('an overwrite of synced bytes is undone', () => {
+describe('SimulatedDisk on power loss', () => {
+  it('undoes an overwrite of synced bytes', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'one two', true);
     const file = disk().open('/f', 'write');
@@ -30,7 +30,7 @@ describe('power loss', () => {
     expect(text(disk(), '/f')).toBe('one two');
   });
 
-  it('an unsynced truncation is undone, a synced one stays', () => {
+  it('undoes an unsynced truncation and keeps a synced one', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'one two', true);
     disk().open('/f', 'write').truncate(3);
@@ -44,7 +44,7 @@ describe('power loss', () => {
     expect(text(disk(), '/f')).toBe('one');
   });
 
-  it('bytes appended while a sync runs are not made safe by it', async () => {
+  it('loses bytes that were appended while a sync was running', async () => {
     const { world, disk } = newDisk();
     world.disk(1).syncDelayMs = 20;
     const file = disk().open('/f', 'create');
@@ -57,7 +57,7 @@ describe('power loss', () => {
     expect(text(disk(), '/f')).toBe('before ');
   });
 
-  it('a sync that had not finished makes nothing safe', async () => {
+  it('loses bytes whose sync had not finished', async () => {
     const { world, disk } = newDisk();
     world.disk(1).syncDelayMs = 20;
     put(disk(), '/f', '', true);
@@ -74,7 +74,7 @@ describe('power loss', () => {
     expect([isDone, text(disk(), '/f')]).toEqual([false, '']);
   });
 
-  it('names are undone until their directory is synced', () => {
+  it('undoes renames and removals until their directory is synced', () => {
     const { world, disk } = newDisk();
     disk().makeDirectory('/d');
     disk().syncDirectory('/d');
@@ -91,7 +91,7 @@ describe('power loss', () => {
     expect(text(disk(), '/d/c')).toBe('b');
   });
 
-  it('a file that was never synced is gone, with the directory made for it', () => {
+  it('loses a file that was never synced, and the directories created for it', () => {
     const { world, disk } = newDisk();
     disk().makeDirectory('/d/e');
     put(disk(), '/d/e/f', 'x', false);
@@ -99,7 +99,7 @@ describe('power loss', () => {
     expect(disk().exists('/d')).toBe(false);
   });
 
-  it('writeFileAtomic survives whole: the old content or the new', () => {
+  it('keeps the complete content of writeFileAtomic, even when torn', () => {
     for (let seed = 0; seed < 20; seed++) {
       const { world, disk } = newDisk(seed);
       disk().makeDirectory('/d');
@@ -111,7 +111,7 @@ describe('power loss', () => {
     }
   });
 
-  it('room made at the end of a file is zeros, before and after', () => {
+  it('reads the extended part of a file as zeros, both before and afterwards', () => {
     for (const torn of [false, true]) {
       const { world, disk } = newDisk();
       put(disk(), '/f', 'one', false);
@@ -128,7 +128,7 @@ describe('power loss', () => {
     }
   });
 
-  it('torn writes keep synced bytes and any part of the others', () => {
+  it('keeps all synced bytes and an arbitrary part of the others when torn', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < 40; seed++) {
       const { world, disk } = newDisk(seed);
@@ -140,7 +140,7 @@ describe('power loss', () => {
       const content = text(disk(), '/f');
       expect(content.slice(0, 5000)).toBe('S'.repeat(5000));
       expect(content.length).toBeLessThanOrEqual(25_000);
-      // Single bits of what was not synced may have flipped.
+      // A few bits of the unsynced data may have flipped.
       expect(content.slice(5000).replaceAll(/[u\0]/g, '').length).toBeLessThan(50);
       outcomes.add(content);
     }
@@ -148,8 +148,8 @@ describe('power loss', () => {
   });
 });
 
-describe('faults', () => {
-  it('a full disk refuses to grow, still overwrites, reads and syncs', () => {
+describe('SimulatedDisk faults', () => {
+  it('a full disk rejects growth, but allows writes that fit, reads and removals', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'abc', true);
     world.disk(1).capacityBytes = 5;
@@ -162,7 +162,7 @@ describe('faults', () => {
     expect(disk().volume('/').usableBytes).toBe(5);
   });
 
-  it('an i/o fault fails everything until it is taken away', () => {
+  it('an I/O fault fails operations until it is removed', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'abc', true);
     const file = disk().open('/f', 'write');
@@ -173,7 +173,7 @@ describe('faults', () => {
     file.syncNow();
   });
 
-  it('without descriptors nothing more is opened, and what is open goes on', () => {
+  it('without free descriptors, opening fails but open files keep working', () => {
     const { world, disk } = newDisk();
     put(disk(), '/f', 'abc', true);
     const file = disk().open('/f', 'write');
@@ -192,7 +192,7 @@ describe('faults', () => {
     expect(text(disk(), '/f')).toBe('abcd');
   });
 
-  it('a lock is held once and dies with the process', () => {
+  it('a lock is exclusive and is released when the process dies', () => {
     const { world, disk } = newDisk();
     const lock = disk().lock('/lock');
     expect(() => disk().lock('/lock')).toThrow(expect.objectContaining({ code: 'busy' }));
@@ -203,7 +203,7 @@ describe('faults', () => {
   });
 });
 
-test('a disk that ignores case keeps a name as it was first written, and a rename can spell it anew', () => {
+test('a case-insensitive disk preserves a name’s original case until it is renamed', () => {
   const { world, disk } = newDisk();
   world.disk(1).ignoresCase = true;
   disk().makeDirectory('/data/Orders');

@@ -1,5 +1,5 @@
-// A disk in memory that knows what a power loss would take: bytes and names written are kept apart from those
-// synced. It outlives the node's crashes; each life of a node sees it through a SimulatedDiskView.
+// An in-memory disk that models power loss by tracking written data and names separately from synced ones. It outlives
+// its node's crashes. Each life of the node accesses it through a SimulatedDiskView.
 
 import type { Random } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
@@ -9,7 +9,7 @@ export class SimulatedDirectory {
   readonly kind = 'directory';
   modifiedMs = 0;
   names = new Map<string, Entry>();
-  /** The names that survive a power loss; null while they are those in `names`. */
+  /** The entries that survive a power loss, or null while they are the same as `names`. */
   durableNames: Map<string, Entry> | null = null;
 
   /** Call before every change of `names`. */
@@ -20,7 +20,7 @@ export class SimulatedDirectory {
 
 type Entry = SimulatedFile | SimulatedDirectory;
 
-/** `too-many-files`: the process may open nothing more (EMFILE); what is open goes on. */
+/** With `too-many-files`, opening fails (EMFILE) but open files keep working. */
 export type DiskFault = 'no-space' | 'io' | 'denied' | 'too-many-files';
 
 export function splitPath(path: string): string[] {
@@ -31,19 +31,21 @@ export class SimulatedDisk {
   readonly root = new SimulatedDirectory();
   /** Paths of lock files held by the running process. */
   readonly locks = new Set<string>();
-  /** Paths of power marks. */
+  /** The paths of the valid power marks. */
   readonly powerMarks = new Set<string>();
   capacityBytes = 1024 ** 4;
   usedBytes = 0;
   /** Virtual duration of File.sync(). */
   syncDelayMs = 0;
-  /** Every write and sync fails with this; reads too when it is 'io'; only what opens a file when it is 'too-many-files'. */
+  /** The active fault. `io` fails every operation, `too-many-files` fails opening files, and the others fail writes. */
   fault: DiskFault | null = null;
-  /** Only files below this path fail; null: all. */
+  /** Restricts the fault to this directory. Null applies it to the whole disk. */
   faultUnder: string | null = null;
-  /** `Orders` and `orders` are one name, kept as it was first written: Windows, and macOS by default. */
+  /** Makes names case-insensitive but case-preserving, as on Windows and, by default, macOS. */
   ignoresCase = false;
-  /** Which bytes a power loss may spoil, by file name; default all that was not synced. */
+  /**
+   * Selects, by file name and position, the unsynced bytes that a power loss may corrupt. The default is all of them.
+   */
   mayFlip: (name: string, bytes: Buffer, at: number) => boolean = () => true;
 
   find(path: string): Entry | null {
@@ -57,7 +59,7 @@ export class SimulatedDisk {
     return entry;
   }
 
-  /** How the directory spells a name; as asked for when it has none like it. */
+  /** Returns the name as the directory stores it, or unchanged if there is no matching entry. */
   nameIn(directory: SimulatedDirectory, name: string): string {
     if (!this.ignoresCase || directory.names.has(name)) return name;
     const lower = name.toLowerCase();
@@ -65,7 +67,7 @@ export class SimulatedDisk {
     return name;
   }
 
-  /** The directory that holds `path`, and the last name in it. */
+  /** Returns the parent directory of `path` and the name within it. */
   parentOf(path: string): { readonly directory: SimulatedDirectory; readonly name: string } {
     const parts = splitPath(path);
     const last = parts.pop();
@@ -78,8 +80,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * A journalling file system (ext4, XFS, APFS) that syncs a file also makes its name and its directories' names
-   * safe; renames and removals of other names stay unsafe until their directory is synced.
+   * On a journaling file system (ext4, XFS, APFS), syncing a file also makes its name and its parents' names durable.
+   * Other renames and removals are not durable until their directory is synced.
    */
   syncNamesTo(path: string): void {
     let directory: SimulatedDirectory = this.root;
@@ -93,7 +95,7 @@ export class SimulatedDisk {
     }
   }
 
-  /** What was not synced is gone; when `torn`, single pages and directories of it may have made it. */
+  /** Discards everything that was not synced. With `torn`, individual pages and directories may survive. */
   losePower(torn: Random | null): void {
     this.locks.clear();
     this.powerMarks.clear();
@@ -101,7 +103,7 @@ export class SimulatedDisk {
     this.usedBytes = sizeOf(this.root);
   }
 
-  /** Another disk is in its place, with nothing on it. */
+  /** Simulates replacing the disk with an empty one. */
   replace(): void {
     this.locks.clear();
     this.powerMarks.clear();
@@ -111,7 +113,7 @@ export class SimulatedDisk {
   }
 
   #loseIn(directory: SimulatedDirectory, torn: Random | null): void {
-    // A directory's names stay or go together, so that a rename within it is atomic as file systems promise.
+    // A directory's changes survive or are lost together, so a rename within it stays atomic.
     const isKept = torn !== null && torn.below(2) === 0;
     if (directory.durableNames !== null && !isKept) directory.names = directory.durableNames;
     directory.durableNames = null;

@@ -1,13 +1,13 @@
-// One file of a simulated disk: its bytes as programs see them, apart from those that survive a power loss.
+// A file on a simulated disk. It tracks the bytes that programs see separately from those that survive a power loss.
 
 import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
-/** Of the unsynced pages that reach the device when the power goes, one in so many holds wrong bits. */
+/** One in this many of the unsynced pages that survive a power loss has flipped bits. */
 const spoiltPageOneIn = 8;
 const flippedBitsMax = 8;
 
-/** Whether a bit of the byte at `at` of an unsynced file may flip when the power goes. */
+/** Whether a power loss may flip a bit in the unsynced byte at position `at`. */
 export type MayFlip = (bytes: Buffer, at: number) => boolean;
 
 function spoil(image: Buffer, start: number, end: number, random: Random, mayFlip: MayFlip): void {
@@ -19,11 +19,11 @@ function spoil(image: Buffer, start: number, end: number, random: Random, mayFli
   }
 }
 
-/** What a rewrite left as it was is as safe as before. */
+/** The length of the common prefix. Bytes that a rewrite left unchanged are as durable as before. */
 function commonLength(a: Buffer, b: Buffer): number {
   const most = Math.min(a.length, b.length);
   let length = 0;
-  // Whole pages first: most of two images is the same.
+  // Compare whole pages first, because the two versions are mostly identical.
   while (length + pageBytes <= most && a.compare(b, length, length + pageBytes, length, length + pageBytes) === 0) {
     length += pageBytes;
   }
@@ -31,14 +31,14 @@ function commonLength(a: Buffer, b: Buffer): number {
   return length;
 }
 
-/** `filled`, cut or followed by zeros to be `size` bytes long. */
+/** Returns a copy of `filled`, truncated or zero-padded to `size` bytes. */
 function withZeros(filled: Buffer, size: number): Buffer {
   const bytes = Buffer.alloc(size);
   filled.copy(bytes, 0, 0, Math.min(size, filled.length));
   return bytes;
 }
 
-/** Up to where it is more than zeros, in whole pages. */
+/** The length without trailing pages of zeros. */
 function filledSizeOf(image: Buffer): number {
   const zeros = Buffer.alloc(pageBytes);
   let size = image.length;
@@ -53,23 +53,29 @@ function filledSizeOf(image: Buffer): number {
 export class SimulatedFile {
   readonly kind = 'file';
   modifiedMs = 0;
-  /** May end before the file does: what is missing is zeros. An index file is 10 MB long and holds a few entries. */
+  /**
+   * The buffer may be shorter than the file, in which case the rest is zeros. An index file is 10 MB long but holds
+   * only a few entries.
+   */
   #bytes: Buffer = Buffer.alloc(0);
   #size = 0;
-  /** Only zeros follow, up to the end of the buffer and of the file. */
+  /** Everything from this position on is zeros. */
   #filledSize = 0;
-  /** The first so many bytes are safe, as long as `#durable` is null. */
+  /** The length of the durable prefix, as long as `#durable` is null. */
   #syncedSize = 0;
-  /** The safe image, kept apart from the first change that is not an append until the next sync; zeros may follow. */
+  /**
+   * A copy of the durable contents, kept from the first non-append change until the next sync. Bytes beyond `filled`
+   * are zeros.
+   */
   #durable: { readonly size: number; readonly filled: Buffer } | null = null;
-  /** Counts changes other than appends: a sync that overlaps one must not take the later bytes for the earlier. */
+  /** Counts changes other than appends, so that a sync can detect one that happened while it ran. */
   #changeCount = 0;
 
   get size(): number {
     return this.#size;
   }
 
-  /** Bytes that a power loss would take; for tests and the disk's own statistics. */
+  /** An upper bound on the bytes that a power loss would affect. */
   get unsyncedBytes(): number {
     return this.#durable === null ? this.#size - this.#syncedSize : this.#size;
   }
@@ -108,14 +114,15 @@ export class SimulatedFile {
     }
   }
 
-  /** First half of a sync: what must be safe once it is done. */
+  /** Starts a sync, and captures the state that will be durable when it finishes. */
   beginSync(): { readonly size: number; readonly changeCount: number } {
     return { size: this.#size, changeCount: this.#changeCount };
   }
 
   finishSync(begun: { readonly size: number; readonly changeCount: number }): void {
     if (begun.changeCount !== this.#changeCount) {
-      // Overwritten or cut meanwhile: which of both images reached the device is open, the later one is allowed.
+      // The file was overwritten or truncated during the sync, so either version may have reached the device. Assume
+      // the later one.
       this.#syncedSize = this.#size;
     } else {
       this.#syncedSize = this.#durable === null ? Math.max(this.#syncedSize, begun.size) : begun.size;
@@ -123,7 +130,7 @@ export class SimulatedFile {
     this.#durable = null;
   }
 
-  /** The power goes: unsynced bytes are lost, or, when `torn`, any of their pages may have made it, or made it wrongly. */
+  /** Discards the unsynced bytes. With `torn`, any unsynced page may survive, possibly corrupted. */
   losePower(torn: Random | null, mayFlip: MayFlip = () => true): void {
     const { size, filled } = this.#durable ?? this.#synced();
     const left = torn === null ? filled : this.#tear(withZeros(filled, size), torn, mayFlip);
@@ -138,7 +145,7 @@ export class SimulatedFile {
   #tear(durable: Buffer, random: Random, mayFlip: MayFlip): Buffer {
     const least = Math.min(durable.length, this.#size);
     const most = Math.max(durable.length, this.#size);
-    // File systems note a size now and then, not byte by byte: the synced one and the last one are the likely ones.
+    // File systems update a file's size only occasionally, so the synced size and the latest size are the most likely.
     const sizes = [durable.length, this.#size, least + random.below(most - least + 1)];
     const size = sizes[random.below(sizes.length)] ?? least;
     const torn = withZeros(durable, size);

@@ -1,5 +1,5 @@
-// The network between simulated nodes: listeners by port, connections with delay, and links that can be cut one way.
-// All nodes share the loopback address, as the brokers of a laptop do; a port says which node is meant.
+// The network between simulated nodes: listeners, connections with latency, and links that can be cut in one direction.
+// Like brokers on a laptop, all nodes share the loopback address and are identified by port.
 
 import type { Connection, ConnectOptions, Listener, Network, Random } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
@@ -14,7 +14,7 @@ type BoundPort = { readonly life: NodeLife; readonly onConnection: (connection: 
 
 const ephemeralPortFirst = 49152;
 const portMax = 65535;
-/** One delivery in so many is split into two chunks somewhere. */
+/** One in this many deliveries is split into two chunks at a random position. */
 const splitOneIn = 8;
 
 function noTls(): never {
@@ -32,11 +32,11 @@ export class SimulatedNetwork implements Wire {
   readonly #connections = new Set<SimulatedConnection>();
   readonly #cutLinks = new Set<string>();
   readonly #delays = new Map<string, LinkDelay>();
-  /** Connections whose segments wait for a link to heal, by link. */
+  /** The connections with segments waiting for a link to heal, keyed by link. */
   readonly #held = new Map<string, Set<SimulatedConnection>>();
   #nextPort = ephemeralPortFirst;
   defaultDelay: LinkDelay;
-  /** Told of every write as it sets out: for faults that strike at what is on its way for a fraction of a millisecond. */
+  /** Called for every write as it is sent, so that a fault can target a message that is only briefly in flight. */
   onData: ((from: number, to: number, bytes: Buffer) => void) | null = null;
 
   constructor(random: Random, nowMs: () => number, defaultDelay: LinkDelay) {
@@ -84,7 +84,7 @@ export class SimulatedNetwork implements Wire {
     else this.#delays.set(linkName(from, to), delay);
   }
 
-  /** Resets every connection between two nodes; both ends are told. */
+  /** Resets every connection between two nodes, and notifies both ends. */
   dropConnections(a: number, b: number): void {
     for (const connection of [...this.#connections]) {
       const other = connection.peer?.life.nodeId;
@@ -94,7 +94,10 @@ export class SimulatedNetwork implements Wire {
     }
   }
 
-  /** A life ended. `silently`: its machine lost power, so the peers hear nothing until they ask a later life. */
+  /**
+   * Closes the listeners and connections of a life that has ended. With `silently` (a power loss), peers are not
+   * notified until the node restarts.
+   */
   endLife(life: NodeLife, silently: boolean): void {
     for (const [port, bound] of [...this.#ports]) {
       if (bound.life === life) this.#ports.delete(port);
@@ -106,7 +109,7 @@ export class SimulatedNetwork implements Wire {
     }
   }
 
-  /** The machine is back after a power loss: it resets what it does not know. */
+  /** Resets the connections that a node had before it lost power, as a rebooted machine would. */
   resetOldConnections(nodeId: number): void {
     for (const connection of [...this.#connections]) {
       const peer = connection.peer;
@@ -193,11 +196,12 @@ export class SimulatedNetwork implements Wire {
         life.at(this.#nowMs() + this.defaultDelay.minMs, refuse);
         return;
       }
-      // A handshake over a cut link is lost; the client's own timeout ends the wait.
+      // A handshake over a cut link is lost, so the client times out.
       if (this.isCut(life.nodeId, target.life.nodeId) || this.isCut(target.life.nodeId, life.nodeId)) return;
       const roundTripMs =
         this.#delayMs(life.nodeId, target.life.nodeId) + this.#delayMs(target.life.nodeId, life.nodeId);
-      // The operating system answers, not the program: a frozen node accepts connections and then says nothing.
+      // The operating system completes the handshake, so a frozen node still accepts connections and then never
+      // responds.
       life.at(this.#nowMs() + roundTripMs, () => {
         if (isSettled) return;
         if (this.#ports.get(options.port) !== target) return refuse();

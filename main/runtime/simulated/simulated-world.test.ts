@@ -47,8 +47,8 @@ async function connectPair(
 
 const hello = [Buffer.from('hello')];
 
-describe('time', () => {
-  it('events run by time and then by the order in which they were made', async () => {
+describe('virtual time', () => {
+  it('runs events in time order, and simultaneous events in creation order', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { clock } = world.runtimeFor(1);
     const order: string[] = [];
@@ -63,7 +63,7 @@ describe('time', () => {
     expect(order).toEqual(['a at 10', 'b at 10', 'c at 20']);
   });
 
-  it('all microtasks of an event finish before the next event', async () => {
+  it('finishes all microtasks of an event before the next event', async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { clock } = world.runtimeFor(1);
     const order: string[] = [];
@@ -77,7 +77,7 @@ describe('time', () => {
     expect(order).toEqual(['microtasks', 'next event']);
   });
 
-  it('many cancelled timers leave the queue', async () => {
+  it('removes cancelled timers from the queue', async () => {
     const world = new SimulatedWorld({ seed: 1, eventCountMax: 5000 });
     const { clock } = world.runtimeFor(1);
     for (let count = 0; count < 50_000; count++) clock.at(1_000_000, () => undefined).cancel();
@@ -87,7 +87,7 @@ describe('time', () => {
     expect(order).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('a loop without end is an error, not a hang', async () => {
+  it('fails on runaway scheduling instead of hanging', async () => {
     const world = new SimulatedWorld({ seed: 1, eventCountMax: 100 });
     const { clock } = world.runtimeFor(1);
     const double = (): void => {
@@ -98,7 +98,7 @@ describe('time', () => {
     await expect(world.run(1)).rejects.toThrow('more than 100 events wait');
   });
 
-  it('runUntil says which seed and how long it waited', async () => {
+  it('reports the seed and the elapsed time when runUntil times out', async () => {
     const world = new SimulatedWorld({ seed: 42 });
     await expect(world.runUntil(() => false, 500)).rejects.toThrow(
       'seed 42: the condition did not come true within 500 ms',
@@ -106,7 +106,7 @@ describe('time', () => {
     expect(world.nowMs).toBe(500);
   });
 
-  it('a wall clock can be skewed, the monotonic one not', () => {
+  it('skews the wall clock without affecting the monotonic clock', () => {
     const world = new SimulatedWorld({ seed: 1, wallStartMs: 1000 });
     const { clock } = world.runtimeFor(1);
     world.setWallSkew(1, -300);
@@ -134,13 +134,13 @@ describe('determinism', () => {
     return [...lines, `${world.eventCount} events`];
   }
 
-  it('one seed gives one history, another seed another', async () => {
+  it('the same seed gives the same history, and a different seed a different one', async () => {
     const first = await trace(7);
     expect(await trace(7)).toEqual(first);
     expect(await trace(8)).not.toEqual(first);
   });
 
-  it('each life of a node has its own dice', () => {
+  it('each life of a node has its own random stream', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const first = world.runtimeFor(1).random.bytes(8);
     const other = world.runtimeFor(2).random.bytes(8);
@@ -152,7 +152,7 @@ describe('determinism', () => {
 });
 
 describe('network', () => {
-  it('delivers all bytes in order, in any chunks', async () => {
+  it('delivers all bytes in order, regardless of chunking', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { near, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     let expected = '';
@@ -164,20 +164,20 @@ describe('network', () => {
     expect(farSide.text()).toBe(expected);
   });
 
-  it('nobody listening refuses', async () => {
+  it('refuses a connection to a port without a listener', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const connecting = world.runtimeFor(1).network.connect({ host: 'localhost', port: 9, timeoutMs: 100 });
     await expect(world.settle(connecting)).rejects.toMatchObject({ code: 'refused' });
   });
 
-  it('two listeners can not have one port', async () => {
+  it('rejects a second listener on the same port', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     await world.runtimeFor(1).network.listen({ host: '127.0.0.1', port: 9092 }, () => undefined);
     const second = world.runtimeFor(2).network.listen({ host: '127.0.0.1', port: 9092 }, () => undefined);
     await expect(second).rejects.toMatchObject({ code: 'address-in-use' });
   });
 
-  it('a link cut one way holds bytes back in that direction until it heals', async () => {
+  it('holds bytes in only the cut direction, until the link heals', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { near, far, nearSide, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     world.cut(1, 2);
@@ -191,7 +191,7 @@ describe('network', () => {
     expect(farSide.text()).toBe('hello again');
   });
 
-  it('connecting over a cut link times out', async () => {
+  it('times out when connecting over a cut link', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     await world.runtimeFor(2).network.listen({ host: '127.0.0.1', port: 9092 }, () => undefined);
     world.cut(2, 1);
@@ -200,7 +200,7 @@ describe('network', () => {
     expect(world.nowMs).toBe(100);
   });
 
-  it('dropped connections are reported at both ends', async () => {
+  it('reports dropped connections at both ends', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { nearSide, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     world.dropConnections(2, 1);
@@ -209,7 +209,7 @@ describe('network', () => {
     expect(farSide.closed()).toContain('dropped');
   });
 
-  it('end delivers what was written before it', async () => {
+  it('delivers pending data before a graceful close', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { near, nearSide, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     near.write(hello);
@@ -218,7 +218,7 @@ describe('network', () => {
     expect([farSide.text(), farSide.closed(), nearSide.closed()]).toEqual(['hello', 'ended', 'ended']);
   });
 
-  it('a peer that does not read makes write say no, and reading again drains', async () => {
+  it('applies backpressure while the peer is not reading, and drains when it resumes', async () => {
     const world = new SimulatedWorld({ seed: 3 });
     const { near, far, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     far.pause();
@@ -235,7 +235,7 @@ describe('network', () => {
 });
 
 describe('nodes', () => {
-  it('a killed node keeps its written bytes and loses timers and connections; peers are told', async () => {
+  it('a killed node keeps its written data, loses its timers, and resets its connections', async () => {
     const world = new SimulatedWorld({ seed: 5 });
     const victim = world.runtimeFor(1);
     const { nearSide, farSide } = await connectPair(world, world.runtimeFor(2), victim);
@@ -252,7 +252,7 @@ describe('nodes', () => {
     expect(Buffer.from(world.runtimeFor(1).disk.readFile('/data')).toString()).toBe('abc');
   });
 
-  it('a power loss takes what was not synced and leaves peers in the dark until the node is back', async () => {
+  it('a power loss discards unsynced data, and peers notice only when the node restarts', async () => {
     const world = new SimulatedWorld({ seed: 5 });
     const victim = world.runtimeFor(1);
     const { near, nearSide } = await connectPair(world, world.runtimeFor(2), victim);
@@ -269,7 +269,7 @@ describe('nodes', () => {
     expect(nearSide.closed()).toContain('reset');
   });
 
-  it('a paused node does everything late and nothing twice', async () => {
+  it('a paused node runs its pending events once, after it resumes', async () => {
     const world = new SimulatedWorld({ seed: 5 });
     const { near, farSide } = await connectPair(world, world.runtimeFor(1), world.runtimeFor(2));
     const { clock } = world.runtimeFor(2);
@@ -286,7 +286,7 @@ describe('nodes', () => {
     expect([times, farSide.text()]).toEqual([[1000], 'hello']);
   });
 
-  it('an error out of an event kills its node, and the run unless someone takes it', async () => {
+  it('an uncaught error kills its node, and fails the run unless onFailure is set', async () => {
     const strict = new SimulatedWorld({ seed: 5 });
     strict.runtimeFor(1).clock.at(5, () => {
       throw new Error('broken invariant');
@@ -303,7 +303,7 @@ describe('nodes', () => {
     expect(world.isAlive(1)).toBe(false);
   });
 
-  it('invariants are checked after each event and its microtasks', async () => {
+  it('afterEvent runs after each event and its microtasks', async () => {
     let value = 0;
     const seen: number[] = [];
     const world = new SimulatedWorld({ seed: 5, afterEvent: () => seen.push(value) });

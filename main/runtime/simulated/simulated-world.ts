@@ -1,5 +1,5 @@
-// Many nodes in one process under a virtual clock, from a seed, deterministically. Only the scheduler starts work:
-// it takes one event, runs it, lets every microtask finish, and takes the next.
+// A deterministic simulation of many nodes in one process, driven by a seed and a virtual clock. Only the scheduler
+// starts work: it runs one event, lets all microtasks finish, and then takes the next.
 
 import { NodeLife, NodeStopped } from './node-life.ts';
 import { EventQueue } from './event-queue.ts';
@@ -15,14 +15,17 @@ export type NodeFailure = { readonly nodeId: number; readonly atMs: number; read
 
 export type SimulatedWorldOptions = {
   readonly seed: number | string;
-  /** What the nodes' wall clocks show at virtual time 0; default 2026-01-01. */
+  /** The nodes' wall-clock time at virtual time 0. Defaults to 2026-01-01. */
   readonly wallStartMs?: number;
   readonly delay?: LinkDelay;
-  /** More events waiting at once mean a loop without end; default 1 000 000. */
+  /** More pending events than this indicate runaway scheduling and fail the run. Defaults to 1,000,000. */
   readonly eventCountMax?: number;
-  /** A node threw out of an event or called `fatal`; it is dead already. Without this, running throws the error. */
+  /**
+   * Called after a node has been killed because an event threw or it called `fatal`. If omitted, the run throws the
+   * error.
+   */
   readonly onFailure?: (failure: NodeFailure) => void;
-  /** After each event and its microtasks: the place to check invariants. */
+  /** Called after each event and its microtasks. Use it to check invariants. */
   readonly afterEvent?: () => void;
 };
 
@@ -33,7 +36,7 @@ const defaultWallStartMs = Date.UTC(2026, 0, 1);
 export class SimulatedWorld {
   readonly seed: number | string;
   readonly network: SimulatedNetwork;
-  /** The world's own dice, for scripts of faults; nodes have their own. */
+  /** The random generator for fault scripts. Each node has a separate one. */
   readonly random: Random;
   readonly #options: SimulatedWorldOptions;
   readonly #queue: EventQueue;
@@ -56,7 +59,7 @@ export class SimulatedWorld {
     this.network = new SimulatedNetwork(seededRandom(options.seed, 'network'), () => this.#time.nowMs, delay);
   }
 
-  /** Virtual milliseconds since the world began. */
+  /** Virtual milliseconds since the start of the simulation. */
   get nowMs(): number {
     return this.#time.nowMs;
   }
@@ -69,7 +72,9 @@ export class SimulatedWorld {
     return this.#failures;
   }
 
-  /** The runtime of the node's present life; a dead or new node begins a life with it. Its disk is kept. */
+  /**
+   * Returns the runtime of the node's current life. For a new or dead node, this starts a new life with the same disk.
+   */
   runtimeFor(nodeId: number): Runtime {
     const known = this.#nodes.get(nodeId);
     if (known?.life.isAlive === true) return known.runtime;
@@ -95,7 +100,7 @@ export class SimulatedWorld {
     return runtime;
   }
 
-  /** The disk outlives its node; for faults and for looking at it. */
+  /** Returns a node's disk, for injecting faults or inspecting it. The disk outlives the node. */
   disk(nodeId: number): SimulatedDisk {
     const known = this.#disks.get(nodeId);
     if (known !== undefined) return known;
@@ -108,7 +113,7 @@ export class SimulatedWorld {
     return this.#nodes.get(nodeId)?.life.isAlive === true;
   }
 
-  /** SIGKILL: timers and connections die, what was written stays (the operating system holds it). */
+  /** Simulates SIGKILL. Timers and connections end, but written data survives in the operating system's cache. */
   kill(nodeId: number): void {
     const state = this.#nodes.get(nodeId);
     if (state?.life.isAlive !== true) return;
@@ -116,7 +121,10 @@ export class SimulatedWorld {
     this.network.endLife(state.life, false);
   }
 
-  /** Power loss: as `kill`, and what was not synced is lost (`torn`: single pages of it may have made it); peers hear nothing. */
+  /**
+   * Simulates a power loss. It is like `kill`, except that unsynced data is lost and peers are not notified. With
+   * `torn`, individual unsynced pages may survive.
+   */
   crash(nodeId: number, options: { readonly torn?: boolean } = {}): void {
     const state = this.#nodes.get(nodeId);
     if (state?.life.isAlive === true) {
@@ -127,7 +135,7 @@ export class SimulatedWorld {
     this.disk(nodeId).losePower(options.torn === true ? this.random : null);
   }
 
-  /** SIGSTOP and SIGCONT: a paused node's connections stay open, its timers come late. */
+  /** Simulates SIGSTOP. The node's connections stay open, and its timers are delayed until `resume`. */
   pause(nodeId: number): void {
     this.#nodes.get(nodeId)?.life.pause();
   }
@@ -142,12 +150,12 @@ export class SimulatedWorld {
     if (state !== undefined) state.life.wallSkewMs = skewMs;
   }
 
-  /** The node's clocks go `rate` times as fast as the world's, from its next life on. */
+  /** Makes the node's clocks run `rate` times as fast as the world's, starting with its next life. */
   setClockRate(nodeId: number, rate: number): void {
     this.#clockRates.set(nodeId, rate);
   }
 
-  /** One way: nothing of `from` reaches `to`; connections stay open and bytes wait for `heal`. */
+  /** Cuts the link in one direction. Connections stay open, and their data waits for `heal`. */
   cut(from: number, to: number): void {
     this.network.cut(from, to);
   }
@@ -165,7 +173,7 @@ export class SimulatedWorld {
     this.network.healAll();
   }
 
-  /** Cuts a node off from all other nodes that ever lived, both ways. */
+  /** Cuts the links in both directions between a node and every other node created so far. */
   isolate(nodeId: number): void {
     for (const other of this.#nodes.keys()) if (other !== nodeId) this.cutBoth(nodeId, other);
   }
@@ -178,13 +186,13 @@ export class SimulatedWorld {
     this.network.setDelay(from, to, delay);
   }
 
-  /** Schedules a step of the script itself: it belongs to no node and survives all of them. */
+  /** Schedules an action of the test script. It belongs to no node, so it runs even if they all die. */
   at(timeMs: number, action: () => void): Timer {
     const event = this.#queue.push(Math.max(timeMs, this.nowMs), null, action);
     return { cancel: () => this.#queue.cancel(event) };
   }
 
-  /** Runs everything due up to virtual time `untilMs`, which then is now. */
+  /** Runs all events due by `untilMs`, and advances the virtual time to it. */
   async run(untilMs: number): Promise<void> {
     await this.#repeat(untilMs, () => false);
     this.#time.nowMs = Math.max(this.nowMs, untilMs);
@@ -194,7 +202,7 @@ export class SimulatedWorld {
     await this.run(this.nowMs + durationMs);
   }
 
-  /** Runs until `condition` holds, looked at between events; throws when `timeoutMs` of virtual time pass first. */
+  /** Runs until `condition` holds, checking it between events. Throws after `timeoutMs` of virtual time. */
   async runUntil(condition: () => boolean, timeoutMs = 60_000): Promise<void> {
     const deadlineMs = this.nowMs + timeoutMs;
     await this.#repeat(deadlineMs, condition);
@@ -203,7 +211,7 @@ export class SimulatedWorld {
     throw new Error(`seed ${this.seed}: the condition did not come true within ${timeoutMs} ms of virtual time`);
   }
 
-  /** Runs until `promise` settles and gives its value or throws its error. */
+  /** Runs until `promise` settles, and returns its value or throws its error. */
   async settle<T>(promise: Promise<T>, timeoutMs = 60_000): Promise<T> {
     let isSettled = false;
     const note = (): void => {
