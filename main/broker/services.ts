@@ -48,7 +48,7 @@ import { ProducerIds } from './registration/producer-ids.ts';
 import { ClientQuotas } from './quotas/client-quotas.ts';
 import { MoveThrottle } from './quotas/move-throttle.ts';
 import { SharedReplicationThrottle } from './quotas/replication-throttle.ts';
-import { AnswerMemory } from '../wire/net/answer-memory.ts';
+import { ResponseMemory } from '../wire/net/answer-memory.ts';
 import { throttledRoutes } from './quotas/throttled-routes.ts';
 import type { RefusalReports } from './listeners/refusal-reports.ts';
 import { loggedRoutes } from './reporting/request-log.ts';
@@ -83,7 +83,7 @@ export type ServicesOptions = {
 const telemetryKeys: ReadonlySet<number> = new Set([getTelemetrySubscriptionsApi.key, pushTelemetryApi.key]);
 
 export class Services {
-  readonly answers = new AnswerMemory();
+  readonly answers = new ResponseMemory();
   readonly #options: ServicesOptions;
   readonly #replicas: ReplicaManager;
   readonly #assignmentTurns: AssignmentTurns;
@@ -174,7 +174,7 @@ export class Services {
       connections: new NodeLeaderConnections(fetches, offsets, settings.number('replica.socket.timeout.ms')),
       journal,
       brokerEpoch,
-      answerBytesMax: () => this.answers.bytesForOne,
+      answerBytesMax: () => this.answers.recordBudgetBytes,
       throttles: {
         leader: new SharedReplicationThrottle('leader', ofThrottles),
         follower: new SharedReplicationThrottle('follower', ofThrottles),
@@ -188,7 +188,7 @@ export class Services {
   #createShares(autoTopicCreation: AutoTopicCreation): ShareServices {
     return new ShareServices({
       ...this.#ofCoordinator('groups', '__share_group_state'),
-      answerBytesMax: () => this.answers.bytesForOne,
+      answerBytesMax: () => this.answers.recordBudgetBytes,
       settings: this.#options.settings,
       replicas: this.#replicas,
       connections: this.#connections.shares,

@@ -25,7 +25,7 @@ const partitionCount = 3;
 const group = 'readers';
 const memberCountMax = 3;
 const pauseMs = 60;
-const lookMs = 50;
+const pollIntervalMs = 50;
 
 export class CampaignClients {
   readonly #options: CampaignClientsOptions;
@@ -65,7 +65,7 @@ export class CampaignClients {
     this.#startProducer('hasty', topics[0], 2500);
     this.#startMember();
     this.#startMember();
-    void this.#comeAndGo();
+    void this.#churnMembers();
   }
 
   async #create(topic: {
@@ -80,7 +80,7 @@ export class CampaignClients {
       const answer = await this.#watcher.ask(this.#watcher.anyBroker(), createTopicsApi, request);
       const code = answer?.topics[0]?.errorCode;
       if (code === ErrorCode.NONE || code === ErrorCode.TOPIC_ALREADY_EXISTS) return;
-      await this.#watcher.sleep(lookMs);
+      await this.#watcher.sleep(pollIntervalMs);
     }
   }
 
@@ -106,7 +106,7 @@ export class CampaignClients {
     this.#members.push({ client, done: new GroupMember(client, options, this.#options.history).run() });
   }
 
-  async #comeAndGo(): Promise<void> {
+  async #churnMembers(): Promise<void> {
     const { random } = this.#options;
     while (!this.#watcher.isStopped) {
       await this.#watcher.sleep(4000 + random.below(6000));
@@ -124,22 +124,22 @@ export class CampaignClients {
   }
 
   /** Waits until every broker reports all replicas in sync. Returns false on timeout. */
-  async becomeWhole(timeoutMs: number): Promise<boolean> {
+  async waitUntilRecovered(timeoutMs: number): Promise<boolean> {
     const { world } = this.#options;
     const deadlineMs = world.nowMs + timeoutMs;
     for (const broker of this.#options.brokerIds) {
       for (const topic of [...topics, '__consumer_offsets']) {
         this.waitingFor = `all replicas of ${topic} in sync, as broker ${broker} sees it`;
-        while (!(await this.#isWhole(broker, topic))) {
+        while (!(await this.#isInSync(broker, topic))) {
           if (world.nowMs >= deadlineMs) return false;
-          await this.#watcher.sleep(lookMs);
+          await this.#watcher.sleep(pollIntervalMs);
         }
       }
     }
     return true;
   }
 
-  async #isWhole(broker: number, topic: string): Promise<boolean> {
+  async #isInSync(broker: number, topic: string): Promise<boolean> {
     const found = await this.#watcher.describe(broker, topic);
     if (found === null) return false;
     if (found.errorCode !== ErrorCode.NONE) return topic === '__consumer_offsets';
@@ -150,7 +150,7 @@ export class CampaignClients {
   }
 
   /** Waits until every producer gets a new acknowledgement and the group commits again. Returns false on timeout. */
-  async serveAgain(timeoutMs: number): Promise<boolean> {
+  async waitForProgress(timeoutMs: number): Promise<boolean> {
     const { history, world } = this.#options;
     const begin = history.events.length;
     const deadlineMs = world.nowMs + timeoutMs;
@@ -161,14 +161,14 @@ export class CampaignClients {
       this.waitingFor = waiting === undefined ? 'a commit of the group' : `an acknowledgement for ${waiting.producer}`;
       if (waiting === undefined && since.some((event) => event.type === 'committed')) return true;
       if (world.nowMs >= deadlineMs) return false;
-      await this.#watcher.sleep(lookMs);
+      await this.#watcher.sleep(pollIntervalMs);
     }
   }
 
   /** Stops producing, waits for the outcome of every record, and then stops all clients. */
   async end(): Promise<void> {
     for (const client of this.#producerClients) client.stop();
-    while (!this.#producers.every((producer) => producer.isDone)) await this.#watcher.sleep(lookMs);
+    while (!this.#producers.every((producer) => producer.isDone)) await this.#watcher.sleep(pollIntervalMs);
     for (const client of this.#readerClients) client.stop();
     for (const { client } of this.#members) client.stop();
     this.#watcher.stop();

@@ -15,7 +15,7 @@ import { HistoryRecorder } from '../simulation/history-recorder.ts';
 import { CampaignClients } from './campaign-clients.ts';
 import { realWorld } from './real-world.ts';
 import { differingReplicas } from './replica-files.ts';
-import { Trouble, type TroubleKind } from './trouble.ts';
+import { FaultInjector, type CampaignFaultKind } from './trouble.ts';
 
 export type CampaignOptions = {
   readonly seed: number;
@@ -28,7 +28,7 @@ export type CampaignOptions = {
 
 export type CampaignOutcome = {
   readonly counts: HistoryCounts;
-  readonly troubles: ReadonlyMap<TroubleKind, number>;
+  readonly troubles: ReadonlyMap<CampaignFaultKind, number>;
   /**
    * The number of retried batches that were rejected although they were already in the log. As in Kafka, a recovered
    * log remembers only one batch per producer instead of five.
@@ -39,8 +39,8 @@ export type CampaignOutcome = {
 };
 
 /** The cluster must recover within this time after the faults stop, even on a busy machine. */
-const peaceTimeoutMs = 60_000;
-const hands = 2;
+const recoveryTimeoutMs = 60_000;
+const injectorCount = 2;
 /** Relative to the project root, where npm runs both the script and the tests. */
 const brokerScript = resolve('dist/broker/process.js');
 
@@ -78,7 +78,7 @@ class Campaign {
   readonly #world: ReturnType<typeof realWorld>;
   readonly #history: HistoryRecorder;
   readonly #clients: CampaignClients;
-  readonly #trouble: Trouble;
+  readonly #injector: FaultInjector;
   readonly #violations: string[] = [];
   readonly #deaths: { readonly pid: number; readonly what: string }[] = [];
   #watchedSequence = 0;
@@ -97,13 +97,13 @@ class Campaign {
     const world = this.#world;
     const history = this.#history;
     this.#clients = new CampaignClients({ world, brokerIds: this.#brokerIds, random, history });
-    this.#trouble = new Trouble({
+    this.#injector = new FaultInjector({
       control: supervisor,
       brokerIds: this.#brokerIds,
       random: seededRandom('trouble', seed),
       sleep: (ms) => world.sleep(ms),
       pidOf: (id) => supervisor.view.view().brokers.find((broker) => broker.id === id)?.pid ?? null,
-      whole: () => this.#clients.becomeWhole(peaceTimeoutMs),
+      whole: () => this.#clients.waitUntilRecovered(recoveryTimeoutMs),
       note: (text) => note(`${(world.nowMs / 1000).toFixed(1)} s  ${text}`),
     });
   }
@@ -126,18 +126,18 @@ class Campaign {
   async run(durationMs: number): Promise<void> {
     await this.#supervisor.startAll();
     await this.#clients.begin();
-    await this.#clients.serveAgain(peaceTimeoutMs);
-    const working = Array.from({ length: hands }, () => this.#trouble.run());
+    await this.#clients.waitForProgress(recoveryTimeoutMs);
+    const working = Array.from({ length: injectorCount }, () => this.#injector.run());
     await this.#world.sleep(durationMs);
-    this.#trouble.end();
+    this.#injector.end();
     await Promise.all(working);
-    await this.#peace();
+    await this.#recover();
     this.#note('reading the log');
     await this.#clients.end();
     this.#history.logs.push(...(await this.#clients.readBack()));
   }
 
-  async #peace(): Promise<void> {
+  async #recover(): Promise<void> {
     await this.#supervisor.clearFaults();
     // A fault injector may have failed midway and left a broker paused or stopped.
     for (const { id, state } of this.#supervisor.brokers()) {
@@ -146,34 +146,37 @@ class Campaign {
     }
     this.#note(`${(this.#world.nowMs / 1000).toFixed(1)} s  peace`);
     const beginMs = this.#world.nowMs;
-    if (!(await this.#clients.becomeWhole(peaceTimeoutMs))) this.#wrong('not whole', this.#clients.waitingFor);
-    if (!(await this.#clients.serveAgain(peaceTimeoutMs))) this.#wrong('not served', this.#clients.waitingFor);
+    if (!(await this.#clients.waitUntilRecovered(recoveryTimeoutMs)))
+      this.#addViolation('not whole', this.#clients.waitingFor);
+    if (!(await this.#clients.waitForProgress(recoveryTimeoutMs)))
+      this.#addViolation('not served', this.#clients.waitingFor);
     this.#note(`whole and serving after ${((this.#world.nowMs - beginMs) / 1000).toFixed(1)} s of peace`);
   }
 
   outcome(directory: string): CampaignOutcome {
-    for (const failure of this.#trouble.failures) this.#wrong('a verb failed', failure);
-    for (const { pid, what } of this.#deaths) if (!this.#trouble.doomedPids.has(pid)) this.#wrong('crashed', what);
+    for (const failure of this.#injector.failures) this.#addViolation('a verb failed', failure);
+    for (const { pid, what } of this.#deaths)
+      if (!this.#injector.doomedPids.has(pid)) this.#addViolation('crashed', what);
     for (const each of this.#history.lostPositions.map(({ message }) => message))
-      this.#wrong('a position is gone', each);
+      this.#addViolation('a position is gone', each);
     const refusedSequences = this.#history.refusedSequences.length;
     const report = checkHistory(this.#history.history);
     for (const { rule, topic, partition, message } of report.violations) {
-      this.#wrong(rule, `${topic}-${partition}: ${message}`);
+      this.#addViolation(rule, `${topic}-${partition}: ${message}`);
     }
     const topics = new Set(this.#history.logs.map((log) => log.topic));
     const logDirs = this.#brokerIds.map((id) => join(directory, `node-${id}`));
-    for (const line of differingReplicas(logDirs, topics)) this.#wrong('replicas differ', line);
+    for (const line of differingReplicas(logDirs, topics)) this.#addViolation('replicas differ', line);
     return {
       counts: report.counts,
-      troubles: this.#trouble.counts,
+      troubles: this.#injector.counts,
       refusedSequences,
       violations: this.#violations,
       directory,
     };
   }
 
-  #wrong(rule: string, what: string): void {
+  #addViolation(rule: string, what: string): void {
     this.#violations.push(`${rule}: ${what}`);
   }
 }

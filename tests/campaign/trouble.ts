@@ -5,7 +5,7 @@ import type { FaultDirection, FaultPeer } from '../../main/core/faults.ts';
 import type { ClusterControl } from '../../main/cluster/supervisor/cluster-control.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 
-export type TroubleKind =
+export type CampaignFaultKind =
   | 'kill'
   | 'kill-two'
   | 'freeze'
@@ -18,7 +18,7 @@ export type TroubleKind =
   | 'bad-disk'
   | 'clock-skew';
 
-export type TroubleOptions = {
+export type FaultInjectorOptions = {
   readonly control: ClusterControl;
   readonly brokerIds: readonly number[];
   readonly random: Random;
@@ -31,10 +31,10 @@ export type TroubleOptions = {
 };
 
 /** A broker whose disk has failed exits within this time. */
-const dyingMs = 1500;
+const exitMsMax = 1500;
 
 /** Faults are drawn uniformly from this list, so repeating a kind raises its weight. */
-const deck: readonly TroubleKind[] = [
+const weightedKinds: readonly CampaignFaultKind[] = [
   'kill',
   'kill',
   'kill',
@@ -57,12 +57,12 @@ const deck: readonly TroubleKind[] = [
   'clock-skew',
 ];
 
-export class Trouble {
-  readonly counts = new Map<TroubleKind, number>();
+export class FaultInjector {
+  readonly counts = new Map<CampaignFaultKind, number>();
   readonly failures: string[] = [];
   /** Processes that are allowed to exit on their own. As in Kafka, a broker stops when its last log directory fails. */
   readonly doomedPids = new Set<number>();
-  readonly #options: TroubleOptions;
+  readonly #options: FaultInjectorOptions;
   /** Brokers that are currently subject to a fault. */
   readonly #busy = new Set<number>();
   /**
@@ -74,7 +74,7 @@ export class Trouble {
   #killing = 0;
   #isOver = false;
 
-  constructor(options: TroubleOptions) {
+  constructor(options: FaultInjectorOptions) {
     this.#options = options;
   }
 
@@ -87,13 +87,13 @@ export class Trouble {
     const { random, sleep, note } = this.#options;
     while (!this.#isOver) {
       await sleep(200 + random.below(1500));
-      const kind = deck[random.below(deck.length)] ?? 'kill';
+      const kind = weightedKinds[random.below(weightedKinds.length)] ?? 'kill';
       const brokerIds = this.#choose(kind);
       if (brokerIds === null || this.#isOver) continue;
       for (const id of brokerIds) this.#busy.add(id);
       this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
       try {
-        await this.#befall(kind, brokerIds);
+        await this.#inject(kind, brokerIds);
       } catch (error) {
         const what = `${kind} of ${brokerIds.join(', ')}: ${error instanceof Error ? error.message : String(error)}`;
         note(what);
@@ -105,7 +105,7 @@ export class Trouble {
   }
 
   /** Picks the brokers for a fault, or returns null if it cannot be injected now. */
-  #choose(kind: TroubleKind): number[] | null {
+  #choose(kind: CampaignFaultKind): number[] | null {
     const { brokerIds, random } = this.#options;
     const isUnclean = kind === 'kill' || kind === 'kill-two' || kind === 'bad-disk' || kind === 'power-loss';
     if (isUnclean && (this.#isPowerWindow || (kind === 'power-loss' && this.#killing > 0))) return null;
@@ -119,7 +119,7 @@ export class Trouble {
     return second === undefined ? null : [first, second];
   }
 
-  async #befall(kind: TroubleKind, brokerIds: readonly number[]): Promise<void> {
+  async #inject(kind: CampaignFaultKind, brokerIds: readonly number[]): Promise<void> {
     const { control, random, sleep, note } = this.#options;
     const [id = 0] = brokerIds;
     const durationMs = 200 + random.below(4000);
@@ -145,7 +145,7 @@ export class Trouble {
       case 'power-loss':
         return this.#losePower(id, durationMs);
       case 'bad-disk':
-        return this.#spoilDisk(id, durationMs);
+        return this.#failDisk(id, durationMs);
       case 'cut':
       case 'slow-link':
       case 'slow-disk':
@@ -178,7 +178,7 @@ export class Trouble {
     });
   }
 
-  async #spoilDisk(brokerId: number, durationMs: number): Promise<void> {
+  async #failDisk(brokerId: number, durationMs: number): Promise<void> {
     const { control, random, sleep, pidOf } = this.#options;
     const pid = pidOf(brokerId);
     if (pid !== null) this.doomedPids.add(pid);
@@ -194,7 +194,7 @@ export class Trouble {
       await control.clearFault(fault.id);
       // As in Kafka, a failed log directory stays failed after the fault is cleared, so the broker may still be
       // exiting.
-      await sleep(dyingMs);
+      await sleep(exitMsMax);
       if (pidOf(brokerId) === null) await control.start(brokerId);
     } finally {
       this.#killing--;

@@ -21,7 +21,7 @@ import type { Connection, Random } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf, controllerPortOf } from '../simulation/ports.ts';
 import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
-import { loneBroker } from './answers/lone-broker.ts';
+import { singleBrokerSettings } from './answers/lone-broker.ts';
 import { Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
 import { mutate } from './mutate.ts';
 import { randomStruct, type Vocabulary } from './schema-values.ts';
@@ -35,13 +35,13 @@ const answerMsMax = 10_000;
 const goodTopic = 'good';
 
 /** APIs whose valid use would disrupt the well-behaved client. Such a disruption is not a robustness failure. */
-const rightfulHarm: ReadonlySet<number> = new Set([
+const disruptiveApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
   ApiKey.AlterClientQuotas,
 ]);
 
-const attackable = apis.filter(({ key, listeners }) => listeners.includes('broker') && !rightfulHarm.has(key));
+const attackable = apis.filter(({ key, listeners }) => listeners.includes('broker') && !disruptiveApis.has(key));
 
 /** Generates well-formed requests with random contents for the APIs that clients may send. */
 class RequestFrames {
@@ -107,7 +107,7 @@ class HostileSession {
       world: this.#world,
       brokerCount: 1,
       // Use a single broker, so that any failure is caused by the fuzzed frames.
-      properties: loneBroker,
+      properties: singleBrokerSettings,
       onTelemetry: () => undefined,
       onRegistered: () => undefined,
       onStart: () => undefined,
@@ -138,7 +138,7 @@ class HostileSession {
     this.vocabulary = { ...this.vocabulary, uuids: [fuzzed], blobs: someBlobs() };
     for (let round = 0; round < hostileRounds; round++) {
       await this.#attack();
-      await this.#beGood(round);
+      await this.#checkNormalClient(round);
       if (this.#troubles.length > 0) {
         throw new Finding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${this.#lastFrames.join('\n')}`);
       }
@@ -161,7 +161,7 @@ class HostileSession {
       const isController = kind === 0;
       const isWhole = kind > 2;
       const connection = isWhole ? await this.#whole() : await this.#connect(isController);
-      const bytes = isWhole ? this.#frames.next(this.vocabulary) : this.#spoilt(isController);
+      const bytes = isWhole ? this.#frames.next(this.vocabulary) : this.#corruptedFrame(isController);
       this.#lastFrames.push(`${isController ? 'controller ' : ''}${bytes.toString('hex').slice(0, 600)}`);
       this.#sent++;
       const cut = isWhole ? bytes.length : this.#random.below(bytes.length + 1);
@@ -207,9 +207,9 @@ class HostileSession {
     return this.#world.settle(made, 6000);
   }
 
-  #spoilt(isController: boolean): Buffer {
+  #corruptedFrame(isController: boolean): Buffer {
     const random = this.#random;
-    if (isController || random.below(3) === 0) return this.#rubbish();
+    if (isController || random.below(3) === 0) return this.#randomBytes();
     const request = this.#frames.next(this.vocabulary);
     if (random.below(2) === 0) return mutate(request, random);
     // Use a correct length prefix, so that the corrupted body reaches the decoder.
@@ -219,12 +219,12 @@ class HostileSession {
     return Buffer.concat([length, body]);
   }
 
-  #rubbish(): Buffer {
+  #randomBytes(): Buffer {
     return Buffer.from(this.#random.bytes(1 + this.#random.below(300)));
   }
 
   /** Produces and fetches as a normal client would. Both must succeed in time and return the right data. */
-  async #beGood(round: number): Promise<void> {
+  async #checkNormalClient(round: number): Promise<void> {
     const text = `value ${round}`;
     const records = Buffer.from(
       buildBatch({}, [{ key: null, value: Buffer.from(text), timestamp: 1_767_225_600_000 }]),

@@ -51,10 +51,10 @@ const families = [
  * cause.
  */
 const decodeMsMax = 500;
-const spoiltPerMessage = 12;
+const mutationsPerMessage = 12;
 
 /** Returns null on ProtocolError. Any other error, or exceeding the time limit, is a finding. */
-export function decodes<T>(what: string, bytes: Buffer, decode: () => T): T | null {
+export function tryDecode<T>(what: string, bytes: Buffer, decode: () => T): T | null {
   const startMs = cpuMs();
   try {
     return decode();
@@ -102,12 +102,12 @@ function show(value: unknown): string {
   );
 }
 
-function decodeSpoilt(message: Message<unknown>, version: number, bytes: Buffer): void {
+function decodeCorrupted(message: Message<unknown>, version: number, bytes: Buffer): void {
   const what = `${message.name} version ${version}`;
-  const value = decodes(what, bytes, () => message.decodeFrom(bytes, version));
+  const value = tryDecode(what, bytes, () => message.decodeFrom(bytes, version));
   if (value === null) return;
   // Any value that decodes must also encode, and must then decode to the same value.
-  const again = decodes(what, bytes, () => message.encodeToBuffer(version, value));
+  const again = tryDecode(what, bytes, () => message.encodeToBuffer(version, value));
   if (again === null) throw new Finding(`${what}: what was decoded can't be encoded: ${bytes.toString('hex')}`);
   const second = message.decodeFrom(again, version);
   if (!isDeepStrictEqual(plain(second), plain(value))) {
@@ -128,10 +128,10 @@ const wireMessages: FuzzTarget = {
       const version = versionOf(message, random);
       const bytes = roundTrip(message, version, random);
       const donor = roundTrip(message, versionOf(message, random), random);
-      for (let count = 0; count < spoiltPerMessage; count++) {
-        decodeSpoilt(message, version, count === 0 ? donor : mutate(bytes, random, donor));
+      for (let count = 0; count < mutationsPerMessage; count++) {
+        decodeCorrupted(message, version, count === 0 ? donor : mutate(bytes, random, donor));
       }
-      cases += 2 + spoiltPerMessage;
+      cases += 2 + mutationsPerMessage;
     }
     return cases;
   },
@@ -145,7 +145,7 @@ const everyVersion: FuzzTarget = {
     for (let version = message.versions.min; version <= message.versions.max; version++) {
       const bytes = roundTrip(message, version, random);
       for (let length = 0; length < Math.min(bytes.length, 300); length++) {
-        decodeSpoilt(message, version, bytes.subarray(0, length));
+        decodeCorrupted(message, version, bytes.subarray(0, length));
       }
       cases += 1 + Math.min(bytes.length, 300);
     }
@@ -157,10 +157,10 @@ const rawBytes: FuzzTarget = {
   name: 'decode:raw-bytes',
   run: (random) => {
     const bytes = Buffer.from(random.bytes(random.below(200)));
-    for (const message of messages) decodeSpoilt(message, versionOf(message, random), bytes);
+    for (const message of messages) decodeCorrupted(message, versionOf(message, random), bytes);
     for (const api of apis) {
-      decodes('request header', bytes, () => readRequestHeader(new WireReader(bytes)));
-      decodes('response header', bytes, () => readResponseHeader(new WireReader(bytes), api, api.versions.max));
+      tryDecode('request header', bytes, () => readRequestHeader(new WireReader(bytes)));
+      tryDecode('response header', bytes, () => readResponseHeader(new WireReader(bytes), api, api.versions.max));
     }
     return messages.length + 2 * apis.length;
   },
@@ -176,7 +176,7 @@ const recordFrames: FuzzTarget = {
       const body = (schema as Message<unknown>).encodeToBuffer(version, randomStruct(schema.fields, version, random));
       const frame = Buffer.concat([Buffer.from([1, schema.key, version]), body]);
       for (const bytes of [frame, mutate(frame, random), mutate(frame, random)]) {
-        decodes('metadata record', bytes, () => decodeMetadataRecord(bytes));
+        tryDecode('metadata record', bytes, () => decodeMetadataRecord(bytes));
         cases++;
       }
     }
@@ -196,7 +196,7 @@ const recordFrames: FuzzTarget = {
         [mutate(key, random), value],
         [key, mutate(value, random)],
       ] as const) {
-        decodes(type.name, second, () => family.decode(first, second));
+        tryDecode(type.name, second, () => family.decode(first, second));
         cases++;
       }
     }
@@ -226,7 +226,9 @@ const framing: FuzzTarget = {
     if (!isDeepStrictEqual(received, sent)) throw new Finding('frames differ after having been cut');
     const hostile = mutate(stream, random);
     const before = process.memoryUsage().arrayBuffers;
-    decodes('framing', hostile, () => new FrameSplitter({ frameBytesMax: 0x7fffffff }).push(hostile, () => undefined));
+    tryDecode('framing', hostile, () =>
+      new FrameSplitter({ frameBytesMax: 0x7fffffff }).push(hostile, () => undefined),
+    );
     const grown = process.memoryUsage().arrayBuffers - before;
     if (grown > 16 * 1024 * 1024) throw new Finding(`framing took ${grown} bytes for ${hostile.toString('hex')}`);
     return 2;

@@ -18,13 +18,13 @@ const clientNode = 60;
 const firstCount = 500;
 const countMax = 64_000;
 /** CPU times below this many milliseconds are too noisy to compare. */
-const telling = 150;
+const measurableMsMin = 150;
 const growthMax = 3.2;
 
 type List = { readonly api: Api; readonly path: readonly string[] };
 
 /** APIs that are excluded because their effect, not their cost, would interfere with the test. */
-const notAsked: ReadonlySet<number> = new Set([
+const excludedApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,
   ApiKey.SaslAuthenticate,
@@ -45,7 +45,7 @@ function listsOf(api: Api, fields: Fields, path: readonly string[] = []): List[]
 }
 
 const growingLists: readonly List[] = apis
-  .filter(({ key, listeners }) => listeners.includes('broker') && !notAsked.has(key))
+  .filter(({ key, listeners }) => listeners.includes('broker') && !excludedApis.has(key))
   .flatMap((api) => listsOf(api, api.request.fields));
 
 /** Builds a request with one element in each list along `path`, and `count` distinct elements in the last list. */
@@ -131,16 +131,16 @@ async function judge(broker: LoneBroker, list: List): Promise<number> {
   for (let count = firstCount; count <= countMax; count *= 2) {
     const tookMs = await broker.cost(list, count);
     asked++;
-    if (tookMs > telling && before > telling / 4 && before < Infinity && tookMs > before * growthMax) {
+    if (tookMs > measurableMsMin && before > measurableMsMin / 4 && before < Infinity && tookMs > before * growthMax) {
       // Measure again, in case the machine was busy.
       const [half, whole] = [await broker.cost(list, count / 2), await broker.cost(list, count)];
       asked += 2;
-      if (whole > half * growthMax && whole > telling) {
+      if (whole > half * growthMax && whole > measurableMsMin) {
         const what = `${list.api.name} ${list.path.join('.')}`;
         throw new Finding(`${what}: ${count / 2} take ${Math.round(half)} ms, ${count} take ${Math.round(whole)} ms`);
       }
     }
-    if (tookMs > telling * 4) break;
+    if (tookMs > measurableMsMin * 4) break;
     before = tookMs;
   }
   return asked;

@@ -149,7 +149,7 @@ export function filesUnder(disk: Disk, path: string): string[] {
   });
 }
 
-export function replace(disk: Disk, path: string, bytes: Uint8Array): void {
+export function overwriteFile(disk: Disk, path: string, bytes: Uint8Array): void {
   const file = disk.open(path, 'create');
   file.truncate(0);
   if (bytes.length > 0) file.write(bytes, 0);
@@ -169,13 +169,13 @@ export function damage(disk: Disk, path: string, random: Random): Damage {
     case 1: {
       const other = oneOf(random, files);
       const [a, b] = [disk.readFile(target), disk.readFile(other)];
-      replace(disk, target, b);
-      replace(disk, other, a);
+      overwriteFile(disk, target, b);
+      overwriteFile(disk, other, a);
       return { path: target, how: `swapped with ${other}` };
     }
     default: {
       const { how, bytes } = mutateOnce(Buffer.from(disk.readFile(target)), random);
-      replace(disk, target, bytes);
+      overwriteFile(disk, target, bytes);
       return { path: target, how };
     }
   }
@@ -190,7 +190,7 @@ function isExpected(error: unknown): boolean {
 }
 
 /** Checks what a log serves after its directory was opened with corrupted files. */
-function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Random): void {
+function examine(log: PartitionLog, written: Written, corruption: Damage, random: Random): void {
   if (log.logStartOffset > log.logEndOffset || log.highWatermark > log.logEndOffset) {
     throw new Finding(`${log.name}: ${log.logStartOffset} ≤ ${log.highWatermark} ≤ ${log.logEndOffset} does not hold`);
   }
@@ -204,9 +204,9 @@ function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Ra
       const body = bodyOf(bytes);
       const at = known?.get(body);
       // After two segment files were swapped, each log holds valid batches that belong to the other.
-      if (at === undefined && spoilt.how.startsWith('swapped')) return;
+      if (at === undefined && corruption.how.startsWith('swapped')) return;
       if (at === undefined) throw new Finding(`${log.name}: serves a batch at ${baseOffset} that was never written`);
-      if (at !== baseOffset && !isLogDamage(spoilt)) {
+      if (at !== baseOffset && !isLogDamage(corruption)) {
         throw new Finding(`${log.name}: serves the batch of ${at} at ${baseOffset}`);
       }
       if (baseOffset <= position) throw new Finding(`${log.name}: ${baseOffset} follows ${position}`);
@@ -215,9 +215,9 @@ function examine(log: PartitionLog, written: Written, spoilt: Damage, random: Ra
     });
   } catch (error) {
     if (!isExpected(error)) throw error;
-    if (!isLogDamage(spoilt)) throw error;
+    if (!isLogDamage(corruption)) throw error;
   }
-  const isWhole = !isLogDamage(spoilt) && !/checkpoint/.test(`${spoilt.path}${spoilt.how}`);
+  const isWhole = !isLogDamage(corruption) && !/checkpoint/.test(`${corruption.path}${corruption.how}`);
   const lost = (written.order.get(log.topic) ?? []).filter(
     (body) => !served.has(body) && (known?.get(body) ?? 0) >= log.logStartOffset,
   );
@@ -294,11 +294,11 @@ function runOnce(random: Random): number {
   first.checkpointNow();
   if (random.below(2) === 0) first.close(5);
   else first.abandon();
-  const spoilt = damage(runtime.disk, root, random);
+  const corruption = damage(runtime.disk, root, random);
   try {
-    openAndExamine(runtime, segmentBytes, written, spoilt, random);
+    openAndExamine(runtime, segmentBytes, written, corruption, random);
   } catch (error) {
-    if (error instanceof Error) error.message += ` [${spoilt.path} ${spoilt.how}]`;
+    if (error instanceof Error) error.message += ` [${corruption.path} ${corruption.how}]`;
     throw error;
   }
   return 1;
@@ -308,7 +308,7 @@ function openAndExamine(
   runtime: Runtime,
   segmentBytes: number,
   written: Written,
-  spoilt: Damage,
+  corruption: Damage,
   random: Random,
 ): void {
   let directory: LogDirectory;
@@ -321,7 +321,7 @@ function openAndExamine(
   // As in a broker, the metadata supplies each topic's id, which restores a corrupted partition.metadata.
   for (const topic of topics) directory.createLog(topic, toPartitionId(0), toTopicId(topicIds[topic] ?? ''));
   for (const log of directory.logs.values()) {
-    if (log.topic in topicIds) examine(log, written, spoilt, random);
+    if (log.topic in topicIds) examine(log, written, corruption, random);
   }
   for (const log of directory.logs.values()) use(log, random, nowMs);
   const ends = new Map([...directory.logs.values()].map((log) => [log.name, log.logEndOffset]));
@@ -330,7 +330,7 @@ function openAndExamine(
   for (const log of again.logs.values()) {
     const end = ends.get(log.name);
     // Corruption in the middle of a segment may only be detected on reopening, once the index entry after it is gone.
-    if (end !== log.logEndOffset && !isLogDamage(spoilt))
+    if (end !== log.logEndOffset && !isLogDamage(corruption))
       throw new Finding(`${log.name}: closed at ${end}, opened at ${log.logEndOffset}`);
   }
   again.abandon();

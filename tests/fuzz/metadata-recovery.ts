@@ -7,7 +7,7 @@ import { RaftGroup, type Member } from '../../main/broker/raft/raft-group.test-k
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
 import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { damage, filesUnder, replace, type Damage } from './log-recovery.ts';
+import { damage, filesUnder, overwriteFile, type Damage } from './log-recovery.ts';
 
 const root = '/data';
 const nodeId = 1;
@@ -53,7 +53,7 @@ async function make(random: Random, config: Readonly<Record<string, number>>): P
 
 function put(disk: Disk, files: Made['files']): void {
   disk.makeDirectory(`${root}/__cluster_metadata-0`);
-  for (const [path, bytes] of files) replace(disk, path, bytes);
+  for (const [path, bytes] of files) overwriteFile(disk, path, bytes);
 }
 
 function refusal(error: unknown): void {
@@ -69,7 +69,7 @@ async function runOnce(random: Random): Promise<number> {
     retentionBytes: oneOf(random, [400, 2000, -1]),
   };
   const { files, committed } = await make(random, config);
-  let spoilt: Damage | null = null;
+  let corruption: Damage | null = null;
   const errors: unknown[] = [];
   const group = new RaftGroup({
     seed: random.below(1e9),
@@ -78,14 +78,14 @@ async function runOnce(random: Random): Promise<number> {
     isContinued: true,
     prepareDisk: (disk) => {
       put(disk, files);
-      spoilt = damage(disk, root, random);
+      corruption = damage(disk, root, random);
     },
     onFailure: (_, error) => errors.push(error),
   });
   try {
     await startAndExamine(group, committed, errors);
   } catch (error) {
-    const { path, how } = spoilt ?? { path: '', how: '' };
+    const { path, how } = corruption ?? { path: '', how: '' };
     if (error instanceof Error) error.message += ` [${path} ${how}]`;
     throw error;
   }

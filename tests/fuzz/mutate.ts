@@ -3,8 +3,8 @@
 import type { Random } from '../../main/runtime/runtime.ts';
 import { oneOf } from './fuzz-target.ts';
 
-const telling = [0x00, 0x01, 0x7f, 0x80, 0xfe, 0xff];
-const tellingInts = [0, 1, -1, 0x7fffffff, -0x80000000, 0x7ffffff0, 0x10000, 0xffff];
+const boundaryBytes = [0x00, 0x01, 0x7f, 0x80, 0xfe, 0xff];
+const boundaryInts = [0, 1, -1, 0x7fffffff, -0x80000000, 0x7ffffff0, 0x10000, 0xffff];
 const pageBytes = 4096;
 
 type Mutation = (bytes: Buffer, random: Random, donor: Buffer) => Buffer;
@@ -22,13 +22,13 @@ const mutations: Readonly<Record<string, Mutation>> = {
   },
   byte: (bytes, random) => {
     const copy = Buffer.from(bytes);
-    if (copy.length > 0) copy[at(bytes, random)] = oneOf(random, telling);
+    if (copy.length > 0) copy[at(bytes, random)] = oneOf(random, boundaryBytes);
     return copy;
   },
   int: (bytes, random) => {
     if (bytes.length < 4) return bytes;
     const copy = Buffer.from(bytes);
-    copy.writeInt32BE(oneOf(random, tellingInts), random.below(bytes.length - 3));
+    copy.writeInt32BE(oneOf(random, boundaryInts), random.below(bytes.length - 3));
     return copy;
   },
   cut: (bytes, random) => Buffer.from(bytes.subarray(0, random.below(bytes.length + 1))),

@@ -10,7 +10,7 @@ import { recordsOf } from '../../main/wire/records/record.ts';
 import { legacyChecksum } from '../../main/wire/records/legacy.ts';
 import {
   checkProduceRecords,
-  compressionNeededBy,
+  requiredCodec,
   validateForFollower,
   validateForLeader,
 } from '../../main/wire/records/validation.ts';
@@ -93,7 +93,7 @@ function someBytes(random: Random): Buffer {
 /**
  * Checks that `action` finishes in time and throws only RecordsError (or ProtocolError, from a control record's body).
  */
-function holds(what: string, bytes: Buffer, action: () => void): void {
+function checkSafe(what: string, bytes: Buffer, action: () => void): void {
   const startMs = cpuMs();
   try {
     action();
@@ -117,25 +117,26 @@ function withChecksum(bytes: Buffer): Buffer {
 }
 
 function readEverything(bytes: Buffer): void {
-  holds('batches', bytes, () => {
+  checkSafe('batches', bytes, () => {
     for (const batch of batchesIn(bytes)) {
-      holds('records', bytes, () => {
+      checkSafe('records', bytes, () => {
         batch.ensureValid();
         for (const record of recordsOf(batch, { outputBytesMax })) if (batch.isControl) readControlRecord(record);
       });
-      if (batch.sizeInBytes >= 61) holds('fields', bytes, () => void batchFields(batch));
+      if (batch.sizeInBytes >= 61) checkSafe('fields', bytes, () => void batchFields(batch));
     }
   });
-  for (const version of [2, 3, 7, 13]) holds('produce check', bytes, () => void checkProduceRecords(bytes, version));
-  holds('needed codec', bytes, () => void compressionNeededBy(bytes));
-  holds('follower', bytes, () => {
+  for (const version of [2, 3, 7, 13])
+    checkSafe('produce check', bytes, () => void checkProduceRecords(bytes, version));
+  checkSafe('needed codec', bytes, () => void requiredCodec(bytes));
+  checkSafe('follower', bytes, () => {
     validateForFollower(Buffer.from(bytes), { topicPartition: 'fuzz-0', segmentBytesMax: 1 << 30 });
   });
 }
 
 /** Checks that any batch a leader accepts can be read back with the offsets and record count that it reported. */
 function appendAsLeader(bytes: Buffer, random: Random): void {
-  holds('leader', bytes, () => {
+  checkSafe('leader', bytes, () => {
     const result = validateForLeader(Buffer.from(bytes), {
       ...settings,
       origin: 'client',
@@ -161,8 +162,8 @@ const batches: FuzzTarget = {
     await prepareCompression('zstd');
     for (let count = 0; count < 40; count++) {
       const whole = someBytes(random);
-      const spoilt = count === 0 ? whole : mutate(whole, random, someBytes(random));
-      for (const bytes of [spoilt, withChecksum(spoilt)]) {
+      const corrupted = count === 0 ? whole : mutate(whole, random, someBytes(random));
+      for (const bytes of [corrupted, withChecksum(corrupted)]) {
         readEverything(bytes);
         appendAsLeader(bytes, random);
       }
@@ -187,10 +188,10 @@ const compression: FuzzTarget = {
       const packed = compress(codec, plain);
       if (!decompress(codec, packed).equals(plain)) throw new Finding(`${codec} gives other bytes back`);
       for (let count = 0; count < 20; count++) {
-        const spoilt = mutate(packed, random);
-        holds(codec, spoilt, () => {
+        const corrupted = mutate(packed, random);
+        checkSafe(codec, corrupted, () => {
           const bound = oneOf(random, [100, 10_000, outputBytesMax]);
-          const output = decompress(codec, spoilt, { outputBytesMax: bound, legacyLz4: random.below(2) === 0 });
+          const output = decompress(codec, corrupted, { outputBytesMax: bound, legacyLz4: random.below(2) === 0 });
           if (codec !== 'none' && output.length > bound)
             throw new Finding(`${codec}: ${output.length} bytes, ${bound} allowed`);
         });
@@ -210,7 +211,7 @@ const bombs: FuzzTarget = {
       const packed = compress(codec, plain);
       const before = process.memoryUsage().arrayBuffers;
       let refused = false;
-      holds(codec, packed, () => {
+      checkSafe(codec, packed, () => {
         try {
           decompress(codec, packed, { outputBytesMax: 64 * 1024 });
         } catch (error) {

@@ -1,7 +1,7 @@
 // All fuzz targets, in the order in which they run.
 
-import { spoiltAnswers } from './answers/app.ts';
-import { brokersAmongThemselves } from './answers/brokers.ts';
+import { externalClusterTarget } from './answers/app.ts';
+import { interBrokerTarget } from './answers/brokers.ts';
 import { doctor } from './answers/doctor.ts';
 import { drillClients } from './answers/drill-clients.ts';
 import { kafkajsClients } from './answers/kafkajs.ts';
@@ -21,9 +21,9 @@ export const targets: readonly FuzzTarget[] = [
   logRecovery,
   metadataRecovery,
   brokerWire,
-  spoiltAnswers,
+  externalClusterTarget,
   drillClients,
-  brokersAmongThemselves,
+  interBrokerTarget,
   doctor,
   kafkajsClients,
   doubledLists,

@@ -29,10 +29,10 @@ import { cpuMs, Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts'
 import { mutate } from './mutate.ts';
 
 const takesMsMax = 1000;
-const spoiltPerSeed = 40;
+const inputsPerSeed = 40;
 
 /** Checks that `read` finishes in time and throws only errors that `isRefusal` accepts. */
-function refuses(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
+function checkParser(what: string, text: string, isRefusal: (error: unknown) => boolean, read: () => unknown): void {
   const startMs = cpuMs();
   try {
     read();
@@ -88,19 +88,19 @@ const drillWords = [
 const drillFiles: FuzzTarget = {
   name: 'text:drill-files',
   run: (random) => {
-    for (let count = 0; count < spoiltPerSeed; count++) {
+    for (let count = 0; count < inputsPerSeed; count++) {
       const text =
         random.below(2) === 0
           ? mutate(Buffer.from(drillText), random).toString('utf8')
           : sentence(random, drillWords, '\n');
-      refuses(
+      checkParser(
         'drill file',
         text,
         (error) => error instanceof DrillFileError,
         () => parseDrillFile(text, 'x.yaml'),
       );
     }
-    return spoiltPerSeed;
+    return inputsPerSeed;
   },
 };
 
@@ -155,10 +155,10 @@ const filterScope = {
 const filters: FuzzTarget = {
   name: 'text:filters',
   run: (random) => {
-    for (let count = 0; count < spoiltPerSeed; count++) {
+    for (let count = 0; count < inputsPerSeed; count++) {
       const text = sentence(random, filterWords, ' ');
       const isRefusal = (error: unknown): boolean => error instanceof FilterError;
-      refuses('filter', text, isRefusal, () => {
+      checkParser('filter', text, isRefusal, () => {
         const filter = compileFilter(text);
         // Evaluation may throw anything, because callers count such a record as one that could not be evaluated.
         try {
@@ -168,7 +168,7 @@ const filters: FuzzTarget = {
         }
       });
     }
-    return spoiltPerSeed;
+    return inputsPerSeed;
   },
 };
 
@@ -202,16 +202,16 @@ const regexWords = [
 const regexes: FuzzTarget = {
   name: 'text:topic-regexes',
   run: (random) => {
-    for (let count = 0; count < spoiltPerSeed; count++) {
+    for (let count = 0; count < inputsPerSeed; count++) {
       const text = sentence(random, regexWords, '');
-      refuses(
+      checkParser(
         'regular expression',
         text,
         (error) => error instanceof InvalidRegex,
         () => compileTopicRegex(text).matches('a'.repeat(249)),
       );
     }
-    return spoiltPerSeed;
+    return inputsPerSeed;
   },
 };
 
@@ -246,7 +246,7 @@ const configValues: FuzzTarget = {
     const definitions = [...oneOf(random, tables).values()];
     for (const definition of definitions) {
       const text = sentence(random, configWords, oneOf(random, ['', ',']));
-      refuses(
+      checkParser(
         definition.name,
         text,
         () => false,
@@ -277,9 +277,9 @@ const links: FuzzTarget = {
       '@',
       ':80',
     ];
-    for (let count = 0; count < spoiltPerSeed; count++) {
+    for (let count = 0; count < inputsPerSeed; count++) {
       const text = `${random.below(3) === 0 ? '' : 'highwater://cluster/'}${sentence(random, words, '')}`;
-      refuses(
+      checkParser(
         'link',
         text,
         () => false,
@@ -289,7 +289,7 @@ const links: FuzzTarget = {
         },
       );
     }
-    return spoiltPerSeed;
+    return inputsPerSeed;
   },
 };
 
@@ -374,7 +374,7 @@ const smallFiles: readonly SmallFile[] = [
 
 const jsonWords = ['null', '{}', '[]', '"x"', '-1', '1e999', '{"__proto__":{"a":1}}', '[null]'];
 
-function spoiltText(text: string | Buffer, random: Random): Buffer {
+function corruptText(text: string | Buffer, random: Random): Buffer {
   const isJson = typeof text === 'string' && text.startsWith('{');
   if (!isJson || random.below(2) === 0) return mutate(Buffer.from(text), random);
   // Replace a whole JSON value with one of another type, which byte mutations rarely produce.
@@ -392,9 +392,9 @@ const files: FuzzTarget = {
     disk.makeDirectory('/d/highwater');
     for (const { name, text, read, isRefusal } of smallFiles) {
       for (let count = 0; count < 10; count++) {
-        const bytes = count === 0 ? Buffer.from(text) : spoiltText(text, random);
+        const bytes = count === 0 ? Buffer.from(text) : corruptText(text, random);
         disk.writeFileAtomic(`/d/${name}`, bytes);
-        refuses(
+        checkParser(
           name,
           bytes.toString('utf8'),
           (error) => count > 0 && isRefusal(error),

@@ -11,7 +11,7 @@ import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import type { FinalLog, HistoryEvent, InSyncFact } from '../../main/rehearsal/delivery-checks/history.ts';
 import { Admin } from './clients/admin.ts';
-import { slowSomeDown } from './clients/client-quotas.ts';
+import { applyClientQuotas } from './clients/client-quotas.ts';
 import { Copier } from './clients/copier.ts';
 import { ConsumerMember } from './clients/consumer-member.ts';
 import { GroupMember } from './clients/group-member.ts';
@@ -49,7 +49,11 @@ export type ClientFleetOptions = {
 };
 
 /** Workloads that must not be waited for, because their topics may have lost acknowledged records. */
-type Lost = { readonly isCopyingLost: boolean; readonly isReadingLost: boolean; readonly isSharingLost: boolean };
+type LostWorkloads = {
+  readonly isCopyingLost: boolean;
+  readonly isReadingLost: boolean;
+  readonly isSharingLost: boolean;
+};
 type Progress = {
   readonly acknowledged: ReadonlyMap<string, number>;
   readonly eventCount: number;
@@ -64,13 +68,13 @@ const topics = ['orders', 'events'] as const;
 const copiesTopic = 'copies';
 export const copiersGroupName = 'copiers';
 /** The topics that exactly-once copying depends on. */
-export const copyingTopics: readonly string[] = [topics[0], copiesTopic, '__consumer_offsets', '__transaction_state'];
+export const copierTopics: readonly string[] = [topics[0], copiesTopic, '__consumer_offsets', '__transaction_state'];
 /** The topics that the KIP-848 consumer group depends on. */
-export const readingTopics: readonly string[] = [topics[1], '__consumer_offsets'];
+export const consumerGroupTopics: readonly string[] = [topics[1], '__consumer_offsets'];
 /** The topic that the share group consumes. */
 const jobsTopic = 'jobs';
 /** The topics that the share group depends on. */
-export const sharingTopics: readonly string[] = [jobsTopic, '__share_group_state', '__consumer_offsets'];
+export const shareGroupTopics: readonly string[] = [jobsTopic, '__share_group_state', '__consumer_offsets'];
 const internalTopics: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 export const groupName = 'readers';
 export const modernGroupName = 'modern-readers';
@@ -78,7 +82,7 @@ export const firstClientNodeId = 100;
 const clientCountMax = 60;
 /** Half of the producers send uncompressed batches. */
 const compressionTypes: readonly CompressionType[] = ['none', 'none', 'none', 'none', 'gzip', 'snappy', 'lz4', 'zstd'];
-const lookMs = 50;
+const pollIntervalMs = 50;
 const memberCount = 2;
 const recordCountMax = 800;
 
@@ -96,7 +100,7 @@ export class ClientFleet {
   readonly #copiers: Copier[] = [];
   #copierLoops: Promise<void>[] = [];
   /** A separate random stream, so that choosing a compression type does not change the other draws of a seed. */
-  readonly #ofCompression: Random;
+  readonly #compressionRandom: Random;
   #isEnding = false;
   #sideTopics: readonly SideTopic[] = [];
   #trimmer: Trimmer | null = null;
@@ -123,7 +127,7 @@ export class ClientFleet {
     this.#watcher = this.#client('watcher');
     this.#adminClient = this.#client('admin');
     const { brokerIds, directories } = options;
-    this.#ofCompression = seededRandom(options.world.seed, 'compression');
+    this.#compressionRandom = seededRandom(options.world.seed, 'compression');
     const world = { workTopics: topics, brokerIds, directories };
     this.#admin = new Admin(this.#adminClient, world, (text) => options.note('admin', text));
   }
@@ -165,14 +169,14 @@ export class ClientFleet {
     this.#sideTopics = drawSideTopics(random, this.#options.sideTopics);
     for (const side of this.#sideTopics) await this.#startSideTopic(side, replicationFactor);
     for (let index = 0; index < memberCount; index++) this.#startMember(`member-${index}`);
-    void this.#comeAndGo();
+    void this.#churnMembers();
     this.#adminLoop = this.#admin.run(700);
     const client = this.#client('settings-admin');
     this.#readerClients.push(client);
     this.#settings = new SettingsAdmin(client, (text) => this.#options.note(client.name, text));
     this.#settingsLoop = this.#settings.run(300);
     if (seededRandom(this.#options.world.seed, 'sharing').below(3) === 0) await this.#startSharing(replicationFactor);
-    if (seededRandom(this.#options.world.seed, 'quotas').below(4) === 0) await slowSomeDown(this.#watcher);
+    if (seededRandom(this.#options.world.seed, 'quotas').below(4) === 0) await applyClientQuotas(this.#watcher);
     await this.#startVoterAdmin();
   }
 
@@ -211,7 +215,7 @@ export class ClientFleet {
       const answer = await this.#watcher.ask(this.#watcher.anyBroker(), createTopicsApi, request);
       const code = answer?.topics[0]?.errorCode;
       if (code === ErrorCode.NONE || code === ErrorCode.TOPIC_ALREADY_EXISTS) return;
-      await this.#watcher.sleep(lookMs);
+      await this.#watcher.sleep(pollIntervalMs);
     }
   }
 
@@ -227,7 +231,7 @@ export class ClientFleet {
     const { random, history } = this.#options;
     const deliveryTimeoutMs = random.below(3) === 0 ? 2500 : 15_000;
     const pauseMs = 60 + random.below(150);
-    const compression = compressionTypes[this.#ofCompression.below(compressionTypes.length)] ?? 'none';
+    const compression = compressionTypes[this.#compressionRandom.below(compressionTypes.length)] ?? 'none';
     const options = { topic, acks, isIdempotent, pauseMs, deliveryTimeoutMs, recordCountMax, compression, ...more };
     const producer = new Producer(client, options, history);
     this.#producers.set(name, producer);
@@ -275,7 +279,7 @@ export class ClientFleet {
 
   async #startSideTopic(side: SideTopic, replicationFactor: number): Promise<void> {
     const { random, history } = this.#options;
-    const { name, configs, producer, isTrimmed, isUnclean, isWandering } = side;
+    const { name, configs, producer, isTrimmed, isUnclean, isMovedBetweenDirectories: isWandering } = side;
     if (isUnclean) history.uncleanTopics.push(name);
     await this.#create({ name, numPartitions: 1, replicationFactor, configs });
     this.#startProducer(`safe-${name}`, name, 'all', true, producer);
@@ -333,7 +337,7 @@ export class ClientFleet {
   }
 
   /** Adds three more members at random times, sometimes stopping an existing one first. */
-  async #comeAndGo(): Promise<void> {
+  async #churnMembers(): Promise<void> {
     const { random } = this.#options;
     for (let count = memberCount; !this.#watcher.isStopped && count < memberCount + 3; count++) {
       await this.#watcher.sleep(1500 + random.below(4000));
@@ -387,22 +391,23 @@ export class ClientFleet {
   }
 
   async until(condition: () => boolean): Promise<void> {
-    while (!condition()) await this.#watcher.sleep(lookMs);
+    while (!condition()) await this.#watcher.sleep(pollIntervalMs);
   }
 
   /** Waits until every broker reports all replicas in sync and all its log directories online. */
-  async becomeWhole(): Promise<void> {
+  async waitUntilRecovered(): Promise<void> {
     for (const broker of this.#options.brokerIds) {
       const sides = this.#sideTopics.map(({ name }) => name);
       for (const topic of [...this.#plainTopics, ...sides, copiesTopic, ...internalTopics]) {
         this.waitingFor = `all replicas of ${topic} in sync, as broker ${broker} sees it`;
-        while (!(await this.#isWhole(broker, topic))) await this.#watcher.sleep(lookMs);
+        while (!(await this.#isInSync(broker, topic))) await this.#watcher.sleep(pollIntervalMs);
       }
       this.waitingFor = `the log directories of broker ${broker} to be online and its replicas to have moved`;
-      while (!(await this.#areDirectoriesWhole(broker))) await this.#watcher.sleep(lookMs);
+      while (!(await this.#areDirectoriesSettled(broker))) await this.#watcher.sleep(pollIntervalMs);
     }
     this.waitingFor = 'every node to vote in the metadata quorum';
-    while (this.#options.voters === 'joining' && !(await this.#areAllVoting())) await this.#watcher.sleep(lookMs);
+    while (this.#options.voters === 'joining' && !(await this.#areAllVoting()))
+      await this.#watcher.sleep(pollIntervalMs);
     this.#voterAdmin?.takeStock();
   }
 
@@ -422,7 +427,7 @@ export class ClientFleet {
     broker: number,
     isOffline: (partition: string) => boolean,
   ): Promise<{ readonly told: string | null | undefined; readonly by: number }> {
-    await this.#watcher.sleep(lookMs);
+    await this.#watcher.sleep(pollIntervalMs);
     const by = this.#watcher.anyBroker();
     const answer = await this.#watcher.ask(by, metadataApi, { topics: null });
     for (const { name, partitions } of answer?.topics ?? []) {
@@ -439,7 +444,7 @@ export class ClientFleet {
   }
 
   /** Whether all of a broker's log directories are online and no replica is moving between them. */
-  async #areDirectoriesWhole(broker: number): Promise<boolean> {
+  async #areDirectoriesSettled(broker: number): Promise<boolean> {
     const answer = await this.#watcher.ask(broker, describeLogDirsApi, { topics: null });
     if (answer === null) return false;
     return answer.results.every(
@@ -448,7 +453,7 @@ export class ClientFleet {
     );
   }
 
-  async #isWhole(broker: number, topic: string): Promise<boolean> {
+  async #isInSync(broker: number, topic: string): Promise<boolean> {
     const found = await this.#watcher.describe(broker, topic);
     if (found === null) return false;
     // These topics are created on demand and may not exist.
@@ -462,7 +467,7 @@ export class ClientFleet {
   /**
    * Stops producing, waits for the outcome of every record and for the consumers to catch up, and stops all clients.
    */
-  async end({ isCopyingLost, isReadingLost, isSharingLost }: Lost): Promise<void> {
+  async end({ isCopyingLost, isReadingLost, isSharingLost }: LostWorkloads): Promise<void> {
     this.#isEnding = true;
     this.#adminClient.stop();
     for (const client of this.#producerClients) client.stop();
@@ -517,8 +522,8 @@ export class ClientFleet {
   }
 
   /** Describes the records that were delivered to the share group again after their acknowledgement was confirmed. */
-  sharedAgain(inSync: readonly InSyncFact[]): string[] {
-    return this.#shareGroup?.ledger.givenAgain(jobsTopic, inSync) ?? [];
+  shareRedeliveries(inSync: readonly InSyncFact[]): string[] {
+    return this.#shareGroup?.ledger.redeliveries(jobsTopic, inSync) ?? [];
   }
 
   /** Describes the confirmed admin changes that are missing from any broker's metadata. */

@@ -34,13 +34,14 @@ export type FaultKind =
 /**
  * Events that can trigger a fault but appear in no broker's journal: a broker has started, a coordinator is asked to
  * end a transaction, a leader has responded to DeleteRecords, the quorum leader is asked to remove a voter, or a broker
- * has sent one of the requests in `sentMoments`.
+ * has sent one of the requests in `requestTriggers`.
  */
-export type Moment = 'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | SentMoment;
-export type SentMoment = (typeof sentMoments)[number];
+export type TriggerEvent =
+  'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | RequestTrigger;
+export type RequestTrigger = (typeof requestTriggers)[number];
 
 /** Rare inter-broker requests that are in flight too briefly for a randomly timed fault to hit them. */
-export const sentMoments = [
+export const requestTriggers = [
   'WriteTxnMarkers.sent',
   'AlterPartition.sent',
   'AddPartitionsToTxn.sent',
@@ -55,7 +56,7 @@ export type Fault = {
   readonly broker: number;
   readonly other: number;
   /** If set, the fault waits for the first such event after `atMs` and hits the broker on which it occurs. */
-  readonly on: JournalKind | Moment | null;
+  readonly on: JournalKind | TriggerEvent | null;
   /** The delay between the triggering event and the fault. */
   readonly delayMs?: number;
 };
@@ -282,7 +283,7 @@ function atRequests(random: Random, brokerCount: number): Fault[] {
   for (let atMs = random.below(400); atMs < episodeMsMax; atMs += 100 + random.below(500)) {
     // Half of the drops happen before the request can arrive.
     const delayMs = random.below(2) === 0 ? 0 : random.next();
-    const on = sentMoments[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
+    const on = requestTriggers[Math.max(0, random.below(5) - 1)] ?? 'WriteTxnMarkers.sent';
     faults.push({ atMs, forMs: 0, kind: 'drop-connections', broker: 1, other: 2, on, delayMs });
   }
   return faults;

@@ -3,7 +3,7 @@
 import type { JournalEvent } from '../../main/core/journal.ts';
 import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { describeFault, type Episode, type Fault, type Moment } from './fault-plan.ts';
+import { describeFault, type Episode, type Fault, type TriggerEvent } from './fault-plan.ts';
 import { secondDirectory } from './log-directories.ts';
 import { ledgerName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
@@ -49,7 +49,7 @@ export class Faults {
   }
 
   /** Whether the broker has noticed a failed log directory. It may not notice one that it is not using. */
-  hasLetGo(broker: number): boolean {
+  hasOfflineDirectory(broker: number): boolean {
     return this.#withoutDirectory.has(broker);
   }
 
@@ -66,15 +66,15 @@ export class Faults {
     if (entry.kind === 'controller.active') this.#controller = broker;
     if (entry.kind === 'replica.leading' && entry.topic === ledgerName) this.#leader = broker;
     if (entry.kind === 'log.directoryFailed') this.#withoutDirectory.add(broker);
-    this.#strike(broker, entry.kind);
+    this.#trigger(broker, entry.kind);
   }
 
   /** `other` is the broker that a request was sent to, if any. */
-  onMoment(broker: number, moment: Moment, other: number | null = null): void {
-    this.#strike(broker, moment, other);
+  onMoment(broker: number, moment: TriggerEvent, other: number | null = null): void {
+    this.#trigger(broker, moment, other);
   }
 
-  #strike(broker: number, kind: Fault['on'], other: number | null = null): void {
+  #trigger(broker: number, kind: Fault['on'], other: number | null = null): void {
     if (this.#armed.length === 0) return;
     for (const fault of this.#armed.filter((each) => each.on === kind)) {
       // Only one disk may lose unsynced data, so a power loss waits for an event on its own broker.
@@ -106,7 +106,7 @@ export class Faults {
       world.disk(id).faultUnder = null;
       world.disk(id).syncDelayMs = 0;
       world.resume(id);
-      this.#takeUpDirectories(id);
+      this.#restartIfDirectoryFailed(id);
       brokers.ensureStarted(id);
     }
   }
@@ -175,9 +175,9 @@ export class Faults {
       case 'isolate':
         return this.#cut(others, [broker], true);
       case 'lone-controller':
-        return this.#leaveAlone(this.#controller ?? broker, 'the controller');
+        return this.#isolate(this.#controller ?? broker, 'the controller');
       case 'lone-leader':
-        return this.#leaveAlone(this.#leader ?? broker, `the leader of ${ledgerName}`);
+        return this.#isolate(this.#leader ?? broker, `the leader of ${ledgerName}`);
       case 'cut':
         return this.#cut([broker], [other], false);
       case 'cut-clients':
@@ -205,7 +205,7 @@ export class Faults {
         brokers.excuse(broker);
         return () => {
           disk.fault = null;
-          this.#takeUpDirectories(broker);
+          this.#restartIfDirectoryFailed(broker);
           restart();
         };
       case 'directory-fails':
@@ -216,7 +216,7 @@ export class Faults {
           if (disk.faultUnder !== null) disk.fault = null;
           disk.faultUnder = null;
           this.#withoutDirectory.add(broker);
-          this.#takeUpDirectories(broker);
+          this.#restartIfDirectoryFailed(broker);
           restart();
         };
       case 'slow-disk':
@@ -244,11 +244,11 @@ export class Faults {
   }
 
   /** A running broker never brings a failed directory back online, so stop it and let it be restarted. */
-  #takeUpDirectories(broker: number): void {
+  #restartIfDirectoryFailed(broker: number): void {
     if (this.#withoutDirectory.delete(broker)) this.#options.brokers.stop(broker);
   }
 
-  #leaveAlone(one: number, whom: string): () => void {
+  #isolate(one: number, whom: string): () => void {
     const { brokers, note } = this.#options;
     note('world', `${whom} is ${one}`);
     return this.#cut(

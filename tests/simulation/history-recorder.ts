@@ -17,7 +17,7 @@ import {
 } from '../../main/rehearsal/delivery-checks/history.ts';
 
 /** The result of one fetch from one partition. */
-export type ReadAnswer = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
+export type ReadResult = Omit<Extract<HistoryEvent, { type: 'read' }>, 'type' | 'atMs'>;
 type CommitAnswer = Omit<Extract<HistoryEvent, { type: 'committed' }>, 'type' | 'atMs'>;
 type OwnedAnswer = Omit<Extract<HistoryEvent, { type: 'owned' }>, 'type' | 'atMs'>;
 type HeldAnswer = Omit<Extract<HistoryEvent, { type: 'held' }>, 'type' | 'atMs'>;
@@ -170,7 +170,7 @@ export class HistoryRecorder {
     this.#note(reader, `its position ${offset} in ${topic}-${partition} is out of range`);
   }
 
-  read(answer: ReadAnswer): void {
+  read(answer: ReadResult): void {
     this.events.push({ type: 'read', atMs: this.#nowMs(), ...answer });
     const { reader, topic, partition, records, leader, leaderEpoch, highWatermark } = answer;
     this.#highWatermarks.set(`${topic}-${partition}`, highWatermark ?? 0);

@@ -10,7 +10,7 @@ import { runSeed } from './run-seed.ts';
 export const seedsTimeoutMs = 600_000;
 
 /** Defines one test per seed. */
-export function holdSeeds(seeds: readonly number[]): void {
+export function defineSeedTests(seeds: readonly number[]): void {
   it.each(seeds)(
     'seed %i has no violations',
     async (seed) => {

@@ -35,7 +35,7 @@ export function directoryIdOn(disk: SimulatedDisk): string {
   return /^directory\.id=(.*)$/m.exec(file?.kind === 'file' ? file.contents().toString() : '')?.[1]?.trim() ?? '';
 }
 
-export function hasCleanNote(disk: SimulatedDisk): boolean {
+export function hasCleanShutdownMarker(disk: SimulatedDisk): boolean {
   return disk.find(`${mainDirectory}/${cleanShutdownName}`) !== null;
 }
 

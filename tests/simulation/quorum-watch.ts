@@ -3,7 +3,7 @@
 
 import type { QuorumReport } from '../../main/broker/contract.ts';
 
-export class QuorumWatch {
+export class QuorumTracker {
   readonly #last = new Map<number, QuorumReport>();
   /** The highest epoch that any node has reported. */
   epoch = 0;

@@ -11,12 +11,12 @@ import { isLossExcused, mayHaveLost } from '../../main/rehearsal/delivery-checks
 import {
   ClientFleet,
   copiersGroupName,
-  copyingTopics,
+  copierTopics,
   firstClientNodeId,
   groupName,
-  readingTopics,
+  consumerGroupTopics,
   modernGroupName,
-  sharingTopics,
+  shareGroupTopics,
 } from './client-fleet.ts';
 import { CommittedMetadata } from './committed-metadata.ts';
 import { describeEntry } from './describe-entry.ts';
@@ -27,8 +27,8 @@ import { Journal } from './journal.ts';
 import { isReplicaOffline, mainDirectory, secondDirectory } from './log-directories.ts';
 import { checkMarkers } from './marker-checks.ts';
 import { MetadataFacts } from './metadata-facts.ts';
-import { sentMomentOf } from './sent-moments.ts';
-import { QuorumWatch } from './quorum-watch.ts';
+import { requestTriggerOf } from './sent-moments.ts';
+import { QuorumTracker } from './quorum-watch.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
 import { compareReplicas, logEnds, WorldChecks } from './world-checks.ts';
 
@@ -64,7 +64,7 @@ const episodeMs = 4000;
 /** The longest wait for an exercise's triggering event, which may never occur. */
 const momentMsMax = 3000;
 /** How long to keep checking that a failed directory stays unused. It is more than twice a follower's fetch wait. */
-const stayedLeftMs = 800;
+const failoverWatchMs = 800;
 /** When the metadata log is being trimmed, collect it every this many offsets, before they are deleted. */
 const collectEvery = 10;
 const oftenSnapshots = { 'metadata.log.max.record.bytes.between.snapshots': '2000' };
@@ -94,7 +94,7 @@ class SeedRun {
   readonly #checks: WorldChecks;
   readonly #starts: { readonly broker: number; readonly isClean: boolean; readonly atMs: number }[] = [];
   readonly #metadata = new MetadataFacts();
-  readonly #quorum: QuorumWatch;
+  readonly #quorum: QuorumTracker;
   readonly #committed: CommittedMetadata;
   readonly #violations: Violation[] = [];
   #comparedBatches = 0;
@@ -111,7 +111,7 @@ class SeedRun {
     const report = (rule: string, message: string): void => this.#violation(rule, message);
     this.#checks = new WorldChecks(report, (broker) => (world.isAlive(broker) ? world.disk(broker) : null));
     this.#committed = new CommittedMetadata(report);
-    this.#quorum = new QuorumWatch(
+    this.#quorum = new QuorumTracker(
       (highWatermark) => this.#metadata.onHighWatermark(highWatermark, world.nowMs),
       (message) => report('voters-changed-at-once', message),
     );
@@ -154,7 +154,7 @@ class SeedRun {
         }
       },
       onRunning: (broker) => this.#faults.onMoment(broker, 'broker.running'),
-      onNoteBack: (broker) =>
+      onCleanMarkerReappeared: (broker) =>
         this.#violation(
           'clean-note-back',
           `broker ${broker} ran, lost its power, and its disk says it stopped in order`,
@@ -180,7 +180,7 @@ class SeedRun {
       this.#checks.onAcknowledged(leader, partition, startMs, inSyncMin);
     };
     world.network.onData = (from, to, bytes) => {
-      const sent = sentMomentOf(bytes);
+      const sent = requestTriggerOf(bytes);
       if (sent !== null && from < firstClientNodeId && to < firstClientNodeId) this.#faults.onMoment(from, sent, to);
     };
     this.#history.onEnding = (coordinator) => this.#faults.onMoment(coordinator, 'transaction.ending');
@@ -188,9 +188,9 @@ class SeedRun {
     const directories = plan.hasTwoDirectories ? [mainDirectory, secondDirectory] : [];
     const { voters, isVoterAdminPatient, sideTopics } = plan;
     const onVoterLeaving = (leader: number): void => this.#faults.onMoment(leader, 'voter.leaving');
-    const ofQuorum = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
-    const people = { random, history: this.#history, note, directories, sideTopics, ...ofQuorum };
-    this.#clients = new ClientFleet({ world, brokerIds: this.#brokers.ids, ...people });
+    const quorumOptions = { voters, isVoterAdminPatient, quorumEpoch: () => this.#quorum.epoch, onVoterLeaving };
+    const clientOptions = { random, history: this.#history, note, directories, sideTopics, ...quorumOptions };
+    this.#clients = new ClientFleet({ world, brokerIds: this.#brokers.ids, ...clientOptions });
     this.#faults = new Faults({
       world,
       brokers: this.#brokers,
@@ -217,7 +217,7 @@ class SeedRun {
       await this.#finish();
     } catch (error) {
       const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      if (!(error instanceof NotAlive)) this.#violation('simulation-failed', text);
+      if (!(error instanceof RunStalled)) this.#violation('simulation-failed', text);
     }
     const { inSync, uncleanEnds, hasty } = this.#readMetadata();
     for (const each of hasty) this.#violation('move-ended-early', each);
@@ -252,10 +252,10 @@ class SeedRun {
       'recovery',
       async () => {
         await this.#clients.until(() => this.#brokers.areAllRunning);
-        await this.#becomeWhole();
+        await this.#waitUntilRecovered();
         this.#clients.rest(false);
         const facts = { ...this.#history.history, ...this.#readMetadata() };
-        const isCopyingLost = copyingTopics.some((topic) => mayHaveLost(topic, facts));
+        const isCopyingLost = copierTopics.some((topic) => mayHaveLost(topic, facts));
         await this.#clients.until(() => this.#clients.hasProgressedSince(progress, isCopyingLost));
       },
       recoveryMsMax,
@@ -265,11 +265,11 @@ class SeedRun {
   /** Applies one fault to a healthy cluster, checks its reaction, and waits for it to recover. */
   async #exercise(fault: Fault): Promise<void> {
     this.#faults.begin([fault]);
-    await this.#settle(fault.kind, () => this.#cope(fault), recoveryMsMax);
+    await this.#settle(fault.kind, () => this.#awaitReaction(fault), recoveryMsMax);
     await this.#recover();
   }
 
-  async #cope({ kind, broker, forMs }: Fault): Promise<void> {
+  async #awaitReaction({ kind, broker, forMs }: Fault): Promise<void> {
     const { count } = this.#faults;
     const startMs = this.#world.nowMs;
     if (kind === 'stop-all') {
@@ -278,8 +278,10 @@ class SeedRun {
       if (unclean.length > 0) this.#violation('stopped-uncleanly', `brokers ${unclean.join(', ')}`);
     } else if (kind === 'directory-fails') {
       // A broker may never notice the failure of a directory that it is not using.
-      await this.#clients.until(() => this.#faults.hasLetGo(broker) || this.#world.nowMs > startMs + momentMsMax);
-      if (this.#faults.hasLetGo(broker)) await this.#leaveDirectory(broker);
+      await this.#clients.until(
+        () => this.#faults.hasOfflineDirectory(broker) || this.#world.nowMs > startMs + momentMsMax,
+      );
+      if (this.#faults.hasOfflineDirectory(broker)) await this.#checkDirectoryFailover(broker);
     } else {
       await this.#clients.until(() => this.#faults.count > count || this.#world.nowMs > startMs + momentMsMax);
       const endMs = this.#world.nowMs + forMs;
@@ -290,7 +292,7 @@ class SeedRun {
   /**
    * Checks that other brokers take over the partitions in a failed directory, and that those replicas do not return.
    */
-  async #leaveDirectory(broker: number): Promise<void> {
+  async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
     const reliedOn = () => this.#clients.reliedOn(broker, (name) => isReplicaOffline(disk, name));
     // A lagging broker may report old state. It is a violation only if a broker that has seen the failover reverts.
@@ -299,7 +301,7 @@ class SeedRun {
       if (told === null) knowing.add(by);
       this.#clients.waitingFor = `${told ?? 'anybody'} not to rely on the failed directory of broker ${broker}`;
     }
-    for (const leftMs = this.#world.nowMs; this.#world.nowMs < leftMs + stayedLeftMs;) {
+    for (const leftMs = this.#world.nowMs; this.#world.nowMs < leftMs + failoverWatchMs;) {
       const { told, by } = await reliedOn();
       if (told === null) knowing.add(by);
       if (typeof told !== 'string' || !knowing.has(by)) continue;
@@ -317,8 +319,8 @@ class SeedRun {
     return { inSync, uncleanEnds, hasty };
   }
 
-  async #becomeWhole(): Promise<void> {
-    await this.#clients.becomeWhole();
+  async #waitUntilRecovered(): Promise<void> {
+    await this.#clients.waitUntilRecovered();
     this.#clients.waitingFor = 'every node to hold the whole metadata log';
     await this.#clients.until(() => this.#quorum.isWhole(this.#brokers.ids));
     this.#collectCommitted();
@@ -374,14 +376,14 @@ class SeedRun {
     // progress.
     const facts = { ...this.#history.history, ...this.#readMetadata() };
     const mayHave = (topic: string): boolean => mayHaveLost(topic, facts);
-    const isCopyingLost = copyingTopics.some(mayHave);
+    const isCopyingLost = copierTopics.some(mayHave);
     const lost = {
       isCopyingLost,
-      isReadingLost: readingTopics.some(mayHave),
-      isSharingLost: sharingTopics.some(mayHave),
+      isReadingLost: consumerGroupTopics.some(mayHave),
+      isSharingLost: shareGroupTopics.some(mayHave),
     };
     await this.#settle('end', () => this.#clients.end(lost), recoveryMsMax);
-    await this.#settle('whole', () => this.#becomeWhole(), recoveryMsMax);
+    await this.#settle('whole', () => this.#waitUntilRecovered(), recoveryMsMax);
     for (const message of await this.#settle('admin check', () => this.#clients.checkAdmin(), recoveryMsMax)) {
       this.#violation('metadata-lost', message);
     }
@@ -398,7 +400,7 @@ class SeedRun {
     );
     this.#committed.check();
     if (!lost.isSharingLost) {
-      for (const message of this.#clients.sharedAgain(this.#readMetadata().inSync))
+      for (const message of this.#clients.shareRedeliveries(this.#readMetadata().inSync))
         this.#violation('shared-again', message);
     }
     this.#comparedBatches = compareReplicas(disks, logStarts, (rule, message) => this.#violation(rule, message));
@@ -412,7 +414,7 @@ class SeedRun {
       if (this.#world.nowMs - startMs < timeoutMs) throw error;
       this.#violation('not-alive', `${what} took more than ${timeoutMs} ms: ${this.#clients.waitingFor}`);
       this.#noteState();
-      throw new NotAlive();
+      throw new RunStalled();
     }
   }
 
@@ -432,4 +434,4 @@ class SeedRun {
 }
 
 /** Aborts a run that has stalled. The violation has already been recorded. */
-class NotAlive extends Error {}
+class RunStalled extends Error {}

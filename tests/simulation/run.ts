@@ -41,7 +41,7 @@ function printPlan(plan: Plan): void {
   });
 }
 
-async function tellOne(seed: number): Promise<number> {
+async function runOne(seed: number): Promise<number> {
   const full = planFaults(seed);
   let plan = full;
   if (values.shrink) {
@@ -140,5 +140,5 @@ function progress(
   process.stdout.write(process.stdout.isTTY ? `\r${line}` : `${line}\n`);
 }
 
-const failures = values.seed === undefined ? await runMany(seedsIn(values.seeds)) : await tellOne(Number(values.seed));
+const failures = values.seed === undefined ? await runMany(seedsIn(values.seeds)) : await runOne(Number(values.seed));
 process.exit(failures === 0 ? 0 : 1);

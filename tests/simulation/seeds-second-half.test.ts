@@ -1,6 +1,6 @@
 // See seeds-first-half.test.ts.
 
-import { holdSeeds } from './hold-seeds.ts';
+import { defineSeedTests } from './hold-seeds.ts';
 import { testedSeeds } from './tested-seeds.ts';
 
-holdSeeds(testedSeeds.slice(testedSeeds.length / 2));
+defineSeedTests(testedSeeds.slice(testedSeeds.length / 2));

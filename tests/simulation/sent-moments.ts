@@ -4,9 +4,9 @@ import { addPartitionsToTxnApi } from '../../main/wire/protocol/messages/add-par
 import { alterPartitionApi } from '../../main/wire/protocol/messages/alter-partition.ts';
 import { assignReplicasToDirsApi } from '../../main/wire/protocol/messages/assign-replicas-to-dirs.ts';
 import { writeTxnMarkersApi } from '../../main/wire/protocol/messages/write-txn-markers.ts';
-import type { SentMoment } from './fault-plan.ts';
+import type { RequestTrigger } from './fault-plan.ts';
 
-const momentsByKey: ReadonlyMap<number, SentMoment> = new Map([
+const momentsByKey: ReadonlyMap<number, RequestTrigger> = new Map([
   [writeTxnMarkersApi.key, 'WriteTxnMarkers.sent'],
   [alterPartitionApi.key, 'AlterPartition.sent'],
   [addPartitionsToTxnApi.key, 'AddPartitionsToTxn.sent'],
@@ -19,6 +19,6 @@ const momentsByKey: ReadonlyMap<number, SentMoment> = new Map([
  */
 const keyPosition = 4;
 
-export function sentMomentOf(bytes: Buffer): SentMoment | null {
+export function requestTriggerOf(bytes: Buffer): RequestTrigger | null {
   return bytes.length < keyPosition + 2 ? null : (momentsByKey.get(bytes.readInt16BE(keyPosition)) ?? null);
 }

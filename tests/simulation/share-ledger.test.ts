@@ -21,12 +21,12 @@ describe('ShareLedger with a confirmed acknowledgement', () => {
   it('allows redelivery by an earlier request or by a stale leader', () => {
     ledger.given(record, 99, 1);
     ledger.given(record, 150, 1);
-    expect(ledger.givenAgain(topic, [led(1, 0), led(2, 120)])).toEqual([]);
+    expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([]);
   });
 
   it('reports redelivery by the current leader', () => {
     ledger.given(record, 200, 2);
-    expect(ledger.givenAgain(topic, [led(1, 0), led(2, 120)])).toEqual([
+    expect(ledger.redeliveries(topic, [led(1, 0), led(2, 120)])).toEqual([
       'jobs-0 offset 12 (p#7): done with at 100 ms, given again by broker 2, asked at 200 ms',
     ]);
   });

@@ -40,7 +40,7 @@ export class ShareLedger {
    * Describes the redeliveries by a current leader. A stale leader is excused: as with reads, Kafka lets a leader that
    * is cut off keep serving until it learns of its successor.
    */
-  givenAgain(topic: string, inSync: readonly InSyncFact[]): string[] {
+  redeliveries(topic: string, inSync: readonly InSyncFact[]): string[] {
     const isLeading = ({ record, startMs, leader }: Delivery): boolean =>
       inSync.findLast((fact) => fact.topic === topic && fact.partition === record.partition && fact.atMs <= startMs)
         ?.leader === leader;

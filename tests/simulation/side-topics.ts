@@ -12,13 +12,13 @@ export type SideTopic = {
   readonly isTrimmed: boolean;
   readonly isUnclean: boolean;
   /** Its replicas move between the log directories of their brokers. */
-  readonly isWandering: boolean;
+  readonly isMovedBetweenDirectories: boolean;
 };
 
 export const trimmedName = 'trimmed';
 export const ledgerName = 'ledger';
 const smallSegments = { name: 'internal.segment.bytes', value: '2048' };
-const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isWandering: false };
+const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isMovedBetweenDirectories: false };
 
 const usual: readonly SideTopic[] = [
   {
@@ -50,7 +50,7 @@ const ledger: SideTopic = {
   configs: [smallSegments],
   producer: { pauseMs: 60 },
   ...plain,
-  isWandering: true,
+  isMovedBetweenDirectories: true,
 };
 
 /** Includes each usual side topic in one run out of three, and the `wanted` ones always. */

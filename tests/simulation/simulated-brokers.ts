@@ -5,7 +5,7 @@ import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
 import type { NodeFailure, SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { canFlipBeNoticed } from './flippable.ts';
-import { hasCleanNote, isMarkedClean, mainDirectory } from './log-directories.ts';
+import { hasCleanShutdownMarker, isMarkedClean, mainDirectory } from './log-directories.ts';
 import { clientPortOf, controllerPortOf } from './ports.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
@@ -26,11 +26,11 @@ export type SimulatedBrokersOptions = {
   readonly onStart: (broker: number, isClean: boolean) => void;
   readonly onRunning?: (broker: number) => void;
   /** Called if a running broker loses power and its disk then has a clean shutdown marker, which is a bug. */
-  readonly onNoteBack?: (broker: number) => void;
+  readonly onCleanMarkerReappeared?: (broker: number) => void;
 };
 
 const startRetryMs = 200;
-const stopLookMs = 10;
+const stopPollMs = 10;
 export const offsetsPartitionCount = 2;
 
 /** The settings of the laptop profile, with small files. */
@@ -213,12 +213,12 @@ export class SimulatedBrokers {
   }
 
   losePower(id: number): void {
-    const { world, onNoteBack } = this.#options;
+    const { world, onCleanMarkerReappeared: onNoteBack } = this.#options;
     // A broker removes its clean shutdown marker at startup, before it serves anything. The marker must never reappear.
     const hadTakenNote = this.isRunning(id) && !this.#stopping.has(id);
     this.#gone(id);
     world.crash(id, { torn: true });
-    if (hadTakenNote && hasCleanNote(world.disk(id))) onNoteBack?.(id);
+    if (hadTakenNote && hasCleanShutdownMarker(world.disk(id))) onNoteBack?.(id);
   }
 
   /** Stops the broker with a power loss and replaces its disk with an empty one. */
@@ -259,7 +259,7 @@ export class SimulatedBrokers {
     for (const id of this.ids) this.stop(id);
     const hurry = (): void => {
       const left = this.ids.filter((id) => this.#stopping.has(id));
-      if (left.length * 2 > this.ids.length) world.at(world.nowMs + stopLookMs, hurry);
+      if (left.length * 2 > this.ids.length) world.at(world.nowMs + stopPollMs, hurry);
       else for (const id of left) world.runtimeFor(id).clock.soon(() => this.#running.get(id)?.quorumGone());
     };
     hurry();

@@ -8,7 +8,7 @@ import type { ProduceRequest } from '../../wire/protocol/messages/produce.ts';
 import { isCompressionReady } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, wholeBatchSize } from '../../wire/records/record-batch.ts';
-import { checkProduceRecords, compressionNeededBy } from '../../wire/records/validation.ts';
+import { checkProduceRecords, requiredCodec } from '../../wire/records/validation.ts';
 import { isInternalTopic } from '../metadata/internal-topics.ts';
 import { failedAppend, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
@@ -121,7 +121,7 @@ export function needsPreparation(replicas: ReplicaManager, context: RequestConte
       if (records === null) return false;
       const found = findPartition(replicas, context, name, topicId, index);
       const ofTopic = typeof found === 'number' ? 'producer' : found.log.config.compressionType;
-      return compressionNeededBy(records, ofTopic) !== null;
+      return requiredCodec(records, ofTopic) !== null;
     }),
   );
 }

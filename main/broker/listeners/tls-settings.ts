@@ -1,7 +1,7 @@
 // Reads the TLS settings that servers and clients share. Keys and certificates may be inline PEM, PEM files (KIP-651)
 // or Java key stores. An unusable setting throws a StartupError that names it and suggests a fix.
 
-import { openKeyStore, pemOf, trustedBy } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, pemOf, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError, type KeyStore } from '../../wire/net/tls/key-stores/stored.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { TlsError, TlsIdentity, TlsSettings, TlsVersion } from '../../runtime/tls.ts';
@@ -151,7 +151,7 @@ function trustedOf(reader: SettingReader): string | null {
       const message = `SSL trust store certs can be specified only for PEM, but trust store type is ${type}.`;
       reader.fail('ssl.truststore.type', message, 'set it to PEM');
     }
-    const trusted = trustedBy(keyStore(reader, 'ssl.truststore'));
+    const trusted = trustedCertificates(keyStore(reader, 'ssl.truststore'));
     if (trusted.length > 0) return trusted.map((each) => pemOf('CERTIFICATE', each)).join('');
     const advice = 'Java trusts what keytool -importcert put there; a PKCS12 store needs ssl.truststore.password';
     reader.fail('ssl.truststore.location', 'holds no certificate that is trusted', advice);

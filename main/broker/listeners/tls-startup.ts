@@ -1,6 +1,6 @@
 // Sets up TLS for a listener, and for outgoing connections to the listener of the same name on other nodes.
 
-import { principalBy, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
+import { certificatePrincipalMapper, type ListenerTls } from '../../wire/net/tls/listener-tls.ts';
 import { MappingRuleError, principalMapping } from '../../wire/net/tls/principal-mapping.ts';
 import type { Clock, Disk, Network } from '../../runtime/runtime.ts';
 import { TlsError, type ClientTlsContext, type ServerTls } from '../../runtime/tls.ts';
@@ -23,7 +23,7 @@ export function nodeTls(
 ): NodeTls {
   const reader = new SettingReader(settings, listener, disk);
   const both = tlsSettings(reader);
-  const principalOf = principalBy(mappingOf(reader));
+  const principalOf = certificatePrincipalMapper(mappingOf(reader));
   const checksHost = reader.text('ssl.endpoint.identification.algorithm')?.toLowerCase() === 'https';
   const context = checked(reader, both, () =>
     network.tlsContext({ ...both, clientAuth: clientAuthOf(reader, listener) }),

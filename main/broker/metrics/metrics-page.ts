@@ -4,7 +4,7 @@
 
 import { inTurns } from '../../runtime/in-turns.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
-import { HttpServer, type HttpAnswer } from '../../wire/net/http-server.ts';
+import { HttpServer, type HttpPage } from '../../wire/net/http-server.ts';
 import { readMetadata, type MetadataSources } from './metadata-readings.ts';
 import { MBeanReadings } from './mbean-readings.ts';
 import { prometheusContentType, prometheusText } from './prometheus-text.ts';
@@ -37,7 +37,7 @@ export async function serveMetrics(
   }
 }
 
-async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpAnswer> {
+async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpPage> {
   const readings = new MBeanReadings();
   await inTurns(clock, sources.services(readings));
   readMetadata(readings, sources.metadata());

@@ -2,13 +2,13 @@
 // and a connection to each node. Learns everything over the wire, so it works with any cluster.
 
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
-import type { BodyFor, SendOptions } from '../../wire/net/rpc-client.ts';
+import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
 import { LoginError, logIn, type SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import { isOnceOnly } from '../../wire/protocol/once-only-apis.ts';
+import { isNonIdempotent } from '../../wire/protocol/once-only-apis.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';
@@ -151,7 +151,7 @@ export class ClusterClient {
     for (const { id, host, port } of nodes) this.#nodes.set(id, { host, port });
   }
 
-  async send<Q, P>(nodeId: number, api: Api<Q, P>, body: BodyFor<Q>, options?: SendOptions): Promise<P> {
+  async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
     if (this.#silent.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
     this.#refuseStranger(api as Api);
     return this.#connections.send(nodeId, api, body, options);
@@ -163,9 +163,9 @@ export class ClusterClient {
   }
 
   /** Asks the nodes in turn until one answers. A change that may not be made twice is sent to one that is alive, once. */
-  async sendToAny<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, timeoutMs?: number): Promise<P> {
+  async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#refuseStranger(api as Api);
-    if (isOnceOnly(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
+    if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
     return this.#sendInTurn(api, body, timeoutMs ?? anyNodeTimeoutMs);
   }
 
@@ -173,12 +173,12 @@ export class ClusterClient {
    * Asks what brokers pass on to the controller. Where two of them wait in vain it is the controller that does not answer, and
    * the others would wait as long. Throws ClusterError.
    */
-  async askController<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
+  async askController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
     this.#refuseStranger(api as Api);
     return this.#sendInTurn(api, body, timeoutMs, controllerWaitsMax);
   }
 
-  async #sendOnce<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, timeoutMs: number): Promise<P> {
+  async #sendOnce<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     await this.refresh([]);
     const alive = this.#preferred ?? -1;
     const watched = new WatchedBody(body);
@@ -196,7 +196,7 @@ export class ClusterClient {
     }
   }
 
-  async #sendInTurn<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, timeoutMs: number, waitsMax = Infinity): Promise<P> {
+  async #sendInTurn<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number, waitsMax = Infinity): Promise<P> {
     const candidates = new Set([
       ...(this.#preferred === null ? [] : [this.#preferred]),
       ...[...this.#nodes.keys()].filter((id) => !this.#silent.has(id)),
@@ -223,10 +223,10 @@ export class ClusterClient {
   }
 
   /** For changes of topics: before KRaft only the controller takes them, since then any broker passes them on. */
-  async sendToController<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, timeoutMs: number): Promise<P> {
+  async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     if (this.#preferred === null) await this.refresh([]);
     if (this.serves(describeQuorumApi as Api)) {
-      return isOnceOnly(api) ? this.sendToAny(api, body, timeoutMs) : this.askController(api, body, timeoutMs);
+      return isNonIdempotent(api) ? this.sendToAny(api, body, timeoutMs) : this.askController(api, body, timeoutMs);
     }
     await this.refresh([]);
     return this.send(this.#controllerId, api, body, { timeoutMs });

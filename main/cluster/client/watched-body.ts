@@ -1,13 +1,13 @@
 // Whether a request has left: one that has may have been carried out, whatever went wrong afterwards.
 
-import type { BodyFor } from '../../wire/net/rpc-client.ts';
+import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
 export class WatchedBody<Q> {
   isSent = false;
-  readonly #body: BodyFor<Q>;
+  readonly #body: RequestBody<Q>;
 
-  constructor(body: BodyFor<Q>) {
+  constructor(body: RequestBody<Q>) {
     this.#body = body;
   }
 

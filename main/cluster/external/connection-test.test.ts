@@ -13,7 +13,7 @@ import { describeConfigsApi } from '../../wire/protocol/messages/describe-config
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
 import type { ServerTls } from '../../runtime/tls.ts';
-import { principalBy } from '../../wire/net/tls/listener-tls.ts';
+import { certificatePrincipalMapper } from '../../wire/net/tls/listener-tls.ts';
 import { principalMapping } from '../../wire/net/tls/principal-mapping.ts';
 import type { ClientTls, ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
@@ -59,7 +59,7 @@ async function broker(
               ciphers: null,
               ...changes,
             }),
-            principalOf: principalBy(principalMapping('DEFAULT')),
+            principalOf: certificatePrincipalMapper(principalMapping('DEFAULT')),
           },
         }),
     onProblem: () => undefined,

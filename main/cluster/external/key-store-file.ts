@@ -3,7 +3,7 @@
 
 import { createPrivateKey } from 'node:crypto';
 import { pemOfFile } from '../../serde/client-config/pem.ts';
-import { openKeyStore, pemOf, trustedBy } from '../../wire/net/tls/key-stores/key-store.ts';
+import { openKeyStore, pemOf, trustedCertificates } from '../../wire/net/tls/key-stores/key-store.ts';
 import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
@@ -24,7 +24,7 @@ export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwor
   try {
     const store = openKeyStore(bytes, password);
     const [own] = store.keys;
-    const trusted = trustedBy(store).map((each) => pemOf('CERTIFICATE', each));
+    const trusted = trustedCertificates(store).map((each) => pemOf('CERTIFICATE', each));
     return {
       trusted: trusted.join('') || null,
       chain: own?.chain.map((each) => pemOf('CERTIFICATE', each)).join('') || null,

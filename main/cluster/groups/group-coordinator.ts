@@ -2,7 +2,7 @@
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import type { BodyFor } from '../../wire/net/rpc-client.ts';
+import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { offsetCommitApi } from '../../wire/protocol/messages/offset-commit.ts';
 import { offsetDeleteApi } from '../../wire/protocol/messages/offset-delete.ts';
@@ -36,7 +36,7 @@ export class GroupCoordinator {
   async ask<Q, P>(
     groupId: string,
     api: Api<Q, P>,
-    body: BodyFor<Q>,
+    body: RequestBody<Q>,
     part: (answer: P) => { readonly errorCode: number } | undefined,
   ): Promise<P> {
     let last: unknown = null;

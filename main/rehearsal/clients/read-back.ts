@@ -5,7 +5,7 @@ import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
-import { compressionNeededBy } from '../../wire/records/validation.ts';
+import { requiredCodec } from '../../wire/records/validation.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
@@ -25,7 +25,7 @@ export async function readNames(
   records: Buffer,
   fromOffset: number,
 ): Promise<{ names: StoredRecord[]; nextOffset: number }> {
-  const codec = compressionNeededBy(records);
+  const codec = requiredCodec(records);
   if (codec !== null) await prepareCompression(codec);
   const names: StoredRecord[] = [];
   let nextOffset = fromOffset;

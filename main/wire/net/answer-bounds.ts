@@ -20,7 +20,7 @@ const listBytesMax = 128 * mebibyte;
  */
 const dataBytesMax = 256 * mebibyte;
 
-const shortAnswers: ReadonlySet<number> = new Set([
+const smallResponseApis: ReadonlySet<number> = new Set([
   ApiKey.ApiVersions,
   ApiKey.SaslHandshake,
   ApiKey.SaslAuthenticate,
@@ -29,18 +29,18 @@ const shortAnswers: ReadonlySet<number> = new Set([
   ApiKey.InitProducerId,
   ApiKey.EndTxn,
 ]);
-const dataAnswers: ReadonlySet<number> = new Set([ApiKey.Fetch, ApiKey.ShareFetch, ApiKey.FetchSnapshot]);
+const dataResponseApis: ReadonlySet<number> = new Set([ApiKey.Fetch, ApiKey.ShareFetch, ApiKey.FetchSnapshot]);
 
 /** The maximum size of a response to `api`. Pass null when no response is expected. */
-export function answerBytesMax(api: Api | null): number {
-  if (api === null || shortAnswers.has(api.key)) return shortBytesMax;
-  return dataAnswers.has(api.key) ? dataBytesMax : listBytesMax;
+export function maxResponseBytes(api: Api | null): number {
+  if (api === null || smallResponseApis.has(api.key)) return shortBytesMax;
+  return dataResponseApis.has(api.key) ? dataBytesMax : listBytesMax;
 }
 
 /** Throws ProtocolError if a Metadata response has a partition index outside its topic's partition count. */
-export function checkAnswer({ key }: Api, answer: unknown): void {
+export function validateResponse({ key }: Api, response: unknown): void {
   if (key !== ApiKey.Metadata) return;
-  for (const { name, partitions } of (answer as MetadataResponse).topics) {
+  for (const { name, partitions } of (response as MetadataResponse).topics) {
     for (const { partitionIndex } of partitions) {
       if (partitionIndex >= 0 && partitionIndex < partitions.length) continue;
       throw new ProtocolError(`${name ?? 'a topic'} has ${partitions.length} partitions and one is ${partitionIndex}`);

@@ -1,18 +1,22 @@
 // Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
-import { AnswerMemory, type AnswerHolder } from './answer-memory.ts';
+import { ResponseMemory, type ResponseHolder } from './answer-memory.ts';
 
 const mebibyte = 1024 * 1024;
 
-function holderIn(lost: string[], name: string): AnswerHolder {
+function holderIn(lost: string[], name: string): ResponseHolder {
   return { lose: () => void lost.push(name) };
 }
 
 test('closes the connection that has gone longest without reading when unread responses exceed 128 MiB', () => {
-  const memory = new AnswerMemory();
+  const memory = new ResponseMemory();
   const lost: string[] = [];
-  const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [AnswerHolder, AnswerHolder, AnswerHolder];
+  const [a, b, c] = ['a', 'b', 'c'].map((name) => holderIn(lost, name)) as [
+    ResponseHolder,
+    ResponseHolder,
+    ResponseHolder,
+  ];
   memory.hold(a, 60 * mebibyte);
   memory.hold(b, 60 * mebibyte);
   expect(lost).toEqual([]);
@@ -24,13 +28,13 @@ test('closes the connection that has gone longest without reading when unread re
 });
 
 test('allows a single response above the limit, and shrinks the record budget as memory fills', () => {
-  const memory = new AnswerMemory();
+  const memory = new ResponseMemory();
   const lost: string[] = [];
   const only = holderIn(lost, 'only');
-  expect(memory.bytesForOne).toBe(32 * mebibyte);
+  expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
   memory.hold(only, 200 * mebibyte);
   expect(lost).toEqual([]);
-  expect(memory.bytesForOne).toBe(64 * 1024);
+  expect(memory.recordBudgetBytes).toBe(64 * 1024);
   memory.hold(only, 0);
-  expect(memory.bytesForOne).toBe(32 * mebibyte);
+  expect(memory.recordBudgetBytes).toBe(32 * mebibyte);
 });

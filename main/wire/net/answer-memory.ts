@@ -4,31 +4,31 @@
 // As memory fills, each fetch response gets fewer records, and clients fetch the rest later. Other responses cannot be
 // shortened, so when the limit is exceeded the connection that has gone longest without draining is closed.
 
-const answersBytesMax = 128 * 1024 * 1024;
+const unreadBytesMax = 128 * 1024 * 1024;
 /** Fraction of the remaining memory that one response may use for records. */
 const share = 1 / 4;
 /** Minimum record budget, so that clients that do read keep making progress when memory is full. */
-const leastBytes = 64 * 1024;
+const recordBytesMin = 64 * 1024;
 
 /** A connection with unread responses. */
-export type AnswerHolder = { lose(): void };
+export type ResponseHolder = { lose(): void };
 
-export class AnswerMemory {
+export class ResponseMemory {
   /** Unread bytes per connection. The connection that has gone longest without draining comes first. */
-  readonly #holders = new Map<AnswerHolder, number>();
+  readonly #holders = new Map<ResponseHolder, number>();
   #heldBytes = 0;
 
   /** The number of record bytes that one response may contain now. A larger batch is sent on its own. */
-  get bytesForOne(): number {
-    return Math.max(leastBytes, Math.floor((answersBytesMax - this.#heldBytes) * share));
+  get recordBudgetBytes(): number {
+    return Math.max(recordBytesMin, Math.floor((unreadBytesMax - this.#heldBytes) * share));
   }
 
   /** Sets the number of unread bytes for a connection. Zero means that the client has read everything. */
-  hold(holder: AnswerHolder, bytes: number): void {
+  hold(holder: ResponseHolder, bytes: number): void {
     this.#heldBytes += bytes - (this.#holders.get(holder) ?? 0);
     if (bytes === 0) this.#holders.delete(holder);
     else this.#holders.set(holder, bytes);
-    while (this.#heldBytes > answersBytesMax) {
+    while (this.#heldBytes > unreadBytesMax) {
       const [first] = this.#holders.keys();
       // Never close the current connection: its client has not had time to read the new response.
       if (first === undefined || first === holder) return;

@@ -66,7 +66,7 @@ export class ConnectionAdmission {
     this.#isProtected = isProtected;
     this.#outcome = outcome;
     this.#rate = new QuotaRate(limits.rateSampleCount, limits.rateSampleMs);
-    quotas.whenRoom(() => this.#look());
+    quotas.onCapacity(() => this.#retryWaiting());
   }
 
   /** The number of connections above `max.connections` that this listener may close. */
@@ -81,10 +81,10 @@ export class ConnectionAdmission {
     // Only the head of the queue counts against the rate, because the others have not been accepted yet.
     const waitMs = this.#waiting.length === 0 ? this.#waitMs() : null;
     if (waitMs === 0 && this.#hasRoom()) {
-      if (this.#isLetInNow(connection, address)) this.#admit(connection, address);
+      if (this.#checkAddressLimits(connection, address)) this.#admit(connection, address);
       return;
     }
-    const held: HeldConnection = new HeldConnection(connection, () => this.#gaveUp(held));
+    const held: HeldConnection = new HeldConnection(connection, () => this.#onHeldClosed(held));
     const notBeforeMs = waitMs === null ? null : this.#clock.monotonicMs() + waitMs;
     this.#waiting.push({ connection: held, address, notBeforeMs });
     this.#outcome.waiting(this.#waiting.length);
@@ -109,7 +109,7 @@ export class ConnectionAdmission {
   }
 
   /** Schedules another admission pass if connections are waiting. */
-  #look(): void {
+  #retryWaiting(): void {
     if (this.#waiting.length > 0 && !this.#isClosed) this.#arm();
   }
 
@@ -132,10 +132,12 @@ export class ConnectionAdmission {
     const notBeforeMs = this.#waiting[0]?.notBeforeMs ?? 0;
     const nowMs = this.#clock.monotonicMs();
     this.#timer =
-      notBeforeMs > nowMs ? this.#clock.at(notBeforeMs, () => this.#letIn()) : this.#clock.soon(() => this.#letIn());
+      notBeforeMs > nowMs
+        ? this.#clock.at(notBeforeMs, () => this.#admitWaiting())
+        : this.#clock.soon(() => this.#admitWaiting());
   }
 
-  #letIn(): void {
+  #admitWaiting(): void {
     this.#timer = null;
     for (let first = this.#waiting[0]; first !== undefined; first = this.#waiting[0]) {
       first.notBeforeMs ??= this.#clock.monotonicMs() + this.#waitMs();
@@ -145,13 +147,13 @@ export class ConnectionAdmission {
       this.#waiting.shift();
       this.#outcome.waiting(this.#waiting.length);
       const { connection, address } = first;
-      if (!this.#isLetInNow(connection, address)) continue;
+      if (!this.#checkAddressLimits(connection, address)) continue;
       this.#admit(connection, address);
       connection.release();
     }
   }
 
-  #gaveUp(connection: HeldConnection): void {
+  #onHeldClosed(connection: HeldConnection): void {
     this.#waiting = this.#waiting.filter((each) => each.connection !== connection);
     this.#outcome.waiting(this.#waiting.length);
     this.#delayedCloses.get(connection)?.cancel();
@@ -162,10 +164,10 @@ export class ConnectionAdmission {
   /**
    * Checks the per-address limits. If one is exceeded, closes the connection (now or after a delay) and returns false.
    */
-  #isLetInNow(connection: Connection, address: string): boolean {
+  #checkAddressLimits(connection: Connection, address: string): boolean {
     const throttleMs = this.#quotas.addressThrottleMs(address);
     if (throttleMs > 0) {
-      if (!this.#isProtected) this.#quotas.takeBack();
+      if (!this.#isProtected) this.#quotas.undoConnectionCount();
       if (this.#limits.listenerRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());
       this.#closeLater(connection, throttleMs);
       return false;
@@ -185,7 +187,9 @@ export class ConnectionAdmission {
   #closeLater(connection: Connection, delayMs: number): void {
     if (this.#delayedCloses.size >= delayedCloseMax) return this.#refuse(connection);
     const held: HeldConnection =
-      connection instanceof HeldConnection ? connection : new HeldConnection(connection, () => this.#gaveUp(held));
+      connection instanceof HeldConnection
+        ? connection
+        : new HeldConnection(connection, () => this.#onHeldClosed(held));
     const timer = this.#clock.at(this.#clock.monotonicMs() + delayMs, () => {
       this.#delayedCloses.delete(held);
       held.destroy();

@@ -41,7 +41,7 @@ export class ConnectionQuotas {
     this.#rate = new QuotaRate(limits.rateSampleCount, limits.rateSampleMs);
   }
 
-  whenRoom(wake: () => void): void {
+  onCapacity(wake: () => void): void {
     this.#wakers.push(wake);
   }
 
@@ -69,7 +69,7 @@ export class ConnectionQuotas {
   }
 
   /** Undoes the count made by `throttleMs` for a connection that was not accepted after all. */
-  takeBack(): void {
+  undoConnectionCount(): void {
     if (this.#limits.connectionRateMax !== noConnectionLimit) this.#rate.record(-1, this.#clock.monotonicMs());
   }
 

@@ -19,7 +19,7 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const connection = await network.connect({ host, port, timeoutMs, tls: tlsFor(url, network) });
-  const answer = received(connection, bytesMax);
+  const answer = readUntilClosed(connection, bytesMax);
   const timer = clock.at(deadlineMs, () => answer.fail(new NetworkError('timeout', `${url.host} did not answer`)));
   const lines = [`GET ${url.pathname}${url.search} HTTP/1.1`, `Host: ${url.host}`, 'Accept: application/json'];
   connection.write([Buffer.from([...lines, 'Connection: close', '', ''].join('\r\n'))]);
@@ -39,7 +39,10 @@ function tlsFor({ protocol }: URL, network: Network): ClientTlsContext | null {
 }
 
 /** Collects all bytes until the peer closes the connection. */
-function received(connection: Connection, bytesMax: number): { whole: Promise<Buffer>; fail(error: Error): void } {
+function readUntilClosed(
+  connection: Connection,
+  bytesMax: number,
+): { whole: Promise<Buffer>; fail(error: Error): void } {
   const chunks: Buffer[] = [];
   let size = 0;
   let fail: (error: Error) => void = () => undefined;
@@ -65,11 +68,11 @@ function bodyOf(answer: Buffer, url: URL): string {
   if (code !== '200') throw new NetworkError('refused', `${url.host} answers ${code ?? 'nothing that is HTTP'}`);
   const body = answer.subarray(headEnd + 4);
   const isChunked = headers.some((each) => /^transfer-encoding:.*chunked/i.test(each));
-  return (isChunked ? joined(body) : body).toString('utf8');
+  return (isChunked ? decodeChunked(body) : body).toString('utf8');
 }
 
 /** Decodes a chunked body, in which each chunk is preceded by its length in hexadecimal. */
-function joined(body: Buffer): Buffer {
+function decodeChunked(body: Buffer): Buffer {
   const parts: Buffer[] = [];
   for (let at = 0; at < body.length;) {
     const lineEnd = body.indexOf('\r\n', at);

@@ -13,21 +13,21 @@ import {
   type Timer,
 } from '../../runtime/runtime.ts';
 
-export type HttpAnswer = { readonly contentType: string; readonly body: string };
+export type HttpPage = { readonly contentType: string; readonly body: string };
 
 export type HttpServerOptions = {
   readonly clock: Clock;
   readonly network: Network;
   readonly port: number;
   /** Page renderers by path. Each is called only when its page is requested. */
-  readonly pages: Readonly<Record<string, () => HttpAnswer | Promise<HttpAnswer>>>;
+  readonly pages: Readonly<Record<string, () => HttpPage | Promise<HttpPage>>>;
 };
 
 const host = '127.0.0.1';
 const headBytesMax = 16 * 1024;
 const connectionsMax = 32;
 /** Timeout for receiving the request headers, and again for sending the response. */
-const patienceMs = 10_000;
+const timeoutMs = 10_000;
 
 export class HttpServer {
   readonly #options: HttpServerOptions;
@@ -58,8 +58,8 @@ export class HttpServer {
     let head = '';
     let timer: Timer | null = null;
     const { clock } = this.#options;
-    const giveUp = (): void => {
-      timer = clock.at(clock.monotonicMs() + patienceMs, () => connection.destroy());
+    const startTimeout = (): void => {
+      timer = clock.at(clock.monotonicMs() + timeoutMs, () => connection.destroy());
     };
     let isAnswered = false;
     let isClosed = false;
@@ -71,7 +71,7 @@ export class HttpServer {
         if (!isWhole && head.length <= headBytesMax) return;
         isAnswered = true;
         timer?.cancel();
-        giveUp();
+        startTimeout();
         void this.#respond(isWhole ? parseHead(head) : null).then((answer) => {
           if (isClosed) return;
           connection.write([answer]);
@@ -87,7 +87,7 @@ export class HttpServer {
     });
     if (this.#connections.size >= connectionsMax) return connection.destroy();
     this.#connections.add(connection);
-    giveUp();
+    startTimeout();
   }
 
   async #respond(request: RequestHead | null): Promise<Buffer> {

@@ -5,7 +5,7 @@
 import type { Api, Writable } from '../protocol/schema.ts';
 import { NetworkError, type Clock, type Network, type Random } from '../../runtime/runtime.ts';
 import type { PeerSecurity } from './peer-security.ts';
-import { RpcClient, type BodyFor, type SendOptions } from './rpc-client.ts';
+import { RpcClient, type RequestBody, type SendOptions } from './rpc-client.ts';
 import { LoginError } from './sasl/sasl-client.ts';
 
 export type NodeEndpoint = { readonly host: string; readonly port: number };
@@ -66,7 +66,7 @@ export class NodeConnections {
    * Sends a request, preserving call order. Fails immediately with NetworkError during the node's backoff, and with
    * LoginError after a rejected login (see `refusedLoginMs`).
    */
-  async send<Q, P>(nodeId: number, api: Api<Q, P>, body: BodyFor<Q>, options: SendOptions = {}): Promise<P> {
+  async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
     // Always await the promise, so that a request never overtakes one that is waiting for the connection.
     const client = await this.#connected(nodeId, this.#state(nodeId));
     return client.send(api, body, options);

@@ -4,7 +4,7 @@ import type { Api, Writable } from '../protocol/schema.ts';
 import type { ClientTlsContext } from '../../runtime/tls.ts';
 
 /** Sends requests on a connection that is still logging in. */
-export type LoginLine = { send<Q, P>(api: Api<Q, P>, body: Writable<Q>): Promise<P> };
+export type LoginChannel = { send<Q, P>(api: Api<Q, P>, body: Writable<Q>): Promise<P> };
 
 export type PeerSecurity = {
   /** Returns null for plaintext. Called for every connection, because certificates can be renewed. */
@@ -13,5 +13,5 @@ export type PeerSecurity = {
    * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited), or throws LoginError. Null if the
    * peer requires no login.
    */
-  readonly logIn: ((line: LoginLine) => Promise<number>) | null;
+  readonly logIn: ((line: LoginChannel) => Promise<number>) | null;
 };

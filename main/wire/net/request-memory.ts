@@ -28,18 +28,18 @@ export class RequestMemory {
   }
 
   /** Registers a callback that runs once, when memory is available again. */
-  whenRoom(goOn: () => void): void {
-    this.#waiting.add(goOn);
+  onCapacity(resume: () => void): void {
+    this.#waiting.add(resume);
   }
 
-  forget(goOn: () => void): void {
-    this.#waiting.delete(goOn);
+  forget(resume: () => void): void {
+    this.#waiting.delete(resume);
   }
 
   #wake(): void {
     if (this.#waiting.size === 0 || this.isFull) return;
     const waiting = [...this.#waiting];
     this.#waiting.clear();
-    for (const goOn of waiting) goOn();
+    for (const resume of waiting) resume();
   }
 }

@@ -12,8 +12,8 @@ import { ProtocolError, UnsupportedVersionError } from '../protocol/protocol-err
 import type { Api, VersionRange, Writable } from '../protocol/schema.ts';
 import { WireReader } from '../protocol/wire-reader.ts';
 import { NetworkError, type Clock, type Connection, type Network, type Timer } from '../../runtime/runtime.ts';
-import { answerBytesMax, checkAnswer } from './answer-bounds.ts';
-import type { LoginLine, PeerSecurity } from './peer-security.ts';
+import { maxResponseBytes, validateResponse } from './answer-bounds.ts';
+import type { LoginChannel, PeerSecurity } from './peer-security.ts';
 
 export type RpcClientOptions = {
   readonly clock: Clock;
@@ -56,7 +56,7 @@ const defaults = {
 };
 
 /** A request body, or a function that builds it for the negotiated version when its fields differ between versions. */
-export type BodyFor<Q> = Writable<Q> | ((version: number) => Writable<Q>);
+export type RequestBody<Q> = Writable<Q> | ((version: number) => Writable<Q>);
 
 const correlationIdBytes = 4;
 
@@ -92,7 +92,7 @@ export class RpcClient {
   private constructor(options: RpcClientOptions, connection: Connection) {
     this.#options = options;
     this.#connection = connection;
-    const frameBytesMax = options.responseBytesMax ?? answerBytesMax(null);
+    const frameBytesMax = options.responseBytesMax ?? maxResponseBytes(null);
     this.#splitter = new FrameSplitter({ frameBytesMax, eagerFrameBytesMax: trustedResponseBytesMax });
     connection.handle({
       onData: (chunk) => this.#onData(chunk),
@@ -149,13 +149,13 @@ export class RpcClient {
   /**
    * Sends a request and resolves to its decoded response. Byte fields of `body` must not change until they are sent.
    */
-  send<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, options: SendOptions = {}): Promise<P> {
+  send<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions = {}): Promise<P> {
     if (this.#options.clock.monotonicMs() >= this.#renewLoginAtMs) this.#renewLogin();
     if (this.#renewal !== null) return this.#renewal.then(() => this.#transmit(api, body, options));
     return this.#transmit(api, body, options);
   }
 
-  #transmit<Q, P>(api: Api<Q, P>, body: BodyFor<Q>, options: SendOptions): Promise<P> {
+  #transmit<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, options: SendOptions): Promise<P> {
     return new Promise<P>((resolve, reject) => {
       if (!this.#isOpen) throw new NetworkError('closed', `the connection to ${this.#where} is closed`);
       if (this.#pending.length >= (this.#options.inFlightMax ?? defaults.inFlightMax)) {
@@ -171,7 +171,7 @@ export class RpcClient {
       const deadlineMs = this.#options.clock.monotonicMs() + timeoutMs;
       const settle = resolve as (response: unknown) => void;
       this.#pending.push({ api: untyped, version, correlationId, deadlineMs, resolve: settle, reject });
-      if (this.#pending.length === 1) this.#boundNextAnswer();
+      if (this.#pending.length === 1) this.#limitNextResponse();
       this.#connection.write(chunks);
       this.#armDeadline(deadlineMs);
     });
@@ -202,10 +202,10 @@ export class RpcClient {
     const logIn = security?.logIn ?? null;
     if (logIn === null) return;
     const timeoutMs = connectTimeoutMs ?? defaults.connectTimeoutMs;
-    const line: LoginLine = { send: (api, body) => this.#transmit(api, body, { timeoutMs }) };
+    const line: LoginChannel = { send: (api, body) => this.#transmit(api, body, { timeoutMs }) };
     try {
-      const holdsMs = await logIn(line);
-      this.#renewLoginAtMs = holdsMs > 0 ? clock.monotonicMs() + holdsMs * loginRenewalShare : Infinity;
+      const lifetimeMs = await logIn(line);
+      this.#renewLoginAtMs = lifetimeMs > 0 ? clock.monotonicMs() + lifetimeMs * loginRenewalShare : Infinity;
     } catch (error) {
       this.close();
       if (error instanceof NetworkError) throw error;
@@ -274,14 +274,14 @@ export class RpcClient {
       throw new ProtocolError(`it is for request ${correlationId}, not ${first.correlationId}`);
     }
     const response = decodeResponse(first, frame);
-    checkAnswer(first.api, response);
+    validateResponse(first.api, response);
     this.#pending.shift();
-    this.#boundNextAnswer();
+    this.#limitNextResponse();
     first.resolve(response);
   }
 
-  #boundNextAnswer(): void {
-    this.#splitter.frameBytesMax = this.#options.responseBytesMax ?? answerBytesMax(this.#pending[0]?.api ?? null);
+  #limitNextResponse(): void {
+    this.#splitter.frameBytesMax = this.#options.responseBytesMax ?? maxResponseBytes(this.#pending[0]?.api ?? null);
   }
 
   #armDeadline(deadlineMs: number): void {

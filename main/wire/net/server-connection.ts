@@ -18,7 +18,7 @@ import {
   type RequestSource,
   type Router,
 } from './router.ts';
-import type { AnswerMemory } from './answer-memory.ts';
+import type { ResponseMemory } from './answer-memory.ts';
 import type { RequestMemory } from './request-memory.ts';
 import type { RequestTap, RequestTrace } from './request-tap.ts';
 import type { ServerCounters } from './server-counters.ts';
@@ -49,7 +49,7 @@ export type ConnectionEnvironment = {
   /** Shared by all connections of the listener. */
   readonly memory: RequestMemory;
   /** Shared by all connections of the node. */
-  readonly answers: AnswerMemory;
+  readonly answers: ResponseMemory;
   /** Null if the listener does not use SASL. */
   readonly authentication: Authentication | null;
   /** Null if the listener does not use TLS. */
@@ -105,7 +105,7 @@ export class ServerConnection implements RequestSource {
   #isOpen = true;
   #isGone = false;
   /** The client has disconnected. Requests that it had already sent are still served. */
-  #isLeft = false;
+  #isPeerClosed = false;
   #isPaused = false;
   /** False while the socket's write buffer is full. No request starts until it drains. */
   #isDrained = true;
@@ -116,7 +116,7 @@ export class ServerConnection implements RequestSource {
   #heldBytes = 0;
   /** Delays the rejection of a client that failed to authenticate. */
   #refusal: Timer | null = null;
-  readonly #goOn = (): void => {
+  readonly #resume = (): void => {
     if (this.#isOpen) this.#proceed();
   };
 
@@ -139,7 +139,7 @@ export class ServerConnection implements RequestSource {
       onDrain: () => this.#onDrain(),
       onClose: (reason) => {
         if (reason instanceof NetworkError && reason.code === 'handshake') this.#authenticationFailed(reason.message);
-        this.#onLeft();
+        this.#onPeerClosed();
       },
     });
   }
@@ -204,14 +204,14 @@ export class ServerConnection implements RequestSource {
   #proceed(): void {
     this.#startRequests();
     this.#flush();
-    if (this.#isLeft && this.#waiting.length === 0) this.#onClose();
-    this.#regulate();
+    if (this.#isPeerClosed && this.#waiting.length === 0) this.#onClose();
+    this.#updateFlowControl();
   }
 
   #startRequests(): void {
     if (this.#isStarting) return;
     this.#isStarting = true;
-    while (this.#isOpen && (this.#isDrained || this.#isLeft) && !this.#isMuted()) {
+    while (this.#isOpen && (this.#isDrained || this.#isPeerClosed) && !this.#isMuted()) {
       const next = this.#waiting[0];
       if (next === undefined || !this.#mayStart(next.frame)) break;
       this.#waiting.shift();
@@ -259,7 +259,7 @@ export class ServerConnection implements RequestSource {
       if (response instanceof Promise) return this.#await(opened, trace, response);
       trace?.decided(response);
       const encoded = response === null ? null : router.encode(opened, response);
-      this.#answer({ opened, trace, encoded, isDone: true });
+      this.#respond({ opened, trace, encoded, isDone: true });
     } catch (error) {
       if (error instanceof RequestRefused) tap?.refused(frame, this);
       this.#fail(error);
@@ -313,7 +313,7 @@ export class ServerConnection implements RequestSource {
   }
 
   /** Sends a synchronous response, or queues it if earlier responses are still pending. */
-  #answer(entry: InFlight): void {
+  #respond(entry: InFlight): void {
     if (this.#inFlight.length > 0) this.#inFlight.push(entry);
     else this.#send(entry);
   }
@@ -340,7 +340,7 @@ export class ServerConnection implements RequestSource {
     if (chunks.length === 0 || !this.#isOpen) return;
     this.#outgoing = [];
     this.#outgoingBytes = 0;
-    if (this.#isLeft) return;
+    if (this.#isPeerClosed) return;
     for (const chunk of chunks) this.#environment.counters.bytesOut += chunk.length;
     this.#isDrained = this.#connection.write(chunks);
     if (!this.#isDrained) this.#environment.answers.hold(this, this.#connection.bufferedBytes);
@@ -362,7 +362,7 @@ export class ServerConnection implements RequestSource {
     this.#proceed();
   }
 
-  #regulate(): void {
+  #updateFlowControl(): void {
     if (!this.#isOpen) return;
     const { connectionInFlightMax, connectionWaitingBytesMax } = this.#environment.limits;
     this.#countHeld();
@@ -393,7 +393,7 @@ export class ServerConnection implements RequestSource {
   #mustWaitForRoom(): boolean {
     const { memory } = this.#environment;
     if (!memory.isFull || this.#splitter.announcedBytes > 0) return false;
-    memory.whenRoom(this.#goOn);
+    memory.onCapacity(this.#resume);
     return true;
   }
 
@@ -420,7 +420,7 @@ export class ServerConnection implements RequestSource {
     this.#connection.end();
     this.#stop();
     // The socket's close event has already fired and will not fire again.
-    if (this.#isLeft) this.#onClose();
+    if (this.#isPeerClosed) this.#onClose();
     this.#environment.onProblem({ kind, connectionId, clientAddress, message, error });
   }
 
@@ -428,8 +428,8 @@ export class ServerConnection implements RequestSource {
    * As in Kafka, every complete request is served even if the client disconnects without waiting, as it may with
    * acks=0.
    */
-  #onLeft(): void {
-    this.#isLeft = true;
+  #onPeerClosed(): void {
+    this.#isPeerClosed = true;
     if (this.#isOpen) this.#proceed();
     else this.#onClose();
   }
@@ -451,7 +451,7 @@ export class ServerConnection implements RequestSource {
     this.#outgoing = [];
     this.#unmute?.cancel();
     const { memory } = this.#environment;
-    memory.forget(this.#goOn);
+    memory.forget(this.#resume);
     const held = this.#heldBytes;
     this.#heldBytes = 0;
     memory.change(held, 0);

@@ -9,7 +9,7 @@ import {
   type Timer,
 } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
-import { AnswerMemory } from './answer-memory.ts';
+import { ResponseMemory } from './answer-memory.ts';
 import type { Authentication } from './authentication.ts';
 import { ConnectionAdmission, type AdmissionLimits } from './connection-admission.ts';
 import { ConnectionQuotas, noConnectionLimit, type ConnectionQuotaLimits } from './connection-quotas.ts';
@@ -74,7 +74,7 @@ export type ServerOptions = {
   /** Connection quotas shared with the node's other listeners. If absent, the server creates its own. */
   readonly quotas?: ConnectionQuotas;
   /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
-  readonly answers?: AnswerMemory;
+  readonly answers?: ResponseMemory;
   /**
    * Exempts the listener from node-wide connection limits. Set it when other nodes use this listener and clients have
    * their own.
@@ -94,8 +94,8 @@ export type ServerOptions = {
 const defaultNames = { client: 'PLAINTEXT', controller: 'CONTROLLER' } as const;
 
 /** The number of idle checks per idle timeout. */
-const idleLooksPerPeriod = 4;
-const idleLookMsMin = 100;
+const idleChecksPerPeriod = 4;
+const idleCheckMsMin = 100;
 
 export class RpcServer {
   readonly counters = new ServerCounters();
@@ -138,7 +138,7 @@ export class RpcServer {
       limits: this.#limits,
       counters: this.counters,
       memory: this.#memory,
-      answers: options.answers ?? new AnswerMemory(),
+      answers: options.answers ?? new ResponseMemory(),
       authentication: options.authentication ?? null,
       tls: options.tls ?? null,
       tap: null,
@@ -185,7 +185,7 @@ export class RpcServer {
     this.#listener = await network.listen({ host, port, tls: this.#tls }, (connection) =>
       this.#admission.offer(connection),
     );
-    this.#lookForIdle();
+    this.#scheduleIdleCheck();
   }
 
   /** The bound port, which the system chooses if the requested port was 0. */
@@ -226,11 +226,11 @@ export class RpcServer {
     if (address !== undefined) this.#admission.left(address);
   }
 
-  #lookForIdle(): void {
+  #scheduleIdleCheck(): void {
     const { clock } = this.#options;
     const { connectionIdleMsMax } = this.#limits;
     if (connectionIdleMsMax < 0) return;
-    const everyMs = Math.max(idleLookMsMin, connectionIdleMsMax / idleLooksPerPeriod);
+    const everyMs = Math.max(idleCheckMsMin, connectionIdleMsMax / idleChecksPerPeriod);
     this.#idleTimer = clock.at(clock.monotonicMs() + everyMs, () => {
       const idleSinceMs = clock.monotonicMs() - connectionIdleMsMax;
       for (const connection of [...this.#connections.keys()]) {
@@ -238,7 +238,7 @@ export class RpcServer {
         this.counters.connectionsIdleClosed++;
         connection.destroy();
       }
-      this.#lookForIdle();
+      this.#scheduleIdleCheck();
     });
   }
 }

@@ -110,7 +110,7 @@ export function compileCodec(fields: Fields, version: number, flexible: boolean)
     fields: all,
     readTagged: flexible ? (reader, values, count) => readTagged(reader, values, count, tagged) : null,
     writeRest: (writer, values) => {
-      refuseMissing(values, missing, version);
+      rejectUnsupportedFields(values, missing, version);
       if (flexible) writeTagged(writer, values, tagged);
       else refuseUnknownTags(values, version);
     },
@@ -123,7 +123,7 @@ const noTags: readonly UnknownTaggedField[] = [];
 type OptionalField = { readonly name: string; readonly isDefault: IsDefault };
 type TaggedCodec = OptionalField & { readonly tag: number; readonly codec: FunctionCodec };
 
-function refuseMissing(values: Values, missing: readonly OptionalField[], version: number): void {
+function rejectUnsupportedFields(values: Values, missing: readonly OptionalField[], version: number): void {
   for (let index = 0; index < missing.length; index++) {
     const field = missing[index] as OptionalField;
     if (!isPresent(field, values)) continue;
@@ -187,15 +187,15 @@ function isPresent({ name, isDefault }: OptionalField, values: Values): boolean 
 
 function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: Values): void {
   // The size precedes the value, so encode the value into a separate writer first.
-  const aside = new WireWriter(64);
+  const scratch = new WireWriter(64);
   try {
-    tagged.codec.write(aside, values[tagged.name]);
+    tagged.codec.write(scratch, values[tagged.name]);
   } catch (error) {
     throw locate(error, tagged.name);
   }
   writer.unsignedVarint(tagged.tag);
-  writer.unsignedVarint(aside.size);
-  writer.append(aside);
+  writer.unsignedVarint(scratch.size);
+  writer.append(scratch);
 }
 
 function writeUnknownTag(writer: WireWriter, field: UnknownTaggedField): void {

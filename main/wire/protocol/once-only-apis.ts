@@ -16,7 +16,7 @@ import { renewDelegationTokenApi } from './messages/renew-delegation-token.ts';
 import { unregisterBrokerApi } from './messages/unregister-broker.ts';
 import { updateFeaturesApi } from './messages/update-features.ts';
 
-const onceOnlyKeys: ReadonlySet<number> = new Set([
+const nonIdempotentKeys: ReadonlySet<number> = new Set([
   createTopicsApi.key,
   deleteTopicsApi.key,
   createPartitionsApi.key,
@@ -34,6 +34,6 @@ const onceOnlyKeys: ReadonlySet<number> = new Set([
 ]);
 
 /** Returns false for idempotent APIs, such as reads and those that set a configuration value. */
-export function isOnceOnly(api: { readonly key: number }): boolean {
-  return onceOnlyKeys.has(api.key);
+export function isNonIdempotent(api: { readonly key: number }): boolean {
+  return nonIdempotentKeys.has(api.key);
 }

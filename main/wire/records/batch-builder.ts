@@ -38,7 +38,7 @@ export type BatchOptions = {
   readonly initialBytes?: number;
 };
 
-const leastGrownBytes = 512;
+const initialBytesMin = 512;
 /** The maximum combined size of a record's length, attributes, timestamp delta and offset delta. */
 const recordPrefixBytesMax = 5 + 1 + 10 + 5;
 
@@ -57,7 +57,7 @@ export class BatchBuilder {
     this.baseOffset = options.baseOffset ?? 0;
     this.lastOffsetWritten = this.baseOffset - 1;
     this.baseTimestamp = options.deleteHorizonMs ?? null;
-    this.buffer = Buffer.allocUnsafe(Math.max(leastGrownBytes, options.initialBytes ?? 0));
+    this.buffer = Buffer.allocUnsafe(Math.max(initialBytesMin, options.initialBytes ?? 0));
   }
 
   get recordCount(): number {

@@ -13,7 +13,7 @@ const loadAfterBytes = 512 * 1024;
 const native = nativeLibrary<{ crc32c(bytes: Uint8Array, previous: number): number }>('@node-rs/crc32', () => ({
   crc32c: (bytes, previous) => crc32cPortable(bytes, 0, bytes.length, previous),
 }));
-let bytesDoneHere = 0;
+let portableBytesTotal = 0;
 
 const tables = createTables();
 
@@ -35,9 +35,9 @@ function createTables(): Int32Array {
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length, previous = 0): number {
   const length = end - start;
   if (length < nativeFromBytes) return crc32cPortable(bytes, start, end, previous);
-  if (bytesDoneHere < loadAfterBytes) {
-    bytesDoneHere += length;
-    if (bytesDoneHere < loadAfterBytes) return crc32cPortable(bytes, start, end, previous);
+  if (portableBytesTotal < loadAfterBytes) {
+    portableBytesTotal += length;
+    if (portableBytesTotal < loadAfterBytes) return crc32cPortable(bytes, start, end, previous);
   }
   return native().crc32c(bytes.subarray(start, end), previous);
 }

@@ -10,7 +10,7 @@ import { readLegacyMessages } from './legacy.ts';
 import { forEachBatch, RecordBatch } from './record-batch.ts';
 import { RecordCursor } from './record.ts';
 
-export type Assigned = {
+export type OffsetAssignment = {
   readonly records: Buffer;
   readonly lastOffset: number;
   readonly maxTimestamp: number;
@@ -23,7 +23,11 @@ const longMax = 2 ** 63;
 const recordErrorsShown = 3;
 
 /** `records` must contain only complete batches with valid checksums. Throws RecordsError. */
-export function assignOffsets(records: Buffer, source: CompressionType, settings: LeaderAppendSettings): Assigned {
+export function assignOffsets(
+  records: Buffer,
+  source: CompressionType,
+  settings: LeaderAppendSettings,
+): OffsetAssignment {
   const target = settings.compressionType === 'producer' ? source : settings.compressionType;
   const first = new RecordBatch(records);
   checkOneBatch(records, first, source);
@@ -31,12 +35,12 @@ export function assignOffsets(records: Buffer, source: CompressionType, settings
 
   checkClientBatch(first, settings);
   const cursor = new RecordCursor(first, limitsOf(settings));
-  const walk = checkRecords(cursor, first, settings);
+  const scan = checkRecords(cursor, first, settings);
   // As in Kafka, control records are not compressed unless they arrived compressed. Irregular offset deltas are
   // tolerated in an uncompressed batch, but cause a compressed batch to be rebuilt.
   const isInPlace =
-    (source === 'none' && (target === 'none' || first.isControl)) || (source === target && walk.hasExactOffsetDeltas);
-  return isInPlace ? patch(records, first, walk, settings) : rebuild(first, cursor.rewind(), target, walk, settings);
+    (source === 'none' && (target === 'none' || first.isControl)) || (source === target && scan.hasExactOffsetDeltas);
+  return isInPlace ? patch(records, first, scan, settings) : rebuild(first, cursor.rewind(), target, scan, settings);
 }
 
 function limitsOf(settings: LeaderAppendSettings): { outputBytesMax?: number } {
@@ -71,17 +75,17 @@ function checkClientBatch(batch: RecordBatch, settings: LeaderAppendSettings): v
   }
 }
 
-type Walk = { count: number; maxTimestamp: number; hasExactOffsetDeltas: boolean };
+type RecordScan = { count: number; maxTimestamp: number; hasExactOffsetDeltas: boolean };
 
-function checkRecords(cursor: RecordCursor, batch: RecordBatch, settings: LeaderAppendSettings): Walk {
-  const walk: Walk = { count: 0, maxTimestamp: -1, hasExactOffsetDeltas: true };
+function checkRecords(cursor: RecordCursor, batch: RecordBatch, settings: LeaderAppendSettings): RecordScan {
+  const scan: RecordScan = { count: 0, maxTimestamp: -1, hasExactOffsetDeltas: true };
   const earliest = settings.nowMs - settings.timestampBeforeMaxMs;
   const latest = settings.nowMs + settings.timestampAfterMaxMs;
   const isCreateTime = settings.timestampType === 'CreateTime';
   const claimsLogAppendTime = batch.isLogAppendTime;
   let errors: Rejection[] | null = null;
   while (cursor.next()) {
-    const index = walk.count++;
+    const index = scan.count++;
     const timestamp = cursor.timestamp;
     if (settings.isCompacted && cursor.keyLength < 0) {
       errors = addRejection(errors, ErrorCode.INVALID_RECORD, index, missingKey(settings));
@@ -93,16 +97,21 @@ function checkRecords(cursor: RecordCursor, batch: RecordBatch, settings: Leader
     } else if (claimsLogAppendTime) {
       errors = addRejection(errors, ErrorCode.INVALID_TIMESTAMP, index, wrongTimestampType(cursor));
     }
-    if (timestamp > walk.maxTimestamp) walk.maxTimestamp = timestamp;
-    if (cursor.offsetDelta !== index) walk.hasExactOffsetDeltas = false;
+    if (timestamp > scan.maxTimestamp) scan.maxTimestamp = timestamp;
+    if (cursor.offsetDelta !== index) scan.hasExactOffsetDeltas = false;
   }
   if (errors !== null) throw rejected(errors);
-  return walk;
+  return scan;
 }
 
-function patch(records: Buffer, batch: RecordBatch, walk: Walk, settings: LeaderAppendSettings): Assigned {
-  const lastOffset = settings.nextOffset + walk.count - 1;
-  const maxTimestamp = settings.timestampType === 'LogAppendTime' ? settings.nowMs : walk.maxTimestamp;
+function patch(
+  records: Buffer,
+  batch: RecordBatch,
+  scan: RecordScan,
+  settings: LeaderAppendSettings,
+): OffsetAssignment {
+  const lastOffset = settings.nextOffset + scan.count - 1;
+  const maxTimestamp = settings.timestampType === 'LogAppendTime' ? settings.nowMs : scan.maxTimestamp;
   batch.setLastOffset(lastOffset);
   batch.setPartitionLeaderEpoch(settings.leaderEpoch);
   batch.setMaxTimestamp(settings.timestampType, maxTimestamp);
@@ -119,9 +128,9 @@ function rebuild(
   batch: RecordBatch,
   cursor: RecordCursor,
   target: CompressionType,
-  walk: Walk,
+  scan: RecordScan,
   settings: LeaderAppendSettings,
-): Assigned {
+): OffsetAssignment {
   const builder = new BatchBuilder({
     ...targetOptions(target, settings),
     producerId: batch.producerId,
@@ -131,7 +140,7 @@ function rebuild(
     initialBytes: batch.sizeInBytes,
   });
   while (cursor.next()) builder.appendFrom(cursor, builder.nextOffset);
-  return finish(builder, walk.maxTimestamp, settings);
+  return finish(builder, scan.maxTimestamp, settings);
 }
 
 function convertLegacy(
@@ -139,7 +148,7 @@ function convertLegacy(
   magic: number,
   target: CompressionType,
   settings: LeaderAppendSettings,
-): Assigned {
+): OffsetAssignment {
   const builder = new BatchBuilder({ ...targetOptions(target, settings), initialBytes: records.length });
   let maxTimestamp = -1;
   forEachBatch(records, (batch) => {
@@ -178,7 +187,7 @@ function targetOptions(target: CompressionType, settings: LeaderAppendSettings):
   };
 }
 
-function finish(builder: BatchBuilder, maxCreateTime: number, settings: LeaderAppendSettings): Assigned {
+function finish(builder: BatchBuilder, maxCreateTime: number, settings: LeaderAppendSettings): OffsetAssignment {
   const maxTimestamp = settings.timestampType === 'LogAppendTime' ? settings.nowMs : maxCreateTime;
   const lastOffset = builder.nextOffset - 1;
   return {

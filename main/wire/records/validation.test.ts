@@ -7,7 +7,7 @@ import { recordsOf } from './record.ts';
 import {
   type AppendValidation,
   checkProduceRecords,
-  compressionNeededBy,
+  requiredCodec,
   type LeaderAppendSettings,
   validateForFollower,
   validateForLeader,
@@ -186,8 +186,8 @@ test('rejects zstd before Produce version 7', () => {
 });
 
 test('compressionNeededBy returns zstd only if the batch or the topic uses it', () => {
-  expect(compressionNeededBy(batchOf(1))).toBeNull();
-  expect(compressionNeededBy(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
-  expect(compressionNeededBy(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');
-  expect(compressionNeededBy(Buffer.alloc(3))).toBeNull();
+  expect(requiredCodec(batchOf(1))).toBeNull();
+  expect(requiredCodec(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
+  expect(requiredCodec(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');
+  expect(requiredCodec(Buffer.alloc(3))).toBeNull();
 });

@@ -91,7 +91,7 @@ export function checkProduceRecords(records: Buffer | null, apiVersion: number):
 /**
  * Returns the codec that the caller must load with `prepareCompression` before `validateForLeader`, or null if none.
  */
-export function compressionNeededBy(
+export function requiredCodec(
   records: Buffer,
   compressionType: CompressionType | 'producer' = 'producer',
 ): CompressionType | null {

@@ -2,7 +2,7 @@
 // turns in one process, with the client that reads them.
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { AnswerMemory } from '../../../main/wire/net/answer-memory.ts';
+import { ResponseMemory } from '../../../main/wire/net/answer-memory.ts';
 import { route } from '../../../main/wire/net/route.ts';
 import { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RpcServer } from '../../../main/wire/net/server.ts';
@@ -14,8 +14,8 @@ const answersPerTurn = 250;
 const turns = 7;
 const inFlight = 4;
 
-class Uncounted extends AnswerMemory {
-  override get bytesForOne(): number {
+class Uncounted extends ResponseMemory {
+  override get recordBudgetBytes(): number {
     return Infinity;
   }
 
@@ -28,14 +28,14 @@ export async function boundCost(): Promise<{ readonly bounded: number; readonly 
   const unbounded: number[] = [];
   for (let turn = 0; turn < turns * 2; turn++) {
     const isBounded = turn % 2 === 0;
-    const cost = await costOf(isBounded ? new AnswerMemory() : new Uncounted());
+    const cost = await costOf(isBounded ? new ResponseMemory() : new Uncounted());
     // The first of each warms up.
     if (turn >= 2) (isBounded ? bounded : unbounded).push(cost);
   }
   return { bounded: median(bounded), unbounded: median(unbounded) };
 }
 
-async function costOf(answers: AnswerMemory): Promise<number> {
+async function costOf(answers: ResponseMemory): Promise<number> {
   const { clock, network } = nodeRuntime();
   const records = Buffer.alloc(answerBytes);
   const body = { responses: [{ partitions: [{ partitionIndex: 0, records }] }] };

@@ -11,7 +11,7 @@ import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
 import type { Disk } from '../../../main/runtime/runtime.ts';
 import { forEachBatch } from '../../../main/wire/records/record-batch.ts';
 import { parseJson, sameJson, show, type Json, type JsonObject, type Report, type Suite } from '../suite.ts';
-import { standingClock, type DiskForTest } from './partition-files.ts';
+import { fixedClock, type TestDisk } from './partition-files.ts';
 import { simulatedDisk } from './suite.ts';
 import { readTarGz } from './tar.ts';
 
@@ -19,28 +19,28 @@ import { readTarGz } from './tar.ts';
 const nowMs = 1_795_360_000_000;
 const config = logConfigFrom({ 'segment.index.bytes': '65536' });
 
-export const datadirSuite = (makeDisk: () => DiskForTest = simulatedDisk): Suite => ({
+export const datadirSuite = (makeDisk: () => TestDisk = simulatedDisk): Suite => ({
   name: 'data directories of a live cluster',
   run(directory, report) {
     const path = join(directory, 'datadir', 'expected.json');
     if (!existsSync(path)) return;
     for (const [name, expected] of Object.entries(parseJson(readFileSync(path, 'utf8')) as JsonObject)) {
-      const place = makeDisk();
+      const testDisk = makeDisk();
       try {
-        checkNode(join(directory, 'datadir', `${name}.tar.gz`), name, expected as JsonObject, place, report);
+        checkNode(join(directory, 'datadir', `${name}.tar.gz`), name, expected as JsonObject, testDisk, report);
       } catch (error) {
         report(false, `datadir/${name}`, error instanceof Error ? error.stack : String(error));
       } finally {
-        place.dispose();
+        testDisk.dispose();
       }
     }
   },
 });
 
-function checkNode(archive: string, name: string, expected: JsonObject, place: DiskForTest, report: Report): void {
+function checkNode(archive: string, name: string, expected: JsonObject, testDisk: TestDisk, report: Report): void {
   const nodeId = Number(name.at(-1));
-  unpack(archive, place);
-  const directory = openDirectory(place, nodeId);
+  unpack(archive, testDisk);
+  const directory = openDirectory(testDisk, nodeId);
   report(directory.hadCleanShutdown === expected['cleanShutdown'], `datadir/${name} clean shutdown`);
   const metadata = PartitionLog.open({
     environment: directory.environment,
@@ -57,25 +57,25 @@ function checkNode(archive: string, name: string, expected: JsonObject, place: D
   const findAll = (phase: string, logs: ReadonlyMap<string, PartitionLog>): void => {
     for (const [partition, facts] of partitions) {
       const log = partition === '__cluster_metadata-0' ? metadata : logs.get(partition);
-      const problem = log === undefined ? 'is missing' : compare(factsOf(place.disk, log), facts as JsonObject);
+      const problem = log === undefined ? 'is missing' : compare(factsOf(testDisk.disk, log), facts as JsonObject);
       report(problem === null, `datadir/${name}/${partition}${phase}`, problem ?? undefined);
     }
   };
   findAll('', directory.logs);
   directory.close(7);
-  const again = openDirectory(place, nodeId);
+  const again = openDirectory(testDisk, nodeId);
   report(again.previousBrokerEpoch === 7, `datadir/${name} broker epoch of our clean stop`);
   for (const [partition, facts] of partitions) {
     const log = again.logs.get(partition);
     if (log === undefined) continue;
-    const problem = compare(factsOf(place.disk, log), facts as JsonObject);
+    const problem = compare(factsOf(testDisk.disk, log), facts as JsonObject);
     report(problem === null, `datadir/${name}/${partition} after our clean stop`, problem ?? undefined);
   }
   again.abandon();
   metadata.close();
 }
 
-function unpack(archive: string, { disk, root }: DiskForTest): void {
+function unpack(archive: string, { disk, root }: TestDisk): void {
   for (const entry of readTarGz(readFileSync(archive))) {
     const path = `${root}/${entry.name}`.replace(/\/$/, '');
     if (entry.isDirectory) {
@@ -91,10 +91,10 @@ function unpack(archive: string, { disk, root }: DiskForTest): void {
   }
 }
 
-function openDirectory({ disk, root }: DiskForTest, nodeId: number): LogDirectory {
+function openDirectory({ disk, root }: TestDisk, nodeId: number): LogDirectory {
   return LogDirectory.open({
     disk,
-    clock: standingClock(nowMs),
+    clock: fixedClock(nowMs),
     random: { next: () => 0, below: () => 0, bytes: (count) => new Uint8Array(count) },
     path: `${root}/node-${nodeId}`,
     nodeId,

@@ -7,13 +7,13 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { nodeDisk } from '../../../main/runtime/node/node-disk.ts';
 import type { Suite } from '../suite.ts';
-import type { DiskForTest } from './partition-files.ts';
+import type { TestDisk } from './partition-files.ts';
 import { datadirSuite } from './datadir-suite.ts';
 import { compactionSuite, recoverySuite, segmentsSuite, sequencesSuite, simulatedDisk } from './suite.ts';
 
 const vectors = fileURLToPath(new URL('../vectors', import.meta.url));
 
-function realDisk(): DiskForTest {
+function realDisk(): TestDisk {
   const root = mkdtempSync(join(tmpdir(), 'highwater-log-'));
   return { disk: nodeDisk(), root, dispose: () => rmSync(root, { recursive: true }) };
 }

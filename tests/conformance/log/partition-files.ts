@@ -11,16 +11,16 @@ import type { Clock, Disk } from '../../../main/runtime/runtime.ts';
 import type { JsonObject } from '../suite.ts';
 
 /** A fresh disk for one case. `root` exists and is empty. */
-export type DiskForTest = { readonly disk: Disk; readonly root: string; dispose(): void };
+export type TestDisk = { readonly disk: Disk; readonly root: string; dispose(): void };
 
-export function standingClock(nowMs: number): Clock {
+export function fixedClock(nowMs: number): Clock {
   const never = { cancel: () => undefined };
   return { wallMs: () => nowMs, monotonicMs: () => nowMs, at: () => never, soon: () => never };
 }
 
 /** Deferred writes are collected in `later` instead of being scheduled, so that the test decides when they run. */
-export function environmentFor(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
-  const clock = standingClock(nowMs);
+export function createLogEnvironment(disk: Disk, nowMs: number, later: (() => void)[] = []): LogEnvironment {
+  const clock = fixedClock(nowMs);
   const never = clock.at(0, () => undefined);
   return {
     pool: new FilePool(disk, 8),
@@ -32,7 +32,7 @@ export function environmentFor(disk: Disk, nowMs: number, later: (() => void)[] 
   };
 }
 
-export type OpenForTest = {
+export type OpenLogOptions = {
   readonly disk: Disk;
   readonly root: string;
   readonly nowMs: number;
@@ -44,9 +44,9 @@ export type OpenForTest = {
 };
 
 /** Opens partition `t-0` with the topic id used in the vectors. */
-export function openLog(options: OpenForTest): PartitionLog {
+export function openLog(options: OpenLogOptions): PartitionLog {
   return PartitionLog.open({
-    environment: environmentFor(options.disk, options.nowMs, options.later),
+    environment: createLogEnvironment(options.disk, options.nowMs, options.later),
     directory: `${options.root}/t-0`,
     topic: 't',
     partition: toPartitionId(0),

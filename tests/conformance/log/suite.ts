@@ -12,29 +12,29 @@ import { batchesIn, RecordBatch } from '../../../main/wire/records/record-batch.
 import { recordsOf } from '../../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../../main/runtime/simulated/simulated-world.ts';
 import { readLines, sameJson, show, type Json, type JsonObject, type Report, type Suite } from '../suite.ts';
-import { compareFiles, openLog, readFiles, writeFiles, type DiskForTest } from './partition-files.ts';
+import { compareFiles, openLog, readFiles, writeFiles, type TestDisk } from './partition-files.ts';
 
-export function simulatedDisk(): DiskForTest {
+export function simulatedDisk(): TestDisk {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/data');
   return { disk, root: '/data', dispose: () => undefined };
 }
 
-type Check = (line: JsonObject, place: DiskForTest) => string | null;
+type Check = (line: JsonObject, testDisk: TestDisk) => string | null;
 
-function suiteOf(name: string, file: string, check: Check, makeDisk: () => DiskForTest): Suite {
+function suiteOf(name: string, file: string, check: Check, makeDisk: () => TestDisk): Suite {
   return {
     name,
     run(directory: string, report: Report) {
       for (const line of readLines(join(directory, 'records', file))) {
-        const place = makeDisk();
+        const testDisk = makeDisk();
         let problem: string | null;
         try {
-          problem = check(line, place);
+          problem = check(line, testDisk);
         } catch (error) {
           problem = error instanceof Error ? (error.stack ?? error.message) : String(error);
         } finally {
-          place.dispose();
+          testDisk.dispose();
         }
         report(problem === null, `records/${file} ${line['case'] as string}`, problem ?? undefined);
       }
@@ -59,7 +59,7 @@ function topicConfigOf(line: JsonObject): Record<string, string> {
   return { ...(line['topicConfig'] as Record<string, string> | undefined) };
 }
 
-function checkSegments(line: JsonObject, { disk, root }: DiskForTest): string | null {
+function checkSegments(line: JsonObject, { disk, root }: TestDisk): string | null {
   const startOffset = line['startOffset'] as number;
   const later: (() => void)[] = [];
   const settings = { nowMs: line['now'] as number, topicConfig: topicConfigOf(line), startOffset };
@@ -111,7 +111,7 @@ function guardFor(log: PartitionLog, step: JsonObject): ReturnType<PartitionLog[
   return log.startVerification(batch.producerId, batch.baseSequence, batch.producerEpoch, false);
 }
 
-function checkRecovery(line: JsonObject, { disk, root }: DiskForTest): string | null {
+function checkRecovery(line: JsonObject, { disk, root }: TestDisk): string | null {
   const directory = `${root}/t-0`;
   writeFiles(disk, directory, line['filesBefore'] as JsonObject);
   const log = openLog({
@@ -135,7 +135,7 @@ function checkRecovery(line: JsonObject, { disk, root }: DiskForTest): string | 
   return compareFiles(readFiles(disk, directory), line['filesAfterOpenAndClose'] as JsonObject);
 }
 
-function checkSequences(line: JsonObject, { disk, root }: DiskForTest): string | null {
+function checkSequences(line: JsonObject, { disk, root }: TestDisk): string | null {
   const topicConfig = { 'transaction.partition.verification.enable': String(line['transactionVerification']) };
   const log = openLog({ disk, root, nowMs: 1750000060000, topicConfig });
   for (const [index, step] of (line['steps'] as readonly JsonObject[]).entries()) {

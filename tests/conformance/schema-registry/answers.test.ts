@@ -16,7 +16,7 @@ const explained: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** Cases that the HTTP layer decides, which the server's own tests cover. */
-const ofHttp = new Set(['an Accept that is not served', 'a content type that is not served']);
+const httpLayerCases = new Set(['an Accept that is not served', 'a content type that is not served']);
 
 const state = new RegistryState();
 const log: RecordText[] = [];
@@ -34,9 +34,14 @@ const routes = registryRoutes(
   () => 'CLUSTER-ID',
 );
 
-type Asked = Pick<RestCase, 'method' | 'path'> & Partial<Pick<RestCase, 'body' | 'raw'>>;
+type RestRequest = Pick<RestCase, 'method' | 'path'> & Partial<Pick<RestCase, 'body' | 'raw'>>;
 
-async function asked({ method, path: url, body, raw }: Asked): Promise<{ status: number; response: unknown }> {
+async function sendRequest({
+  method,
+  path: url,
+  body,
+  raw,
+}: RestRequest): Promise<{ status: number; response: unknown }> {
   try {
     const answer = await answerTo(routes, {
       method,
@@ -58,15 +63,18 @@ function withoutMessages(response: unknown): unknown {
 }
 
 // The cases run in order, because each depends on the state left by earlier ones.
-test.each(restCases.filter(({ about }) => !ofHttp.has(about)))('$n $group: $about', async (asking) => {
+test.each(restCases.filter(({ about }) => !httpLayerCases.has(about)))('$n $group: $about', async (restCase) => {
   const before = log.length;
-  const { status, response } = await asked(asking);
+  const { status, response } = await sendRequest(restCase);
   const written = log.slice(before).map(({ key, value }) => [key, value]);
-  if (explained.has(asking.n)) return;
-  expect({ status, response: withoutMessages(response) }).toEqual({ status: asking.status, response: asking.response });
+  if (explained.has(restCase.n)) return;
+  expect({ status, response: withoutMessages(response) }).toEqual({
+    status: restCase.status,
+    response: restCase.response,
+  });
   // Compare as text too, because the field order must match.
-  expect(JSON.stringify(withoutMessages(response))).toBe(JSON.stringify(asking.response));
-  expect(written).toEqual((asking.writes ?? []).map((record) => record.map((part) => part && JSON.stringify(part))));
+  expect(JSON.stringify(withoutMessages(response))).toBe(JSON.stringify(restCase.response));
+  expect(written).toEqual((restCase.writes ?? []).map((record) => record.map((part) => part && JSON.stringify(part))));
 });
 
 test.each([
@@ -74,12 +82,12 @@ test.each([
   ['/subjects/orders-value/versions?deletedOnly=true', []],
   ['/subjects/d-value/versions/1/referencedby', []],
 ])('GET %s returns the expected list after the recorded cases', async (path, response) => {
-  expect(await asked({ method: 'GET', path })).toEqual({ status: 200, response });
+  expect(await sendRequest({ method: 'GET', path })).toEqual({ status: 200, response });
 });
 
 test('GET /schemas lists only the default context unless subjectPrefix selects others', async () => {
   const listed = async (prefix: string) => {
-    const { response } = await asked({ method: 'GET', path: `/schemas?subjectPrefix=${prefix}` });
+    const { response } = await sendRequest({ method: 'GET', path: `/schemas?subjectPrefix=${prefix}` });
     return (response as readonly { readonly subject: string }[]).map(({ subject }) => subject);
   };
   expect(await listed(':*:')).toContain(':.test:orders-value');

@@ -25,9 +25,9 @@ import { randomStruct, type Vocabulary } from '../schema-values.ts';
 const clientNode = 1;
 const serverNode = 2;
 const port = 9092;
-const questions = 60;
+const callCount = 60;
 /** The longest CPU time that a single event may take. */
-const standstillMsMax = 1000;
+const stallMsMax = 1000;
 const topicId = 'JK3_VuqyQ_6fC4IthG0mmw';
 
 const served = apis.filter(({ listeners }) => listeners.includes('broker'));
@@ -55,10 +55,10 @@ const read = {
   previewBytes: 100,
 } as const;
 
-type Question = { readonly [Name in ClusterEndpoint]: readonly [Name, InputOf<Name>] }[ClusterEndpoint];
+type EngineCall = { readonly [Name in ClusterEndpoint]: readonly [Name, InputOf<Name>] }[ClusterEndpoint];
 
 /** The engine calls that a user triggers by browsing a cluster and making changes. */
-const asked: readonly Question[] = [
+const engineCalls: readonly EngineCall[] = [
   ['cluster.snapshot', {}],
   ['topic.configs', { topic: 'orders' }],
   ['topic.configDefaults', {}],
@@ -131,10 +131,10 @@ const words: Vocabulary = {
   ],
 };
 
-class SpoiltCluster {
+class CorruptingCluster {
   readonly #random: Random;
   /** While true, no response is corrupted, so that the client can connect. */
-  isKind = true;
+  isHealthy = true;
   answers = 0;
   lastAnswers: string[] = [];
 
@@ -156,16 +156,16 @@ class SpoiltCluster {
    * fields.
    */
   #nonsense(api: Api, version: number): object {
-    const calm = (value: unknown): unknown => {
-      if (Array.isArray(value)) return value.map(calm);
+    const clearErrors = (value: unknown): unknown => {
+      if (Array.isArray(value)) return value.map(clearErrors);
       if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return value;
       const entries = Object.entries(value).map(([name, each]) => [
         name,
-        name === 'errorCode' && this.#random.below(5) > 0 ? 0 : calm(each),
+        name === 'errorCode' && this.#random.below(5) > 0 ? 0 : clearErrors(each),
       ]);
       return Object.fromEntries(entries) as object;
     };
-    return calm(randomStruct(api.response.fields, version, this.#random, words)) as object;
+    return clearErrors(randomStruct(api.response.fields, version, this.#random, words)) as object;
   }
 
   #answer(connection: Connection, frame: Buffer): void {
@@ -174,10 +174,10 @@ class SpoiltCluster {
     const header = readRequestHeader(reader);
     const { api } = header;
     // Discovery responses are usually left intact, because the client sends nothing else without them.
-    const isWay = ways.has(api.key) && random.below(40) > 0;
-    const isRight = this.isKind || isWay || random.below(4) === 0;
+    const isDiscovery = discoveryApis.has(api.key) && random.below(40) > 0;
+    const isRight = this.isHealthy || isDiscovery || random.below(4) === 0;
     const version = header.apiVersion;
-    const value = (isRight ? rightAnswer(api, version) : null) ?? this.#nonsense(api, version);
+    const value = (isRight ? correctResponse(api, version) : null) ?? this.#nonsense(api, version);
     const begin = Buffer.alloc(responseHeaderVersion(api, version) === 0 ? 4 : 5);
     begin.writeInt32BE(header.correlationId);
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
@@ -202,9 +202,9 @@ class SpoiltCluster {
 
 /** The first version of FindCoordinator that returns several coordinators at once. */
 const batchedFrom = 4;
-const ways: ReadonlySet<number> = new Set([apiVersionsApi.key, metadataApi.key, findCoordinatorApi.key]);
+const discoveryApis: ReadonlySet<number> = new Set([apiVersionsApi.key, metadataApi.key, findCoordinatorApi.key]);
 
-function rightAnswer(api: Api, version: number): object | null {
+function correctResponse(api: Api, version: number): object | null {
   if (api.key === apiVersionsApi.key) {
     const apiKeys = served.map((each) => ({
       apiKey: each.key,
@@ -241,7 +241,7 @@ function rightAnswer(api: Api, version: number): object | null {
 async function run(random: Random): Promise<number> {
   // Load zstd first: loading takes real time, which the virtual clock would not wait for.
   await prepareCompression();
-  const cluster = new SpoiltCluster(random);
+  const cluster = new CorruptingCluster(random);
   const troubles: string[] = [];
   const trouble = (what: string, error: unknown): void => {
     troubles.push(`${what}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
@@ -252,7 +252,7 @@ async function run(random: Random): Promise<number> {
     onFailure: ({ nodeId, error }) => trouble(`node ${nodeId} ended`, error),
     afterEvent: () => {
       const nowMs = cpuMs();
-      if (nowMs - busyFromMs > standstillMsMax) trouble('standstill', `${Math.round(nowMs - busyFromMs)} ms`);
+      if (nowMs - busyFromMs > stallMsMax) trouble('standstill', `${Math.round(nowMs - busyFromMs)} ms`);
       busyFromMs = nowMs;
     },
   });
@@ -286,11 +286,11 @@ async function run(random: Random): Promise<number> {
   // Opening needs correct discovery responses. All other responses are random from the start.
   const made = await ask('the first look', () => ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }));
   if (!(made instanceof ExternalCluster)) return cluster.answers;
-  cluster.isKind = false;
+  cluster.isHealthy = false;
   const { handlers, subscribe } = made.api();
   subscribe('cluster.delta', () => undefined);
-  for (let count = 0; count < questions; count++) {
-    const [endpoint, input] = oneOf(random, asked);
+  for (let count = 0; count < callCount; count++) {
+    const [endpoint, input] = oneOf(random, engineCalls);
     const handler = handlers[endpoint] as (given: unknown) => unknown;
     await ask(endpoint, async () => handler(input));
     // Wait longer than the client's reconnect backoff.
@@ -300,4 +300,4 @@ async function run(random: Random): Promise<number> {
   return cluster.answers;
 }
 
-export const spoiltAnswers: FuzzTarget = { name: 'answers:app', run };
+export const externalClusterTarget: FuzzTarget = { name: 'answers:app', run };

@@ -9,8 +9,8 @@ import { createTopicsApi } from '../../../main/wire/protocol/messages/create-top
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { Finding, type FuzzTarget } from '../fuzz-target.ts';
-import { type Asked, Spoiler, spoiltNetwork } from './spoiler.ts';
-import { textOf, Watch } from './watch.ts';
+import { type SentRequest, ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
+import { textOf, HealthMonitor } from './watch.ts';
 
 const rounds = 3;
 const roundMs = 3000;
@@ -22,7 +22,7 @@ const topicCount = 3;
  * valid, and Kafka's protocol has no checksum for it. A node that believed it would later exit rather than truncate
  * records that it considers committed.
  */
-function isFair({ api, version }: Asked, right: Buffer, spoilt: Buffer): boolean {
+function isFair({ api, version }: SentRequest, right: Buffer, corrupted: Buffer): boolean {
   if (api.key !== fetchApi.key) return true;
   const highWatermarkIn = (answer: Buffer): number => {
     const reader = new WireReader(Buffer.from(answer));
@@ -30,19 +30,19 @@ function isFair({ api, version }: Asked, right: Buffer, spoilt: Buffer): boolean
     return fetchApi.response.decode(reader, version).responses[0]?.partitions[0]?.highWatermark ?? -1;
   };
   try {
-    return highWatermarkIn(spoilt) <= highWatermarkIn(right);
+    return highWatermarkIn(corrupted) <= highWatermarkIn(right);
   } catch {
     return true;
   }
 }
 
 async function run(random: Random): Promise<number> {
-  const watch = new Watch();
-  const spoiler = new Spoiler(random);
-  spoiler.isFair = isFair;
+  const watch = new HealthMonitor();
+  const corrupter = new ResponseCorrupter(random);
+  corrupter.allowsCorruption = isFair;
   const cluster = new SimulatedCluster(random.below(1e9), 3);
-  cluster.afterEvent = () => watch.turn(cluster.world.nowMs);
-  cluster.spoil = (runtime) => ({ ...runtime, network: spoiltNetwork(runtime.network, spoiler) });
+  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
+  cluster.spoil = (runtime) => ({ ...runtime, network: corruptingNetwork(runtime.network, corrupter) });
   const { world } = cluster;
   try {
     await watch.over(async () => {
@@ -59,10 +59,10 @@ async function run(random: Random): Promise<number> {
       const copies = { input: 'topic-0', inputCount: Infinity, output: 'topic-1', outputPartitions: 3 };
       void cluster.copier({ transactionalId: 'ledger', version: 2, ...copies }).run();
       for (let round = 0; round < rounds; round++) {
-        spoiler.oneIn = 3 + random.below(20);
+        corrupter.oneIn = 3 + random.below(20);
         await world.runFor(roundMs);
-        watch.check(spoiler);
-        spoiler.oneIn = Infinity;
+        watch.check(corrupter);
+        corrupter.oneIn = Infinity;
         await world.runFor(500);
       }
       await world.runFor(quietMs);
@@ -73,10 +73,10 @@ async function run(random: Random): Promise<number> {
       if (made.topics[0]?.errorCode !== ErrorCode.NONE) throw new Finding(`no new topic: ${JSON.stringify(made)}`);
     });
   } catch (error) {
-    throw error instanceof Finding ? error : new Finding(`${textOf(error)}\nafter ${spoiler.last.join('\n')}`);
+    throw error instanceof Finding ? error : new Finding(`${textOf(error)}\nafter ${corrupter.last.join('\n')}`);
   }
-  watch.check(spoiler);
-  return spoiler.count;
+  watch.check(corrupter);
+  return corrupter.count;
 }
 
-export const brokersAmongThemselves: FuzzTarget = { name: 'answers:brokers', run };
+export const interBrokerTarget: FuzzTarget = { name: 'answers:brokers', run };

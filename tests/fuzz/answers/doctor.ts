@@ -9,9 +9,9 @@ import type { Random } from '../../../main/runtime/runtime.ts';
 import type { SaslCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { Finding, oneOf, type FuzzTarget } from '../fuzz-target.ts';
-import { loneBroker } from './lone-broker.ts';
-import { Spoiler, spoiltNetwork } from './spoiler.ts';
-import { Watch } from './watch.ts';
+import { singleBrokerSettings } from './lone-broker.ts';
+import { ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
+import { HealthMonitor } from './watch.ts';
 
 const doctorNode = 50;
 const tests = 150;
@@ -19,7 +19,7 @@ const tests = 150;
 const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule';
 const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule';
 const withLogin = {
-  ...loneBroker,
+  ...singleBrokerSettings,
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT',
   'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-512',
   'sasl.mechanism.inter.broker.protocol': 'PLAIN',
@@ -32,33 +32,38 @@ const logins: readonly SaslCredentials[] = [
 ];
 
 async function run(random: Random): Promise<number> {
-  const watch = new Watch();
-  const spoiler = new Spoiler(random);
+  const watch = new HealthMonitor();
+  const corrupter = new ResponseCorrupter(random);
   const wantsLogin = random.below(2) === 0;
-  const cluster = new SimulatedCluster(random.below(1e9), 1, wantsLogin ? withLogin : loneBroker, logins[0] ?? null);
-  cluster.afterEvent = () => watch.turn(cluster.world.nowMs);
+  const cluster = new SimulatedCluster(
+    random.below(1e9),
+    1,
+    wantsLogin ? withLogin : singleBrokerSettings,
+    logins[0] ?? null,
+  );
+  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
   await cluster.startAll();
   const { clock, random: dice, network } = cluster.world.runtimeFor(doctorNode);
   const settings = { bootstrap: [{ host: 'node-1', port: clientPortOf(1) }], tls: null };
   await watch.over(async () => {
     for (let count = 0; count < tests; count++) {
       const credentials = wantsLogin && random.below(10) > 0 ? oneOf(random, logins) : null;
-      spoiler.oneIn = 1 + random.below(4);
+      corrupter.oneIn = 1 + random.below(4);
       const report: Promise<ConnectionReport> = testConnection({
-        runtime: { clock, random: dice, network: spoiltNetwork(network, spoiler) },
+        runtime: { clock, random: dice, network: corruptingNetwork(network, corrupter) },
         settings: { ...settings, credentials, protocol: credentials === null ? 'PLAINTEXT' : 'SASL_PLAINTEXT' },
         timeoutMs: 1000,
         surroundings: { resolve: () => Promise.resolve(['127.0.0.1']), speaksTls: () => Promise.resolve(false) },
       });
       const { steps } = await cluster.world.settle(report, 600_000).catch((error: unknown) => {
-        throw new Finding(`no report: ${String(error)}\nafter ${spoiler.last.join('\n')}`, { cause: error });
+        throw new Finding(`no report: ${String(error)}\nafter ${corrupter.last.join('\n')}`, { cause: error });
       });
       if (steps.length === 0) throw new Finding('a report without a step');
-      watch.check(spoiler);
+      watch.check(corrupter);
     }
   });
-  watch.check(spoiler);
-  return spoiler.count;
+  watch.check(corrupter);
+  return corrupter.count;
 }
 
 export const doctor: FuzzTarget = { name: 'answers:doctor', run };

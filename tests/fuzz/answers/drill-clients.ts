@@ -15,9 +15,9 @@ import { createTopicsApi } from '../../../main/wire/protocol/messages/create-top
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { isBug, oneOf, type FuzzTarget } from '../fuzz-target.ts';
-import { loneBroker } from './lone-broker.ts';
-import { Spoiler, spoiltNetwork } from './spoiler.ts';
-import { Watch } from './watch.ts';
+import { singleBrokerSettings } from './lone-broker.ts';
+import { ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
+import { HealthMonitor } from './watch.ts';
 
 const clientNode = 50;
 const rounds = 3;
@@ -28,17 +28,17 @@ const presets: readonly PresetName[] = ['durable', 'kafka-defaults', 'fire-and-f
 async function run(random: Random): Promise<number> {
   // Load zstd first: loading takes real time, which the virtual clock would not wait for.
   await prepareCompression();
-  const watch = new Watch();
-  const spoiler = new Spoiler(random);
-  const cluster = new SimulatedCluster(random.below(1e9), 1, loneBroker);
-  cluster.afterEvent = () => watch.turn(cluster.world.nowMs);
+  const watch = new HealthMonitor();
+  const corrupter = new ResponseCorrupter(random);
+  const cluster = new SimulatedCluster(random.below(1e9), 1, singleBrokerSettings);
+  cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
   await cluster.startAll();
   const topics = ['orders', 'copies'].map((name) => ({ name, numPartitions: 3, replicationFactor: 1 }));
   await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
 
   const { world } = cluster;
   const own = world.runtimeFor(clientNode);
-  const runtime = { clock: own.clock, random: own.random, network: spoiltNetwork(own.network, spoiler) };
+  const runtime = { clock: own.clock, random: own.random, network: corruptingNetwork(own.network, corrupter) };
   const bootstrap = [{ host: 'node-1', port: clientPortOf(1) }];
   const common = { runtime, random: own.random, bootstrap, tell: () => undefined };
   const { settings } = presetNamed(oneOf(random, presets)) ?? {};
@@ -91,7 +91,7 @@ async function run(random: Random): Promise<number> {
         .finally(() => (isOver = true));
     });
     await world.runUntil(() => isOver, timeoutMs).catch((error: unknown) => watch.trouble(what, error));
-    watch.check(spoiler);
+    watch.check(corrupter);
   };
 
   const producer = new PacedProducer({ ...common, plan: producerPlan, topic: 'orders', history: [] });
@@ -109,23 +109,23 @@ async function run(random: Random): Promise<number> {
     });
     await world.runFor(2000);
     for (let round = 0; round < rounds; round++) {
-      spoiler.oneIn = 2 + random.below(4);
+      corrupter.oneIn = 2 + random.below(4);
       await world.runFor(roundMs);
-      watch.check(spoiler);
+      watch.check(corrupter);
       const deadlineMs = own.clock.monotonicMs() + readMs;
       await ask('reading back', () => readBack(client, own.clock, ['orders'], deadlineMs));
       await ask('reading a topic', () => readTopic(client, own.clock, 'copies', () => undefined), 200_000);
       // A member may have stopped after a corrupted response, so add another.
       own.clock.soon(() => void oneOf(random, groups).addMember());
-      spoiler.oneIn = Infinity;
+      corrupter.oneIn = Infinity;
       await world.runFor(500);
     }
     await ask('the producer ends', () => producer.close(5000));
     for (const group of groups) await ask('a group ends', () => group.stop());
     client.close();
   });
-  watch.check(spoiler);
-  return spoiler.count;
+  watch.check(corrupter);
+  return corrupter.count;
 }
 
 export const drillClients: FuzzTarget = {

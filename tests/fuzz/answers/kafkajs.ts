@@ -12,9 +12,9 @@ import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { ApiKey } from '../../../main/wire/protocol/api-keys.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import type { FuzzTarget } from '../fuzz-target.ts';
-import { loneBroker } from './lone-broker.ts';
-import { AnswersOnTheirWay, Spoiler } from './spoiler.ts';
-import { Watch } from './watch.ts';
+import { singleBrokerSettings } from './lone-broker.ts';
+import { ResponseInterceptor, ResponseCorrupter } from './spoiler.ts';
+import { HealthMonitor } from './watch.ts';
 
 const relayNode = 50;
 const workloads = 20;
@@ -26,13 +26,13 @@ const restartMs = 20;
 const anyTime = { 'log.message.timestamp.after.max.ms': String(2 ** 50) };
 
 /** Relays bytes between a real socket and the simulated broker. */
-async function relay(socket: Socket, cluster: SimulatedCluster, spoiler: Spoiler): Promise<void> {
-  const way = new AnswersOnTheirWay(spoiler);
+async function relay(socket: Socket, cluster: SimulatedCluster, corrupter: ResponseCorrupter): Promise<void> {
+  const interceptor = new ResponseInterceptor(corrupter);
   const { clock, network } = cluster.world.runtimeFor(relayNode);
   const early: Buffer[] = [];
   let connection: Connection | null = null;
   const send = (chunk: Buffer): void => {
-    way.sent(chunk);
+    interceptor.sent(chunk);
     clock.soon(() => connection?.write([chunk]));
   };
   socket.on('data', (chunk) => (connection === null ? early.push(chunk) : send(chunk)));
@@ -43,7 +43,7 @@ async function relay(socket: Socket, cluster: SimulatedCluster, spoiler: Spoiler
       void network.connect({ host: 'node-1', port: clientPortOf(1), timeoutMs: 1000 }).then((opened) => {
         connection = opened;
         opened.handle({
-          onData: (chunk) => way.came(chunk, (bytes) => socket.write(bytes)),
+          onData: (chunk) => interceptor.received(chunk, (bytes) => socket.write(bytes)),
           onClose: () => socket.destroy(),
           onDrain: () => undefined,
         });
@@ -55,18 +55,18 @@ async function relay(socket: Socket, cluster: SimulatedCluster, spoiler: Spoiler
 }
 
 async function run(random: Random): Promise<number> {
-  const watch = new Watch();
-  const spoiler = new Spoiler(random);
-  const cluster = new SimulatedCluster(random.below(1e9), 1, { ...loneBroker, ...anyTime });
+  const watch = new HealthMonitor();
+  const corrupter = new ResponseCorrupter(random);
+  const cluster = new SimulatedCluster(random.below(1e9), 1, { ...singleBrokerSettings, ...anyTime });
   // Rarely corrupt ApiVersions, because a client with wrong versions sends no further requests.
-  spoiler.isFair = ({ api }) => api.key !== ApiKey.ApiVersions || random.below(20) === 0;
+  corrupter.allowsCorruption = ({ api }) => api.key !== ApiKey.ApiVersions || random.below(20) === 0;
   await cluster.startAll();
   const directory = mkdtempSync(join(tmpdir(), 'highwater-fuzz-'));
   const path = join(directory, 'broker');
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket);
-    void relay(socket, cluster, spoiler);
+    void relay(socket, cluster, corrupter);
   });
   await new Promise<void>((resolve) => server.listen(path, resolve));
   const clock = nodeClock();
@@ -93,7 +93,7 @@ async function run(random: Random): Promise<number> {
       lastMs = nowMs;
       watch.begin();
       await new Promise((resolve) => setTimeout(resolve, turnMs));
-      watch.turn(cluster.world.nowMs);
+      watch.afterTurn(cluster.world.nowMs);
     }
   };
   try {
@@ -108,10 +108,10 @@ async function run(random: Random): Promise<number> {
       };
       for (const program of programs) void keepStarted(program);
       await live(1000);
-      spoiler.oneIn = 4 + random.below(12);
+      corrupter.oneIn = 4 + random.below(12);
       await live(runMs);
       isOver = true;
-      spoiler.oneIn = Infinity;
+      corrupter.oneIn = Infinity;
       const stopped = Promise.all(programs.map((program) => program.stop()));
       await live(2500);
       await stopped;
@@ -122,8 +122,8 @@ async function run(random: Random): Promise<number> {
     server.close();
     rmSync(directory, { recursive: true, force: true });
   }
-  watch.check(spoiler);
-  return spoiler.count;
+  watch.check(corrupter);
+  return corrupter.count;
 }
 
 export const kafkajsClients: FuzzTarget = { name: 'answers:kafkajs', run };

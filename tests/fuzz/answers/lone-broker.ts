@@ -1,6 +1,6 @@
 // Settings for a single-broker cluster, in which every replication factor is 1.
 
-export const loneBroker = {
+export const singleBrokerSettings = {
   'default.replication.factor': '1',
   'min.insync.replicas': '1',
   'offsets.topic.replication.factor': '1',

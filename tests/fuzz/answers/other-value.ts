@@ -6,11 +6,11 @@ import { mutate } from '../mutate.ts';
 
 type Place = { readonly holder: Record<string, unknown>; readonly name: string };
 
-const telling = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.MAX_SAFE_INTEGER];
+const boundaryValues = [0, -1, 1, 127, 32_767, 0x7fffffff, -0x80000000, Number.MAX_SAFE_INTEGER];
 const texts = ['', 'x', 'x'.repeat(30_000), '\u0000', '\u001b[2J', '__proto__', '../..'];
 
 /** Modifies `message` in place. The new value may be out of range, in which case encoding it throws. */
-export function otherValue(message: unknown, random: Random): unknown {
+export function replaceRandomValue(message: unknown, random: Random): unknown {
   const places: Place[] = [];
   collect(message, places);
   if (places.length === 0) throw new Error('there is nothing to exchange');
@@ -29,7 +29,7 @@ function collect(value: unknown, places: Place[]): void {
 }
 
 function other(value: unknown, random: Random): unknown {
-  if (typeof value === 'number') return oneOf(random, [...telling, value + 1, value - 1, value * 2]);
+  if (typeof value === 'number') return oneOf(random, [...boundaryValues, value + 1, value - 1, value * 2]);
   if (typeof value === 'bigint') return oneOf(random, [0n, -1n, value + 1n, 2n ** 63n - 1n]);
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'string') return oneOf(random, [...texts, `${value}x`]);

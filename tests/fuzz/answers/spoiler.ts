@@ -8,20 +8,20 @@ import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { oneOf } from '../fuzz-target.ts';
 import { mutate } from '../mutate.ts';
-import { otherValue } from './other-value.ts';
+import { replaceRandomValue } from './other-value.ts';
 
-export type Asked = { readonly api: Api; readonly version: number };
+export type SentRequest = { readonly api: Api; readonly version: number };
 
 const frameBytesMax = 256 * 1024 * 1024;
 const correlationIdBytes = 4;
 const lastCount = 6;
 
-export class Spoiler {
+export class ResponseCorrupter {
   /** Corrupts one in this many responses. Infinity disables corruption. */
   oneIn = Infinity;
   count = 0;
   /** Returns false to skip a corruption, for example one that is undetectable and would do lasting harm. */
-  isFair: (asked: Asked, right: Buffer, spoilt: Buffer) => boolean = () => true;
+  allowsCorruption: (asked: SentRequest, right: Buffer, corrupted: Buffer) => boolean = () => true;
   /** The most recent corrupted responses, for the failure report. */
   readonly last: string[] = [];
   readonly #random: Random;
@@ -31,44 +31,50 @@ export class Spoiler {
   }
 
   /** Returns the frame to deliver for a response, possibly corrupted, including its length prefix. */
-  arrives(asked: Asked, answer: Buffer): Buffer {
+  deliver(asked: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
-    if (this.oneIn === Infinity || random.below(this.oneIn) > 0) return framed(answer, answer.length);
-    const spoilt = this.#spoilt(asked, answer);
-    if (!this.isFair(asked, answer, spoilt)) return framed(answer, answer.length);
+    if (this.oneIn === Infinity || random.below(this.oneIn) > 0) return framed(response, response.length);
+    const corrupted = this.#corrupt(asked, response);
+    if (!this.allowsCorruption(asked, response, corrupted)) return framed(response, response.length);
     this.count++;
-    this.last.push(`${asked.api.name} ${asked.version}: ${spoilt.toString('hex', 0, 300)}`);
+    this.last.push(`${asked.api.name} ${asked.version}: ${corrupted.toString('hex', 0, 300)}`);
     if (this.last.length > lastCount) this.last.shift();
     const hasOtherLength = random.below(60) === 0;
-    return framed(spoilt, hasOtherLength ? oneOf(random, [-1, 0, 3, 0x7fffffff, spoilt.length - 1]) : spoilt.length);
+    return framed(
+      corrupted,
+      hasOtherLength ? oneOf(random, [-1, 0, 3, 0x7fffffff, corrupted.length - 1]) : corrupted.length,
+    );
   }
 
-  #spoilt(asked: Asked, answer: Buffer): Buffer {
+  #corrupt(asked: SentRequest, response: Buffer): Buffer {
     const random = this.#random;
     const kind = random.below(20);
     // Rarely touch the correlation id, because the client rejects a mismatched response without decoding it.
-    if (kind === 0) return mutate(answer, random);
+    if (kind === 0) return mutate(response, random);
     if (kind < 12) {
-      const other = withOtherValue(asked, answer, random);
+      const other = withOtherValue(asked, response, random);
       if (other !== null) return other;
     }
-    return Buffer.concat([answer.subarray(0, correlationIdBytes), mutate(answer.subarray(correlationIdBytes), random)]);
+    return Buffer.concat([
+      response.subarray(0, correlationIdBytes),
+      mutate(response.subarray(correlationIdBytes), random),
+    ]);
   }
 }
 
-function framed(answer: Buffer, length: number): Buffer {
+function framed(response: Buffer, length: number): Buffer {
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(length);
-  return Buffer.concat([prefix, answer]);
+  return Buffer.concat([prefix, response]);
 }
 
 /** Returns null if the response cannot be decoded, modified and encoded again. */
-function withOtherValue({ api, version }: Asked, answer: Buffer, random: Random): Buffer | null {
+function withOtherValue({ api, version }: SentRequest, response: Buffer, random: Random): Buffer | null {
   const headerBytes = responseHeaderVersion(api, version) === 0 ? correlationIdBytes : correlationIdBytes + 1;
   try {
-    const value = api.response.decode(new WireReader(Buffer.from(answer.subarray(headerBytes))), version);
-    const other = otherValue(value, random);
-    return Buffer.concat([answer.subarray(0, headerBytes), api.response.encodeToBuffer(version, other as never)]);
+    const value = api.response.decode(new WireReader(Buffer.from(response.subarray(headerBytes))), version);
+    const other = replaceRandomValue(value, random);
+    return Buffer.concat([response.subarray(0, headerBytes), api.response.encodeToBuffer(version, other as never)]);
   } catch {
     return null;
   }
@@ -77,14 +83,14 @@ function withOtherValue({ api, version }: Asked, answer: Buffer, random: Random)
 /**
  * Matches the responses on one connection to their requests, so that they can be corrupted according to their schema.
  */
-export class AnswersOnTheirWay {
-  readonly #asked = new Map<number, Asked>();
+export class ResponseInterceptor {
+  readonly #asked = new Map<number, SentRequest>();
   readonly #requests = new FrameSplitter({ frameBytesMax });
   readonly #answers = new FrameSplitter({ frameBytesMax });
-  readonly #spoiler: Spoiler;
+  readonly #corrupter: ResponseCorrupter;
 
-  constructor(spoiler: Spoiler) {
-    this.#spoiler = spoiler;
+  constructor(corrupter: ResponseCorrupter) {
+    this.#corrupter = corrupter;
   }
 
   sent(chunk: Buffer): void {
@@ -95,31 +101,31 @@ export class AnswersOnTheirWay {
   }
 
   /** Forwards each complete response in the chunk, possibly corrupted. */
-  came(chunk: Buffer, handOn: (chunk: Buffer) => void): void {
+  received(chunk: Buffer, handOn: (chunk: Buffer) => void): void {
     this.#answers.push(chunk, (frame) => {
       const id = frame.readInt32BE(0);
       const asked = this.#asked.get(id);
       this.#asked.delete(id);
-      handOn(asked === undefined ? framed(frame, frame.length) : this.#spoiler.arrives(asked, frame));
+      handOn(asked === undefined ? framed(frame, frame.length) : this.#corrupter.deliver(asked, frame));
     });
   }
 }
 
 /** Wraps a network so that responses on its outgoing connections are corrupted. */
-export function spoiltNetwork(network: Network, spoiler: Spoiler): Network {
+export function corruptingNetwork(network: Network, corrupter: ResponseCorrupter): Network {
   return {
     ...network,
-    connect: async (options) => new SpoiltConnection(await network.connect(options), spoiler),
+    connect: async (options) => new CorruptingConnection(await network.connect(options), corrupter),
   };
 }
 
-class SpoiltConnection implements Connection {
+class CorruptingConnection implements Connection {
   readonly #connection: Connection;
-  readonly #way: AnswersOnTheirWay;
+  readonly #interceptor: ResponseInterceptor;
 
-  constructor(connection: Connection, spoiler: Spoiler) {
+  constructor(connection: Connection, corrupter: ResponseCorrupter) {
     this.#connection = connection;
-    this.#way = new AnswersOnTheirWay(spoiler);
+    this.#interceptor = new ResponseInterceptor(corrupter);
   }
 
   get remoteAddress(): string {
@@ -136,11 +142,11 @@ class SpoiltConnection implements Connection {
 
   handle(receivers: Parameters<Connection['handle']>[0]): void {
     const { onData, onClose, onDrain } = receivers;
-    this.#connection.handle({ onData: (chunk) => this.#way.came(chunk, onData), onClose, onDrain });
+    this.#connection.handle({ onData: (chunk) => this.#interceptor.received(chunk, onData), onClose, onDrain });
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
-    for (const chunk of chunks) this.#way.sent(Buffer.from(chunk));
+    for (const chunk of chunks) this.#interceptor.sent(Buffer.from(chunk));
     return this.#connection.write(chunks);
   }
 

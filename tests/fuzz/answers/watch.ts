@@ -1,9 +1,9 @@
 // Checks that a process reading corrupted responses neither crashes nor blocks its event loop for more than a second.
 
 import { cpuMs, Finding } from '../fuzz-target.ts';
-import type { Spoiler } from './spoiler.ts';
+import type { ResponseCorrupter } from './spoiler.ts';
 
-const standstillMsMax = 1000;
+const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
 
@@ -11,7 +11,7 @@ export function textOf(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
-export class Watch {
+export class HealthMonitor {
   readonly #troubles: string[] = [];
   #busyFromMs = cpuMs();
   #secondFromMs = 0;
@@ -22,14 +22,14 @@ export class Watch {
   }
 
   /** Call this after each event of a simulated world, with the world's current time. */
-  turn(worldMs: number): void {
+  afterTurn(worldMs: number): void {
     this.#events++;
     if (worldMs - this.#secondFromMs >= 1000) [this.#secondFromMs, this.#events] = [worldMs, 0];
     if (this.#events === eventsPerSecondMax) throw new Finding('something tries again and again without a pause');
     const nowMs = cpuMs();
     const tookMs = nowMs - this.#busyFromMs;
     this.#busyFromMs = nowMs;
-    if (tookMs > standstillMsMax) this.#troubles.push(`a standstill of ${Math.round(tookMs)} ms`);
+    if (tookMs > stallMsMax) this.#troubles.push(`a standstill of ${Math.round(tookMs)} ms`);
   }
 
   /** Restarts the CPU timer, so that the test's own work does not count as a stall. */
@@ -51,8 +51,8 @@ export class Watch {
   }
 
   /** Throws Finding. */
-  check(spoiler: Spoiler): void {
+  check(corrupter: ResponseCorrupter): void {
     if (this.#troubles.length === 0) return;
-    throw new Finding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${spoiler.last.join('\n')}`);
+    throw new Finding(`${this.#troubles.slice(0, 3).join('\n')}\nafter ${corrupter.last.join('\n')}`);
   }
 }

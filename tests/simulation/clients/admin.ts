@@ -16,7 +16,7 @@ import type { SimulatedClient } from './simulated-client.ts';
 /** Null means unknown, because the change was not confirmed. */
 type Expected = { exists: boolean | null; partitionsMin: number; retentionMs: string | null };
 
-export type AdminWorld = {
+export type AdminOptions = {
   /** The topics whose replicas are moved. */
   readonly workTopics: readonly string[];
   readonly brokerIds: readonly number[];
@@ -34,10 +34,10 @@ export class Admin {
   readonly #client: SimulatedClient;
   readonly #note: (text: string) => void;
   readonly #expected = new Map<string, Expected>();
-  readonly #world: AdminWorld;
+  readonly #world: AdminOptions;
   #made = 0;
 
-  constructor(client: SimulatedClient, world: AdminWorld, note: (text: string) => void) {
+  constructor(client: SimulatedClient, world: AdminOptions, note: (text: string) => void) {
     this.#client = client;
     this.#world = world;
     this.#note = note;
@@ -128,7 +128,7 @@ export class Admin {
     ];
     const code = (await this.#ask(createTopicsApi, { topics, timeoutMs }))?.topics[0]?.errorCode;
     if (code === ErrorCode.NONE) expected.exists = true;
-    this.#told(`create ${name}`, code);
+    this.#logResult(`create ${name}`, code);
   }
 
   async #delete(name: string): Promise<void> {
@@ -137,7 +137,7 @@ export class Admin {
     const request = { topics: [{ name }], topicNames: [], timeoutMs };
     const code = (await this.#ask(deleteTopicsApi, request))?.responses[0]?.errorCode;
     if (expected !== undefined && code === ErrorCode.NONE) expected.exists = false;
-    this.#told(`delete ${name}`, code);
+    this.#logResult(`delete ${name}`, code);
   }
 
   async #addPartitions(name: string): Promise<void> {
@@ -148,7 +148,7 @@ export class Admin {
     const code = (await this.#ask(createPartitionsApi, request))?.results[0]?.errorCode;
     // INVALID_PARTITIONS means that an earlier, unconfirmed attempt already added the partition.
     if (code === ErrorCode.NONE || code === ErrorCode.INVALID_PARTITIONS) expected.partitionsMin = count;
-    this.#told(`${count} partitions for ${name}`, code);
+    this.#logResult(`${count} partitions for ${name}`, code);
   }
 
   async #setRetention(name: string): Promise<void> {
@@ -161,12 +161,12 @@ export class Admin {
     const answer = await this.#ask(incrementalAlterConfigsApi, { resources, validateOnly: false });
     const code = answer?.responses[0]?.errorCode;
     if (code === ErrorCode.NONE) expected.retentionMs = value;
-    this.#told(`retention.ms=${value} for ${name}`, code);
+    this.#logResult(`retention.ms=${value} for ${name}`, code);
   }
 
   async #electPreferred(): Promise<void> {
     const code = (await this.#ask(electLeadersApi, { electionType: 0, topicPartitions: null, timeoutMs }))?.errorCode;
-    this.#told('elect preferred leaders', code);
+    this.#logResult('elect preferred leaders', code);
   }
 
   /** Reassigns a partition to two or three random brokers, which can move both its data and its leadership. */
@@ -181,7 +181,7 @@ export class Admin {
     const partitions = [{ partitionIndex: partition.partitionIndex, replicas: turned.slice(0, count) }];
     const answer = await this.#ask(alterPartitionReassignmentsApi, { timeoutMs, topics: [{ name, partitions }] });
     const code = answer?.responses[0]?.partitions[0]?.errorCode ?? answer?.errorCode;
-    this.#told(`replicas ${turned.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
+    this.#logResult(`replicas ${turned.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
   }
 
   /** Moves all of one broker's replicas of a topic to a random log directory. */
@@ -196,7 +196,7 @@ export class Admin {
     const request = { dirs: [{ path, topics: [{ name: topic, partitions }] }] };
     const answer = await this.#client.ask(broker, alterReplicaLogDirsApi, request);
     const code = answer?.results[0]?.partitions[0]?.errorCode;
-    this.#told(`replicas of ${topic} on broker ${broker} to ${path}`, code);
+    this.#logResult(`replicas of ${topic} on broker ${broker} to ${path}`, code);
   }
 
   async #retentionMs(broker: number, topic: string): Promise<string | null> {
@@ -208,7 +208,7 @@ export class Admin {
     }
   }
 
-  #told(what: string, code: number | undefined): void {
+  #logResult(what: string, code: number | undefined): void {
     this.#note(`${what}: ${code === undefined ? 'no answer' : errorName(code)}`);
   }
 }

@@ -12,7 +12,7 @@ const limits = [
 ] as const;
 const retryMs = 50;
 
-export async function slowSomeDown(admin: SimulatedClient): Promise<void> {
+export async function applyClientQuotas(admin: SimulatedClient): Promise<void> {
   const entries = limits.map(({ client, key, value }) => {
     return { entity: [{ entityType: 'client-id', entityName: client }], ops: [{ key, value, remove: false }] };
   });

@@ -6,7 +6,7 @@ import type { RecordBatch } from '../../../main/wire/records/record-batch.ts';
 
 type Aborted = { readonly producerId: number; readonly firstOffset: number };
 
-export function committedOnly(batches: readonly RecordBatch[], aborted: readonly Aborted[]): RecordBatch[] {
+export function dropAbortedBatches(batches: readonly RecordBatch[], aborted: readonly Aborted[]): RecordBatch[] {
   const waiting = [...aborted].sort((a, b) => a.firstOffset - b.firstOffset);
   const aborting = new Set<number>();
   return batches.filter((batch) => {

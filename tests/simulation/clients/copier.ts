@@ -62,7 +62,7 @@ const retriable: ReadonlySet<number> = new Set([
 ]);
 
 /** A step failed permanently, and the copier must restart. */
-class Refused extends Error {}
+class FatalStepError extends Error {}
 
 export class Copier {
   readonly #client: SimulatedClient;
@@ -95,7 +95,7 @@ export class Copier {
       {
         toCoordinator: (to, api, request, version) => this.#coordinated(to, api, request, version),
         toLeader: (topic, partition, request, version) => this.#toLeader(topic, partition, request, version),
-        retry: (step, attempt) => this.#until(step, attempt),
+        retry: (step, attempt) => this.#retry(step, attempt),
       },
       { ...options, produceTimeoutMs: 1500 },
     );
@@ -120,10 +120,10 @@ export class Copier {
         await this.#begin();
         while (!this.#client.isStopped) {
           if (!(await this.#copySome())) await this.#client.sleep(pauseMs);
-          else if (!this.isInHurry) await this.#maybeRest();
+          else if (!this.isInHurry) await this.#maybePauseBetween();
         }
       } catch (error) {
-        if (!(error instanceof Refused)) throw error;
+        if (!(error instanceof FatalStepError)) throw error;
         this.#history.note(this.#client.name, `starts over: ${error.message}`);
         // Wait long enough for another instance with the same id to make progress.
         await this.#client.sleep(pauseMs * (2 + this.#client.random.below(10)));
@@ -138,7 +138,7 @@ export class Copier {
     this.#recordEpoch(true);
     while (this.#client.partitionsOf(input).length === 0) await this.#client.refresh(input);
     const partitionIndexes = this.#client.partitionsOf(input);
-    await this.#until('OffsetFetch', async () => {
+    await this.#retry('OffsetFetch', async () => {
       const startMs = this.#client.nowMs;
       const request = {
         groups: [{ groupId: group, topics: [{ name: input, partitionIndexes }] }],
@@ -157,7 +157,7 @@ export class Copier {
       }
       return code;
     });
-    this.#goBack();
+    this.#rewind();
   }
 
   #recordEpoch(isInitial: boolean): void {
@@ -166,7 +166,7 @@ export class Copier {
   }
 
   /** Rewinds to the committed offsets. */
-  #goBack(): void {
+  #rewind(): void {
     this.#queue = [];
     for (const [partition, offset] of this.#committed) this.#fetcher.positions.set(partition, offset);
   }
@@ -191,10 +191,10 @@ export class Copier {
       if (isCommit) {
         this.commits++;
         for (const [partition, offset] of open.offsets) this.#committed.set(partition, offset);
-      } else this.#goBack();
+      } else this.#rewind();
     } catch (error) {
       // A transaction cannot have committed unless the commit was requested.
-      if (error instanceof Refused) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
+      if (error instanceof FatalStepError) this.#settled(open, hasAskedForCommit ? 'unknown' : 'aborted');
       throw error;
     } finally {
       this.#open = null;
@@ -226,18 +226,18 @@ export class Copier {
       open.records.push(...copies);
       const values = copies.map((copy) => Buffer.from(nameToText(copy)));
       await this.#producer.produce(output, partition, values, this.#client.clock.wallMs());
-      await this.#maybeDawdle();
+      await this.#maybePauseWithin();
     }
   }
 
   /** Sometimes pauses between transactions, so that a new instance can start while none is open. */
-  async #maybeRest(): Promise<void> {
+  async #maybePauseBetween(): Promise<void> {
     const { random } = this.#client;
     if (random.below(4) === 0) await this.#client.sleep(random.below(400));
   }
 
   /** Sometimes pauses inside a transaction, so that a fault can hit while it is open. */
-  async #maybeDawdle(): Promise<void> {
+  async #maybePauseWithin(): Promise<void> {
     const { random } = this.#client;
     if (random.below(4) === 0) await this.#client.sleep(random.below(200));
   }
@@ -257,20 +257,20 @@ export class Copier {
       committedLeaderEpoch: this.#fetcher.epochs.get(partitionIndex) ?? -1,
     }));
     await this.#producer.commitOffsets(this.#options.group, this.#options.input, offsets);
-    await this.#maybeDawdle();
+    await this.#maybePauseWithin();
   }
 
   /** Null of an attempt: no answer came. */
-  async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
+  async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {
       this.#attemptStartMs = this.#client.nowMs;
       code = await attempt();
       if (code === ErrorCode.NONE) return;
-      if (code !== null && !retriable.has(code)) throw new Refused(`${what}: ${errorName(code)}`);
+      if (code !== null && !retriable.has(code)) throw new FatalStepError(`${what}: ${errorName(code)}`);
       await this.#client.sleep(retryMs);
     }
-    throw new Refused(`${what}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
+    throw new FatalStepError(`${what}: no end of it, ${code === null ? 'no answer' : errorName(code)}`);
   }
 
   async #coordinated<Q, P>({ keyType, key }: CoordinatorKey, api: Api<Q, P>, request: Writable<Q>, version: number) {

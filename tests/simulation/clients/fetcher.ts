@@ -6,9 +6,9 @@ import { fetchApi, type FetchResponse } from '../../../main/wire/protocol/messag
 import { listOffsetsApi } from '../../../main/wire/protocol/messages/list-offsets.ts';
 import { batchesIn } from '../../../main/wire/records/record-batch.ts';
 import type { StoredRecord } from '../../../main/rehearsal/delivery-checks/history.ts';
-import { committedOnly } from './committed-only.ts';
+import { dropAbortedBatches } from './committed-only.ts';
 import { storedRecords, type HistoryRecorder } from '../history-recorder.ts';
-import { versionWithNames, type Leader, type SimulatedClient } from './simulated-client.ts';
+import { lastNameBasedVersion, type Leader, type SimulatedClient } from './simulated-client.ts';
 
 export type FetcherOptions = {
   readonly topic: string;
@@ -20,7 +20,7 @@ export type FetcherOptions = {
   readonly onRead?: (partition: number, records: readonly StoredRecord[]) => void;
 };
 
-type Answer = FetchResponse['responses'][number]['partitions'][number];
+type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
 const partitionBytesMax = 64 * 1024;
 const backoffMs = 50;
@@ -84,7 +84,7 @@ export class Fetcher {
       topics: [{ topic, partitions: wanted }],
     };
     const startMs = this.#client.nowMs;
-    const answer = await this.#client.ask(leader, fetchApi, request, versionWithNames);
+    const answer = await this.#client.ask(leader, fetchApi, request, lastNameBasedVersion);
     if (answer === null || answer.errorCode !== ErrorCode.NONE) return false;
     if (!isStillWanted()) return true;
     let isWell = true;
@@ -95,14 +95,14 @@ export class Fetcher {
     return isWell;
   }
 
-  #take(answer: Answer, leader: Leader | null, startMs: number): void {
+  #take(answer: PartitionResponse, leader: Leader | null, startMs: number): void {
     const { topic, reader, group, isolation } = this.#options;
     const { partitionIndex: partition, highWatermark } = answer;
     const position = this.positions.get(partition);
     if (position === undefined) return;
     const batches = [...batchesIn(answer.records ?? Buffer.alloc(0))];
     const isCommittedOnly = isolation === 'read_committed';
-    const shown = isCommittedOnly ? committedOnly(batches, answer.abortedTransactions ?? []) : batches;
+    const shown = isCommittedOnly ? dropAbortedBatches(batches, answer.abortedTransactions ?? []) : batches;
     const records = storedRecords(shown, position);
     const next = batches.at(-1)?.nextOffset ?? position;
     this.positions.set(partition, Math.max(position, next));
@@ -120,7 +120,7 @@ export class Fetcher {
     this.#history.read({ startMs, topic, partition, reader, group, isolation, ...source, records });
   }
 
-  async #failed({ partitionIndex: partition, errorCode }: Answer, leader: number): Promise<boolean> {
+  async #failed({ partitionIndex: partition, errorCode }: PartitionResponse, leader: number): Promise<boolean> {
     if (errorCode !== ErrorCode.OFFSET_OUT_OF_RANGE) return false;
     const { topic, reader } = this.#options;
     const position = this.positions.get(partition) ?? 0;

@@ -78,11 +78,11 @@ export class GroupMember {
     };
     const joined = await this.#client.ask(coordinator, joinGroupApi, request, undefined, joinTimeoutMs);
     if (joined === null || joined.errorCode !== ErrorCode.NONE) {
-      this.#note(joined?.errorCode ?? null, joined);
+      this.#handleError(joined?.errorCode ?? null, joined);
       return null;
     }
     this.#memberId = joined.memberId;
-    const assignments = joined.leader === joined.memberId ? await this.#spread(joined) : [];
+    const assignments = joined.leader === joined.memberId ? await this.#assign(joined) : [];
     const { generationId, memberId } = joined;
     const sync = {
       groupId: group,
@@ -94,13 +94,13 @@ export class GroupMember {
     };
     const synced = await this.#client.ask(coordinator, syncGroupApi, sync, undefined, joinTimeoutMs);
     if (synced?.errorCode !== ErrorCode.NONE) {
-      this.#note(synced?.errorCode ?? null, null);
+      this.#handleError(synced?.errorCode ?? null, null);
       return null;
     }
     return { id: generationId, memberId, coordinator, partitions: decodePartitions(synced.assignment) };
   }
 
-  async #spread(joined: JoinGroupResponse): Promise<{ memberId: string; assignment: Buffer }[]> {
+  async #assign(joined: JoinGroupResponse): Promise<{ memberId: string; assignment: Buffer }[]> {
     const { topic } = this.#options;
     await this.#client.refresh(topic);
     // Like the Java client, keep refreshing metadata until the topic's partitions are known, and only then assign them.
@@ -147,7 +147,7 @@ export class GroupMember {
     const request = { groupId: group, topics, requireStable: true };
     const answer = await this.#client.ask(generation.coordinator, offsetFetchApi, request, offsetFetchVersion);
     if (answer === null || answer.errorCode !== ErrorCode.NONE) {
-      this.#note(answer?.errorCode ?? null, null);
+      this.#handleError(answer?.errorCode ?? null, null);
       return false;
     }
     for (const row of answer.topics[0]?.partitions ?? []) {
@@ -169,8 +169,8 @@ export class GroupMember {
       const request = { groupId: group, generationId: generation.id, memberId: generation.memberId };
       const answer = await this.#client.ask(generation.coordinator, heartbeatApi, request);
       if (answer?.errorCode === ErrorCode.NONE) lastAnswerMs = this.#client.clock.monotonicMs();
-      else if (answer !== null) return this.#note(answer.errorCode, null);
-      else if (this.#client.clock.monotonicMs() - lastAnswerMs > sessionTimeoutMs) return this.#note(null, null);
+      else if (answer !== null) return this.#handleError(answer.errorCode, null);
+      else if (this.#client.clock.monotonicMs() - lastAnswerMs > sessionTimeoutMs) return this.#handleError(null, null);
     }
   }
 
@@ -193,14 +193,14 @@ export class GroupMember {
     };
     const answer = await this.#client.ask(generation.coordinator, offsetCommitApi, request, commitVersion);
     if (answer === null) {
-      this.#note(null, null);
+      this.#handleError(null, null);
       return false;
     }
     for (const { partitionIndex: partition, errorCode } of answer.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
       if (errorCode === ErrorCode.NONE) this.#history.committed({ startMs, group, topic, partition, offset });
       else {
-        this.#note(errorCode, null);
+        this.#handleError(errorCode, null);
         return false;
       }
     }
@@ -211,7 +211,7 @@ export class GroupMember {
    * Updates the member id or forgets the coordinator, depending on the error. A null code means that there was no
    * response.
    */
-  #note(errorCode: number | null, joined: JoinGroupResponse | null): void {
+  #handleError(errorCode: number | null, joined: JoinGroupResponse | null): void {
     switch (errorCode) {
       case ErrorCode.MEMBER_ID_REQUIRED:
         this.#memberId = joined?.memberId ?? '';

@@ -11,7 +11,7 @@ import { buildBatch } from '../../../main/wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../main/wire/records/compression-type.ts';
 import { nameToText } from '../../../main/rehearsal/delivery-checks/history.ts';
 import type { HistoryRecorder } from '../history-recorder.ts';
-import { versionWithNames, type SimulatedClient } from './simulated-client.ts';
+import { lastNameBasedVersion, type SimulatedClient } from './simulated-client.ts';
 
 export type ProducerOptions = {
   readonly topic: string;
@@ -40,7 +40,7 @@ type Batch = {
   isSurelyUnwritten: boolean;
 };
 
-type Lane = {
+type PartitionQueue = {
   readonly partition: number;
   /** The batches in sequence order, so retries come before new batches. */
   readonly queue: Batch[];
@@ -78,7 +78,7 @@ export class Producer {
   readonly #client: SimulatedClient;
   readonly #options: ProducerOptions;
   readonly #history: HistoryRecorder;
-  readonly #lanes = new Map<number, Lane>();
+  readonly #lanes = new Map<number, PartitionQueue>();
   #identity: { readonly id: number; epoch: number } | null = null;
   #needsNewEpoch = false;
   #nextNumber = 0;
@@ -107,7 +107,7 @@ export class Producer {
       await this.#client.refresh(topic);
       await this.#client.sleep(pauseMs);
     }
-    if (isIdempotent) await this.#introduce();
+    if (isIdempotent) await this.#initProducerId();
     for (;;) {
       const isMaking = !this.#client.isStopped && this.#nextNumber < recordCountMax;
       for (const partition of this.#client.partitionsOf(topic)) {
@@ -122,7 +122,7 @@ export class Producer {
     this.#isDone = true;
   }
 
-  async #introduce(): Promise<void> {
+  async #initProducerId(): Promise<void> {
     while (this.#identity === null) {
       const request = { transactionalId: null, transactionTimeoutMs: 1000 };
       const answer = await this.#client.ask(this.#client.anyBroker(), initProducerIdApi, request);
@@ -135,16 +135,16 @@ export class Producer {
     }
   }
 
-  #lane(partition: number): Lane {
+  #lane(partition: number): PartitionQueue {
     const known = this.#lanes.get(partition);
     if (known !== undefined) return known;
     const numbers = { nextSequence: 0, settledSequence: 0 };
-    const lane: Lane = { partition, queue: [], inFlight: new Set(), ...numbers, isUnresolved: false };
+    const lane: PartitionQueue = { partition, queue: [], inFlight: new Set(), ...numbers, isUnresolved: false };
     this.#lanes.set(partition, lane);
     return lane;
   }
 
-  #make({ partition, queue }: Lane): void {
+  #make({ partition, queue }: PartitionQueue): void {
     const count = 1 + this.#client.random.below(recordsPerBatchMax);
     const numbers = Array.from({ length: count }, () => this.#nextNumber++);
     for (const number of numbers) this.#history.sent(this.#client.name, number, this.#options.topic, partition);
@@ -152,7 +152,7 @@ export class Producer {
     queue.push({ numbers, deadlineMs, sequence: null, attempts: 0, firstSentMs: 0, isSurelyUnwritten: true });
   }
 
-  #drain(lane: Lane): void {
+  #drain(lane: PartitionQueue): void {
     const { topic, isIdempotent } = this.#options;
     this.#expire(lane);
     for (;;) {
@@ -176,7 +176,7 @@ export class Producer {
     }
   }
 
-  async #send(lane: Lane, batch: Batch, leader: number): Promise<void> {
+  async #send(lane: PartitionQueue, batch: Batch, leader: number): Promise<void> {
     const { topic, acks } = this.#options;
     const records = this.#encode(batch);
     const startMs = this.#client.nowMs;
@@ -185,7 +185,7 @@ export class Producer {
       timeoutMs: 1500,
       topicData: [{ name: topic, partitionData: [{ index: lane.partition, records }] }],
     };
-    const answer = await this.#client.ask(leader, produceApi, request, versionWithNames);
+    const answer = await this.#client.ask(leader, produceApi, request, lastNameBasedVersion);
     lane.inFlight.delete(batch);
     const result = answer?.responses[0]?.partitionResponses[0];
     const code = result?.errorCode ?? ErrorCode.NETWORK_EXCEPTION;
@@ -205,7 +205,7 @@ export class Producer {
     await this.#failed(lane, batch, code, leader);
   }
 
-  async #failed(lane: Lane, batch: Batch, code: number, leader: number): Promise<void> {
+  async #failed(lane: PartitionQueue, batch: Batch, code: number, leader: number): Promise<void> {
     // Requeue the batch before any await, so that no later batch can overtake it.
     if (this.#isRetriable(lane, batch, code)) {
       lane.queue.push(batch);
@@ -219,7 +219,7 @@ export class Producer {
     await this.#client.refresh(this.#options.topic);
   }
 
-  #noteRefusal(lane: Lane, batch: Batch, code: number, leader: number): void {
+  #noteRefusal(lane: PartitionQueue, batch: Batch, code: number, leader: number): void {
     const [number] = batch.numbers;
     if (code !== ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER || number === undefined) return;
     const { firstSentMs } = batch;
@@ -227,7 +227,7 @@ export class Producer {
     this.#history.refusedBatches.push({ producer: this.#client.name, number, ...place, leader, firstSentMs });
   }
 
-  #isRetriable(lane: Lane, batch: Batch, code: number): boolean {
+  #isRetriable(lane: PartitionQueue, batch: Batch, code: number): boolean {
     if (retriable.has(code)) return true;
     // An out-of-order error is retriable if an earlier batch is still unacknowledged or was abandoned.
     return (
@@ -235,7 +235,7 @@ export class Producer {
     );
   }
 
-  #expire(lane: Lane): void {
+  #expire(lane: PartitionQueue): void {
     const nowMs = this.#client.clock.monotonicMs();
     for (const batch of [...lane.queue]) {
       if (batch.deadlineMs > nowMs) continue;
@@ -244,7 +244,7 @@ export class Producer {
     }
   }
 
-  #giveUp(lane: Lane, batch: Batch, error: string): void {
+  #giveUp(lane: PartitionQueue, batch: Batch, error: string): void {
     const { topic } = this.#options;
     for (const number of batch.numbers) {
       this.#history.failed(this.#client.name, number, topic, lane.partition, error, batch.isSurelyUnwritten);
@@ -297,11 +297,11 @@ export class Producer {
   }
 }
 
-function isEmpty(lane: Lane): boolean {
+function isEmpty(lane: PartitionQueue): boolean {
   return lane.queue.length === 0 && lane.inFlight.size === 0;
 }
 
-function hasSequenced(lane: Lane): boolean {
+function hasSequenced(lane: PartitionQueue): boolean {
   return lane.inFlight.size > 0 || lane.queue.some((batch) => batch.sequence !== null);
 }
 

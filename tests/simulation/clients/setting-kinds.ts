@@ -14,7 +14,7 @@ import type { Api, Writable } from '../../../main/wire/protocol/schema.ts';
 import type { Random } from '../../../main/runtime/runtime.ts';
 
 /** Sends a request and resolves to its response, or null if there was none. */
-export type Ask = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
+export type SendRequest = <Q, P>(api: Api<Q, P>, request: Writable<Q>) => Promise<P | null>;
 
 export type SettingKind = {
   readonly name: string;
@@ -22,9 +22,9 @@ export type SettingKind = {
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
-  set(ask: Ask, key: string, value: string | null): Promise<number | null>;
+  set(ask: SendRequest, key: string, value: string | null): Promise<number | null>;
   /** Returns the value, null if it is not set, or undefined if the request failed. */
-  get(ask: Ask, key: string): Promise<string | null | undefined>;
+  get(ask: SendRequest, key: string): Promise<string | null | undefined>;
 };
 
 const quota: SettingKind = {

@@ -3,7 +3,7 @@
 
 import { ErrorCode, errorName } from '../../../main/wire/protocol/errors.ts';
 import type { SimulatedClient } from './simulated-client.ts';
-import { settingKinds, type Ask, type SettingKind } from './setting-kinds.ts';
+import { settingKinds, type SendRequest, type SettingKind } from './setting-kinds.ts';
 
 /**
  * One setting and the values that it may currently have. Several values mean that a change was not confirmed, after
@@ -85,7 +85,7 @@ export class SettingsAdmin {
     }
   }
 
-  #asking(broker: number): Ask {
+  #asking(broker: number): SendRequest {
     return (api, request) => this.#client.ask(broker, api, request);
   }
 }

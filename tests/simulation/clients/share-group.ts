@@ -39,7 +39,7 @@ export class ShareGroup {
     await this.#readFromTheStart();
     this.#start();
     this.#start();
-    void this.#comeAndGo();
+    void this.#churnMembers();
   }
 
   /** Describes the first acknowledged record that no member has handled yet, or returns null if there is none. */
@@ -79,7 +79,7 @@ export class ShareGroup {
     this.#loops.push(new ShareMember(client, options, this.ledger).run());
   }
 
-  async #comeAndGo(): Promise<void> {
+  async #churnMembers(): Promise<void> {
     const { random } = this.#watcher;
     for (let count = 0; count < changesMax; count++) {
       await this.#watcher.sleep(800 + random.below(3000));

@@ -129,7 +129,7 @@ export class ShareMember {
       batchSize: recordsMax,
       topics: [{ topicId: this.#topicId, partitions: told.map((each) => rowOf(each, held)) }],
     });
-    if (!this.#isCounted(session, held, answer)) return false;
+    if (!this.#advanceSession(session, held, answer)) return false;
     const rows = answer?.responses.flatMap((each) => each.partitions) ?? [];
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.acknowledgeErrorCode);
     this.#take(session, rows, { startMs, leader });
@@ -147,13 +147,13 @@ export class ShareMember {
       shareSessionEpoch: epoch,
       topics: partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }],
     });
-    if (!this.#isCounted(session, held, answer)) return;
+    if (!this.#advanceSession(session, held, answer)) return;
     const rows = answer?.responses.flatMap((each) => each.partitions) ?? [];
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.errorCode);
   }
 
   /** Advances the session epoch and returns true if the request succeeded. Otherwise resets the session. */
-  #isCounted(session: Session, held: readonly Held[], answer: { readonly errorCode: number } | null): boolean {
+  #advanceSession(session: Session, held: readonly Held[], answer: { readonly errorCode: number } | null): boolean {
     if (answer === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
     if (answer?.errorCode === ErrorCode.NONE) {
       session.epoch++;

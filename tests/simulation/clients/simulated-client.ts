@@ -21,7 +21,7 @@ export type ClientWorld = {
 
 const requestTimeoutMs = 2000;
 /** The last version of Fetch and Produce that identifies topics by name. */
-export const versionWithNames = 12;
+export const lastNameBasedVersion = 12;
 
 export class SimulatedClient {
   readonly name: string;

@@ -34,7 +34,7 @@ const upgradeType = 1;
 /** Longer than any voter change takes in a healthy cluster. */
 const longMs = 300;
 
-export type VoterWorld = {
+export type VoterAdminOptions = {
   /** Returns the highest epoch that any quorum node has reported. */
   readonly epochNow: () => number;
   /** Called when a removal is sent directly to the leader of a quorum with more than two voters. */
@@ -55,9 +55,9 @@ export class VoterAdmin {
   /** Violations found by the periodic checks. */
   readonly #broken: string[] = [];
 
-  readonly #world: VoterWorld;
+  readonly #world: VoterAdminOptions;
 
-  constructor(client: SimulatedClient, world: VoterWorld, note: (text: string) => void) {
+  constructor(client: SimulatedClient, world: VoterAdminOptions, note: (text: string) => void) {
     this.#client = client;
     this.#world = world;
     this.#note = note;
@@ -116,17 +116,17 @@ export class VoterAdmin {
   async #add(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
     const listeners = [{ name: 'CONTROLLER', host: `node-${voterId}`, port: controllerPortOf(voterId) }];
     const voter = { voterId, voterDirectoryId, listeners };
-    const isTold = this.#expect(voterId, true);
+    const recordResult = this.#expect(voterId, true);
     const request = { clusterId: null, timeoutMs, ...voter, ackWhenCommitted: true };
     const answer = await this.#client.ask(broker, addRaftVoterApi, request);
-    isTold(answer?.errorCode, `add voter ${voterId}`);
+    recordResult(answer?.errorCode, `add voter ${voterId}`);
   }
 
   async #remove(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
-    const isTold = this.#expect(voterId, false);
+    const recordResult = this.#expect(voterId, false);
     const request = { clusterId: null, voterId, voterDirectoryId };
     const answer = await this.#client.ask(broker, removeRaftVoterApi, request);
-    isTold(answer?.errorCode, `remove voter ${voterId}`);
+    recordResult(answer?.errorCode, `remove voter ${voterId}`);
   }
 
   /**

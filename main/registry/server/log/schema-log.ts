@@ -12,7 +12,7 @@ import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer
 import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { prepareCompression } from '../../../wire/records/compression/compression.ts';
-import { compressionNeededBy } from '../../../wire/records/validation.ts';
+import { requiredCodec } from '../../../wire/records/validation.ts';
 import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
@@ -181,7 +181,7 @@ export class SchemaLog {
       ? Buffer.concat(found.records as Buffer[])
       : (found.records as Buffer | null);
     // Loading one takes longer than all the rest of a start, and registries don't compress.
-    const codec = bytes === null ? null : compressionNeededBy(bytes);
+    const codec = bytes === null ? null : requiredCodec(bytes);
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];
     let nextOffset = fetchOffset;

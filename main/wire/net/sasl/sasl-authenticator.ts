@@ -48,14 +48,14 @@ type State =
   | { readonly kind: 'done'; readonly login: Login; readonly expiresMs: number | null };
 
 /** Minimum interval between re-authentications on one connection. */
-const againAfterMs = 1000;
+const reauthIntervalMsMin = 1000;
 
 export class SaslAuthenticator implements Authenticator {
   readonly #clock: Clock;
   readonly #mechanisms: readonly SaslMechanism[];
   #state: State = { kind: 'first' };
   #isAuthenticated = false;
-  #lastAgainMs: number | null = null;
+  #lastReauthMs: number | null = null;
 
   constructor({ clock, mechanisms }: SaslOptions) {
     this.#clock = clock;
@@ -78,7 +78,7 @@ export class SaslAuthenticator implements Authenticator {
         case 'spoilt':
           return refuse(state.message, { isDelayed: true });
         case 'done':
-          return this.#goOn(frame, state);
+          return this.#checkSession(frame, state);
       }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
@@ -100,13 +100,13 @@ export class SaslAuthenticator implements Authenticator {
   #handshake(header: RequestHeader, reader: WireReader, before: Login | null): AuthenticationStep {
     const { mechanism: asked } = saslHandshakeApi.request.decode(reader, header.apiVersion);
     const mechanisms = this.#mechanisms.map(({ name }) => name);
-    const answered = (errorCode: number): EncodedChunks =>
+    const respond = (errorCode: number): EncodedChunks =>
       encodeResponse(saslHandshakeApi, header.apiVersion, header.correlationId, { errorCode, mechanisms });
     const mechanism = this.#mechanisms.find(({ name }) => name === asked);
     if (mechanism === undefined) {
       return refuse(`Unsupported SASL mechanism ${asked}`, {
         isDelayed: true,
-        answer: answered(ErrorCode.UNSUPPORTED_SASL_MECHANISM),
+        answer: respond(ErrorCode.UNSUPPORTED_SASL_MECHANISM),
       });
     }
     if (before !== null && before.mechanism !== asked) {
@@ -118,7 +118,7 @@ export class SaslAuthenticator implements Authenticator {
       const isFramed = header.apiVersion >= 1;
       this.#state = { kind: 'exchanging', mechanism, exchange: mechanism.begin(), isFramed, before };
     }
-    return { kind: 'answer', answer: answered(ErrorCode.NONE) };
+    return { kind: 'answer', answer: respond(ErrorCode.NONE) };
   }
 
   #framed(frame: Buffer, source: RequestSource, state: State & { kind: 'exchanging' }): AuthenticationStep {
@@ -130,12 +130,12 @@ export class SaslAuthenticator implements Authenticator {
       });
     }
     const { authBytes } = saslAuthenticateApi.request.decode(reader, header.apiVersion);
-    const answered = (body: Writable<SaslAuthenticateResponse>): EncodedChunks =>
+    const respond = (body: Writable<SaslAuthenticateResponse>): EncodedChunks =>
       encodeResponse(saslAuthenticateApi, header.apiVersion, header.correlationId, body);
     try {
       const step = this.#evaluate(authBytes, state);
       const sessionLifetimeMs = step.user === null ? 0 : this.#finish(step.user, step, source, state);
-      return { kind: 'answer', answer: answered({ authBytes: step.token, sessionLifetimeMs }) };
+      return { kind: 'answer', answer: respond({ authBytes: step.token, sessionLifetimeMs }) };
     } catch (error) {
       if (!(error instanceof SaslError)) throw error;
       const attempt = state.before === null ? 'authentication' : 're-authentication';
@@ -143,7 +143,7 @@ export class SaslAuthenticator implements Authenticator {
       const errorMessage = error.isForClient ? error.message : generic;
       return refuse(error.message, {
         isDelayed: true,
-        answer: answered({ errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage }),
+        answer: respond({ errorCode: ErrorCode.SASL_AUTHENTICATION_FAILED, errorMessage }),
       });
     }
   }
@@ -192,12 +192,12 @@ export class SaslAuthenticator implements Authenticator {
     return lifetimeMs;
   }
 
-  #goOn(frame: Buffer, { login, expiresMs }: State & { kind: 'done' }): AuthenticationStep {
+  #checkSession(frame: Buffer, { login, expiresMs }: State & { kind: 'done' }): AuthenticationStep {
     if (expiresMs === null) return { kind: 'serve' };
     const nowMs = this.#clock.monotonicMs();
     const isHandshake = frame.length >= 2 && frame.readInt16BE(0) === ApiKey.SaslHandshake;
-    if (isHandshake && (this.#lastAgainMs === null || nowMs - this.#lastAgainMs >= againAfterMs)) {
-      this.#lastAgainMs = nowMs;
+    if (isHandshake && (this.#lastReauthMs === null || nowMs - this.#lastReauthMs >= reauthIntervalMsMin)) {
+      this.#lastReauthMs = nowMs;
       const { header, reader } = open(frame);
       return this.#handshake(header, reader, login);
     }

@@ -5,7 +5,7 @@ import { ErrorCode, errorName } from '../../protocol/errors.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/sasl-authenticate.ts';
 import { saslHandshakeApi } from '../../protocol/messages/sasl-handshake.ts';
 import type { Random } from '../../../runtime/runtime.ts';
-import type { LoginLine } from '../peer-security.ts';
+import type { LoginChannel } from '../peer-security.ts';
 import {
   hmac,
   isSameSecret,
@@ -61,7 +61,7 @@ const nonceBytes = 18;
  * Logs in and resolves to the session lifetime in milliseconds (0 means unlimited). Throws LoginError, NetworkError or
  * ProtocolError.
  */
-export async function logIn(client: LoginLine, credentials: SaslCredentials, random: Random): Promise<number> {
+export async function logIn(client: LoginChannel, credentials: SaslCredentials, random: Random): Promise<number> {
   const { mechanism } = credentials;
   // Get the token before the handshake, because that may take longer than the listener is willing to wait.
   const token = mechanism === 'OAUTHBEARER' ? await credentials.token() : null;
@@ -145,9 +145,9 @@ export class ScramLogin {
       iterations,
     );
     const unproved = `c=biws,r=${nonce}`;
-    const said = `${this.#bare},${challenge},${unproved}`;
-    this.#expected = hmac(this.#mechanism, serverKeyOf(this.#mechanism, salted), said);
-    return `${unproved},p=${proofOf(this.#mechanism, salted, said).toString('base64')}`;
+    const authMessage = `${this.#bare},${challenge},${unproved}`;
+    this.#expected = hmac(this.#mechanism, serverKeyOf(this.#mechanism, salted), authMessage);
+    return `${unproved},p=${proofOf(this.#mechanism, salted, authMessage).toString('base64')}`;
   }
 
   verify(final: string): void {

@@ -85,9 +85,9 @@ export function storedKeyOfProof(mechanism: ScramMechanism, clientSignature: Buf
 }
 
 /** Computes the ClientProof (RFC 5802), which the client sends instead of the password. */
-export function proofOf(mechanism: ScramMechanism, salted: Uint8Array, said: string): Buffer {
+export function proofOf(mechanism: ScramMechanism, salted: Uint8Array, authMessage: string): Buffer {
   const clientKey = hmac(mechanism, salted, 'Client Key');
-  return xor(clientKey, hmac(mechanism, digest(mechanism, clientKey), said));
+  return xor(clientKey, hmac(mechanism, digest(mechanism, clientKey), authMessage));
 }
 
 function xor(one: Buffer, other: Buffer): Buffer {

@@ -113,13 +113,13 @@ class ScramExchange implements SaslExchange {
     const final = clientFinal.exec(message)?.groups;
     if (final === undefined) throw failure('Invalid SCRAM client final message format');
     if (final['nonce'] !== nonce) throw failure('Invalid client nonce in the final client message.');
-    const said = `${clientFirstBare},${serverFirst},${final['unproved'] ?? ''}`;
+    const authMessage = `${clientFirstBare},${serverFirst},${final['unproved'] ?? ''}`;
     const proof = Buffer.from(final['proof'] ?? '', 'base64');
-    const storedKey = storedKeyOfProof(mechanism, hmac(mechanism, credential.storedKey, said), proof);
+    const storedKey = storedKeyOfProof(mechanism, hmac(mechanism, credential.storedKey, authMessage), proof);
     if (storedKey === null || !isSameSecret(storedKey, credential.storedKey)) {
       throw failure('Invalid client credentials');
     }
-    const signature = hmac(mechanism, credential.serverKey, said).toString('base64');
+    const signature = hmac(mechanism, credential.serverKey, authMessage).toString('base64');
     return {
       token: Buffer.from(`v=${signature}`),
       user,

@@ -11,7 +11,7 @@ export type ListenerTls = {
 };
 
 /** `nameOf` maps a distinguished name to a user name, using the mapping rules. */
-export function principalBy(nameOf: (distinguishedName: string) => string): ListenerTls['principalOf'] {
+export function certificatePrincipalMapper(nameOf: (distinguishedName: string) => string): ListenerTls['principalOf'] {
   return (peer) => {
     const certificate = peer?.certificate ?? null;
     return certificate === null ? anonymousPrincipal : `User:${nameOf(subjectOf(certificate))}`;

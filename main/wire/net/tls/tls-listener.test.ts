@@ -15,7 +15,7 @@ import type { ServerTls } from '../../../runtime/tls.ts';
 import { route } from '../route.ts';
 import type { ConnectionProblem } from '../server-connection.ts';
 import { RpcServer, type ServerLimits } from '../server.ts';
-import { principalBy } from './listener-tls.ts';
+import { certificatePrincipalMapper } from './listener-tls.ts';
 import { principalMapping } from './principal-mapping.ts';
 
 const servers: RpcServer[] = [];
@@ -59,7 +59,7 @@ async function start(
     listener: 'client',
     name: 'SSL',
     limits,
-    tls: { context, principalOf: principalBy(principalMapping(rules)) },
+    tls: { context, principalOf: certificatePrincipalMapper(principalMapping(rules)) },
     onProblem: (problem) => {
       problems.push(problem);
       waiting.shift()?.(problem.message);

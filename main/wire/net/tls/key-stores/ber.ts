@@ -12,7 +12,7 @@ const depthMax = 50;
 type Read = { readonly der: Buffer; readonly end: number };
 
 /** Converts a sequence of BER elements to DER. Throws DerError. */
-export function derOfBer(ber: Buffer): Buffer {
+export function berToDer(ber: Buffer): Buffer {
   return elements(ber, 0, ber.length, 0).der;
 }
 

@@ -39,9 +39,9 @@ export function openJks(store: Buffer, password: string | null): KeyStore {
     reader.take(reader.uint16());
     reader.take(8);
     if (tag === keyTag) {
-      const hidden = bytes(reader);
+      const encryptedKey = bytes(reader);
       const chain = Array.from({ length: reader.uint32() }, () => certificate(reader, version));
-      keys.push({ chain, privateKey: (own) => revealed(hidden, own) });
+      keys.push({ chain, privateKey: (own) => decryptKey(encryptedKey, own) });
     } else if (tag === trustedTag) trusted.push(certificate(reader, version));
     else throw new KeyStoreError(`Unrecognized keystore entry: ${tag}`);
   }
@@ -63,8 +63,8 @@ function bytes(reader: WireReader): Buffer {
  * Decrypts an EncryptedPrivateKeyInfo that uses Sun's proprietary algorithm. It holds a salt, the encrypted key, and a
  * digest of the password and the key.
  */
-function revealed(hidden: Buffer, password: string): Buffer {
-  const [info] = derElements(hidden);
+function decryptKey(encryptedKey: Buffer, password: string): Buffer {
+  const [info] = derElements(encryptedKey);
   const [, data] = derElements(info?.content);
   const content = data?.content ?? Buffer.alloc(0);
   const secret = secretOf(password);

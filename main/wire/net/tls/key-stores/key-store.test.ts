@@ -4,7 +4,7 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { openKeyStore, pemOf, trustedBy } from './key-store.ts';
+import { openKeyStore, pemOf, trustedCertificates } from './key-store.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const password = 'secret';
@@ -32,16 +32,16 @@ describe('openKeyStore with a private key', () => {
 
 describe('trustedBy', () => {
   it.each(['trust.jks', 'trust.p12', 'trust-older.p12'])('finds the trusted authority in %s', (file) => {
-    expect(names(trustedBy(open(file)))).toEqual(['CN=Test authority']);
+    expect(names(trustedCertificates(open(file)))).toEqual(['CN=Test authority']);
   });
 
   it('finds certificates without the password in JKS but not in PKCS #12', () => {
-    expect(names(trustedBy(open('trust.jks', null)))).toEqual(['CN=Test authority']);
-    expect(trustedBy(open('trust.p12', null))).toEqual([]);
+    expect(names(trustedCertificates(open('trust.jks', null)))).toEqual(['CN=Test authority']);
+    expect(trustedCertificates(open('trust.p12', null))).toEqual([]);
   });
 
   it('finds no trusted certificates in a store made by OpenSSL, like Java', () => {
-    expect(trustedBy(open('trust-openssl.p12'))).toEqual([]);
+    expect(trustedCertificates(open('trust-openssl.p12'))).toEqual([]);
   });
 });
 

@@ -47,7 +47,11 @@ const olderSchemes: Readonly<Record<string, Cipher>> = {
 const olderBlockBytes = 8;
 
 /** Throws KeyStoreError if the password is wrong or the algorithm is not supported. */
-export function decrypted(algorithm: DerElement | undefined, encrypted: Buffer | undefined, password: string): Buffer {
+export function decryptWithPassword(
+  algorithm: DerElement | undefined,
+  encrypted: Buffer | undefined,
+  password: string,
+): Buffer {
   const [type, parameters] = derElements(algorithm?.content);
   const scheme = objectIdentifier(type?.content ?? Buffer.alloc(0));
   const older = olderSchemes[scheme];

@@ -3,8 +3,8 @@
 
 import { createHmac, X509Certificate } from 'node:crypto';
 import { derElements, objectIdentifier, type DerElement } from '../der.ts';
-import { derOfBer, octetsOf } from './ber.ts';
-import { decrypted, derivedKey, digestOf, numberOf } from './password-encryption.ts';
+import { berToDer, octetsOf } from './ber.ts';
+import { decryptWithPassword, derivedKey, digestOf, numberOf } from './password-encryption.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const plainData = '1.2.840.113549.1.7.1';
@@ -30,11 +30,11 @@ type Certificate = { readonly der: Buffer; readonly attributes: Bag['attributes'
 
 /** Throws KeyStoreError or DerError. */
 export function openPkcs12(store: Buffer, password: string | null): KeyStore {
-  const [whole] = derElements(derOfBer(store));
+  const [whole] = derElements(berToDer(store));
   const [, content, mac] = derElements(whole?.content);
   const safes = typed(content).value.content;
   if (password !== null && mac !== undefined) checkMac(mac, safes, password);
-  const [list] = derElements(derOfBer(safes));
+  const [list] = derElements(berToDer(safes));
   const bags = derElements(list?.content).flatMap((each) => bagsOf(each, password));
   const certificates = bags
     .filter(({ type }) => type === certificateBag)
@@ -66,9 +66,9 @@ function bagsOf(contentInfo: DerElement, password: string | null): Bag[] {
   else {
     const [, info] = derElements(value.content);
     const [, algorithm, encrypted] = derElements(info?.content);
-    content = decrypted(algorithm, encrypted && octetsOf(encrypted), password);
+    content = decryptWithPassword(algorithm, encrypted && octetsOf(encrypted), password);
   }
-  const [list] = derElements(derOfBer(content));
+  const [list] = derElements(berToDer(content));
   return derElements(list?.content).map((bag) => {
     const { type: bagType, value: bagValue, more } = typed(bag);
     return { type: bagType, value: bagValue, attributes: attributesOf(more) };
@@ -104,7 +104,7 @@ function chainOf({ attributes }: Bag, certificates: readonly Certificate[]): Buf
 /** `value` is an EncryptedPrivateKeyInfo. */
 function decryptedKey(value: DerElement, password: string): Buffer {
   const [algorithm, encrypted] = derElements(value.content);
-  return decrypted(algorithm, encrypted?.content, password);
+  return decryptWithPassword(algorithm, encrypted?.content, password);
 }
 
 function checkMac(mac: DerElement, content: Buffer, password: string): void {
