@@ -52,8 +52,8 @@ export function createAcls(view: ControllerView, request: CreateAclsRequest): De
     }),
   );
   checkRecordLimit(records.length);
-  const told = results.map((each) => (each.errorCode === ErrorCode.NONE ? { ...each, errorMessage: '' } : each));
-  return { records, response: { throttleTimeMs: 0, results: told } };
+  const responses = results.map((each) => (each.errorCode === ErrorCode.NONE ? { ...each, errorMessage: '' } : each));
+  return { records, response: { throttleTimeMs: 0, results: responses } };
 }
 
 export function deleteAcls(view: ControllerView, request: DeleteAclsRequest): Decision<DeleteAclsResponse> {

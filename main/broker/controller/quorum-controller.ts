@@ -376,8 +376,12 @@ export class QuorumController {
 }
 
 function heartbeatCause(request: BrokerHeartbeatRequest): string {
-  const wish = request.wantShutDown ? ' that wants to shut down' : request.wantFence ? ' that wants to be fenced' : '';
-  return `BrokerHeartbeat of broker ${request.brokerId}${wish}`;
+  const suffix = request.wantShutDown
+    ? ' that wants to shut down'
+    : request.wantFence
+      ? ' that wants to be fenced'
+      : '';
+  return `BrokerHeartbeat of broker ${request.brokerId}${suffix}`;
 }
 
 /**

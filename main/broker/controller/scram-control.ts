@@ -48,7 +48,7 @@ export function alterUserScramCredentials(
     outcomes.set(user, { user, ...error, record });
   };
   for (const deletion of request.deletions) alter(deletion.name, () => removal(deletion, image.scram));
-  for (const upsertion of request.upsertions) alter(upsertion.name, () => credential(upsertion));
+  for (const upsertion of request.upsertions) alter(upsertion.name, () => credentialRecord(upsertion));
   const records = [...outcomes.values()].flatMap(({ record }) => (record === null ? [] : [record]));
   checkRecordLimit(records.length);
   const results = [...outcomes.values()].map(({ user, errorCode, errorMessage }) => ({
@@ -67,7 +67,7 @@ function removal({ name, mechanism }: Deletion, existing: ReadonlyMap<string, un
   return { name: 'RemoveUserScramCredentialRecord', version: 0, value: { name, mechanism } };
 }
 
-function credential({ name, mechanism, iterations, salt, saltedPassword }: Upsertion): MetadataRecord {
+function credentialRecord({ name, mechanism, iterations, salt, saltedPassword }: Upsertion): MetadataRecord {
   const known = mechanismFor(name, mechanism);
   if (iterations < known.iterationsMin) throw unacceptable('Too few iterations');
   if (iterations > scramIterationsMax) throw unacceptable('Too many iterations');

@@ -311,10 +311,14 @@ export class InFlightRecords {
     return this.#releaseMatching(deliveryCountLimit, null, ({ lockedUntilMs }) => lockedUntilMs <= nowMs);
   }
 
-  #releaseMatching(limit: number, change: PendingChange | null, isMeant: (range: Range) => boolean): StoredRange[] {
+  #releaseMatching(
+    limit: number,
+    change: PendingChange | null,
+    shouldRelease: (range: Range) => boolean,
+  ): StoredRange[] {
     const stored: StoredRange[] = [];
     this.#ranges = this.#ranges.map((range) => {
-      if (range.state !== 'acquired' || range.change !== null || !isMeant(range)) return range;
+      if (range.state !== 'acquired' || range.change !== null || !shouldRelease(range)) return range;
       const condition = afterType('release', range, limit);
       const next = change === null ? { ...range, ...condition } : changed(range, condition, change);
       stored.push(storedOf(next));

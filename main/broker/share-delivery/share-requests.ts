@@ -61,16 +61,16 @@ export class ShareRequests {
       return { errorCode: ErrorCode.INVALID_REQUEST };
     }
     const { leader, clock } = this.#options;
-    const asked = topics.flatMap(({ topicId, partitions }) =>
+    const requested = topics.flatMap(({ topicId, partitions }) =>
       partitions.map((each) => ({ topicId, partition: each.partitionIndex, batches: each.acknowledgementBatches })),
     );
-    const acknowledged = asked.filter(({ batches }) => batches.length > 0);
+    const acknowledged = requested.filter(({ batches }) => batches.length > 0);
     const session = leader.openSession({
       groupId,
       memberId,
       epoch: shareSessionEpoch,
       connectionId: source.connectionId,
-      added: asked.map(({ topicId, partition }) => ({ topicId, partition })),
+      added: requested.map(({ topicId, partition }) => ({ topicId, partition })),
       forgotten: request.forgottenTopicsData.flatMap(({ topicId, partitions }) =>
         partitions.map((partition) => ({ topicId, partition })),
       ),
@@ -106,10 +106,10 @@ export class ShareRequests {
     const { leader } = this.#options;
     const errorCode = leader.sessions.acknowledge(groupId, memberId, shareSessionEpoch);
     if (errorCode !== ErrorCode.NONE) return { errorCode };
-    const asked = topics.flatMap(({ topicId, partitions }) =>
+    const requested = topics.flatMap(({ topicId, partitions }) =>
       partitions.map((each) => ({ topicId, partition: each.partitionIndex, batches: each.acknowledgementBatches })),
     );
-    const outcomes = await this.#acknowledgeAll(asked, { groupId, memberId, source, isRenewAck, access });
+    const outcomes = await this.#acknowledgeAll(requested, { groupId, memberId, source, isRenewAck, access });
     if (shareSessionEpoch === finalEpoch) void leader.closeSession(groupId, memberId);
     const rows = outcomes.map(({ topicId, partition, outcome }): { topicId: string; row: AcknowledgeRow } => {
       const isFine = outcome.errorCode === ErrorCode.NONE;
@@ -137,8 +137,8 @@ export class ShareRequests {
     const put = ({ topicId, partition }: SessionPartition, row: Omit<FetchRow, 'partitionIndex'>): void => {
       const records = row.records?.length === 0 ? 'nothing' : 'records';
       const outcome = row.errorCode === ErrorCode.NONE ? records : 'failure';
-      const isTold = sessions.includesInResponse(groupId, memberId, { topicId, partition }, outcome);
-      if (!isTold && shareSessionEpoch !== initialEpoch) return;
+      const isIncluded = sessions.includesInResponse(groupId, memberId, { topicId, partition }, outcome);
+      if (!isIncluded && shareSessionEpoch !== initialEpoch) return;
       rows.set(`${topicId}:${partition}`, { topicId, row: { partitionIndex: partition, ...row } });
     };
     const readable: SessionPartition[] = [];
@@ -171,7 +171,7 @@ export class ShareRequests {
   }
 
   #acknowledgeAll(
-    asked: readonly (SessionPartition & { readonly batches: RequestedBatches })[],
+    requested: readonly (SessionPartition & { readonly batches: RequestedBatches })[],
     terms: {
       readonly groupId: string;
       readonly memberId: string;
@@ -182,7 +182,7 @@ export class ShareRequests {
   ): Promise<(SessionPartition & { readonly outcome: Outcome })[]> {
     const { groupId, memberId, source, isRenewAck, access } = terms;
     return Promise.all(
-      asked.map(async ({ topicId, partition, batches }) => {
+      requested.map(async ({ topicId, partition, batches }) => {
         const each = { topicId, partition };
         const refusal = this.#refusal(each, access);
         if (refusal !== ErrorCode.NONE) return { ...each, outcome: refused(refusal) };

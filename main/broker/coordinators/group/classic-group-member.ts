@@ -41,15 +41,15 @@ export class ClassicGroupMember {
   joinReply: JoinReply | null = null;
   syncReply: SyncReply | null = null;
 
-  constructor(facts: ClassicMemberInfo) {
-    this.memberId = facts.memberId;
-    this.groupInstanceId = facts.groupInstanceId;
-    this.clientId = facts.clientId;
-    this.clientHost = facts.clientHost;
-    this.protocolType = facts.protocolType;
-    this.rebalanceTimeoutMs = facts.rebalanceTimeoutMs;
-    this.sessionTimeoutMs = facts.sessionTimeoutMs;
-    this.protocols = facts.protocols;
+  constructor(info: ClassicMemberInfo) {
+    this.memberId = info.memberId;
+    this.groupInstanceId = info.groupInstanceId;
+    this.clientId = info.clientId;
+    this.clientHost = info.clientHost;
+    this.protocolType = info.protocolType;
+    this.rebalanceTimeoutMs = info.rebalanceTimeoutMs;
+    this.sessionTimeoutMs = info.sessionTimeoutMs;
+    this.protocols = info.protocols;
   }
 
   get isStatic(): boolean {

@@ -163,7 +163,7 @@ export class ClassicGroup {
 
   update(
     member: ClassicGroupMember,
-    facts: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
+    info: { protocols: readonly MemberProtocol[]; rebalanceTimeoutMs: number; sessionTimeoutMs: number },
     reply: JoinReply | null,
   ): void {
     // A new JoinGroup supersedes one that is still waiting. Fail the earlier one, which Kafka leaves without a
@@ -172,10 +172,10 @@ export class ClassicGroup {
       this.respondToJoin(member, { memberId: member.memberId, errorCode: ErrorCode.REBALANCE_IN_PROGRESS });
     }
     this.#countProtocols(member, -1);
-    member.protocols = facts.protocols;
+    member.protocols = info.protocols;
     this.#countProtocols(member, 1);
-    member.rebalanceTimeoutMs = facts.rebalanceTimeoutMs;
-    member.sessionTimeoutMs = facts.sessionTimeoutMs;
+    member.rebalanceTimeoutMs = info.rebalanceTimeoutMs;
+    member.sessionTimeoutMs = info.sessionTimeoutMs;
     this.#setJoinReply(member, reply);
   }
 

@@ -176,6 +176,6 @@ function syncError(group: ClassicGroup, request: SyncGroupRequest): number {
 }
 
 /** A protocol field is only inconsistent if both the request and the group have a value for it. */
-function differs(asked: string | null, present: string | null): boolean {
-  return asked !== null && present !== null && asked !== present;
+function differs(requested: string | null, present: string | null): boolean {
+  return requested !== null && present !== null && requested !== present;
 }

@@ -226,9 +226,9 @@ export class GroupMachine implements StateMachine<GroupCoordinatorRecord> {
     if (hasNewTopics) this.#regexes.onNewTopics(version);
     for (const group of this.groups.values()) {
       if (group instanceof ClassicGroup) continue;
-      const isMeant = (name: string): boolean =>
+      const isAffected = (name: string): boolean =>
         group instanceof StreamsGroup ? group.requires(name) : group.isSubscribedTo(name);
-      if ([...names].some(isMeant)) group.metadataRefreshAtMs = 0;
+      if ([...names].some(isAffected)) group.metadataRefreshAtMs = 0;
     }
   }
 

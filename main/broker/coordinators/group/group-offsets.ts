@@ -90,7 +90,7 @@ export class GroupOffsets {
     const { retentionTimeMs } = request;
     const expireTimestampMs = retentionTimeMs === noRetentionTime ? -1 : nowMs + retentionTimeMs;
     const records: GroupCoordinatorRecord[] = [];
-    const answers = topics.map(({ name, topicId, partitions }) => ({
+    const results = topics.map(({ name, topicId, partitions }) => ({
       name,
       topicId,
       partitions: partitions.map(({ partitionIndex, committedOffset, committedLeaderEpoch, committedMetadata }) => {
@@ -110,7 +110,7 @@ export class GroupOffsets {
         return { partitionIndex, errorCode: ErrorCode.NONE };
       }),
     }));
-    return { records, response: { topics: answers } };
+    return { records, response: { topics: results } };
   }
 
   // ── OffsetFetch ──
@@ -124,11 +124,11 @@ export class GroupOffsets {
     if (group !== null && !(group instanceof ClassicGroup)) group.validateOffsetFetch(memberId, memberEpoch);
     if (query.topics === null) return group === null ? [] : this.#fetchAll(groupId, layer, requireStable);
     return query.topics.map(({ name, topicId, partitionIndexes }) => {
-      const asked = topicId === zeroUuid ? this.#idOf(name) : topicId;
+      const expectedTopicId = topicId === zeroUuid ? this.#idOf(name) : topicId;
       const partitions = partitionIndexes.map((partition) => {
         const found = group === null ? null : this.#store.get(groupId, name, partition, layer);
         // Ignore an offset that was committed for an earlier topic with the same name.
-        const isOther = found !== null && isMismatch(found.topicId, asked);
+        const isOther = found !== null && isMismatch(found.topicId, expectedTopicId);
         return this.#fetchedPartition(groupId, name, partition, isOther ? null : found, requireStable);
       });
       return { name, topicId, partitions };

@@ -237,14 +237,14 @@ export class GroupRebalance {
   #propagate(group: ClassicGroup, errorCode: number): void {
     const isFine = errorCode === ErrorCode.NONE;
     for (const member of [...group.members.values()]) {
-      const isAnswered = group.respondToSync(member, {
+      const wasWaiting = group.respondToSync(member, {
         errorCode,
         protocolType: isFine ? group.protocolType : null,
         protocolName: isFine ? group.protocolName : null,
         assignment: member.assignment,
       });
       // The member's session could not expire while it was waiting for the leader, so restart its timer now.
-      if (isAnswered) this.touch(group, member);
+      if (wasWaiting) this.touch(group, member);
     }
   }
 

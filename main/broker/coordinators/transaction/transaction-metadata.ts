@@ -213,8 +213,8 @@ export function toCompleted(before: TransactionMetadata, nowMs: number): Transac
   });
 }
 
-export function containsAllPartitions(partitions: TransactionPartitions, asked: TransactionPartitions): boolean {
-  for (const [topic, ids] of asked) {
+export function containsAllPartitions(partitions: TransactionPartitions, requested: TransactionPartitions): boolean {
+  for (const [topic, ids] of requested) {
     const known = partitions.get(topic);
     for (const id of ids) if (known?.has(id) !== true) return false;
   }

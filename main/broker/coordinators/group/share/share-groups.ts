@@ -65,9 +65,9 @@ const noOffsets = { startOffset: -1, leaderEpoch: 0, lag: -1 };
  * Kafka's share state persister rejects an empty or negative partition list, which fails the request for the whole
  * group.
  */
-const isAnswerable = (partitions: readonly number[]): boolean =>
+const isValidPartitionList = (partitions: readonly number[]): boolean =>
   partitions.length > 0 && partitions.every((partition) => partition >= 0);
-const unanswerable = {
+const invalidRequestError = {
   errorCode: ErrorCode.UNKNOWN_SERVER_ERROR,
   errorMessage: 'The server experienced an unexpected error when processing the request.',
 };
@@ -133,16 +133,16 @@ export class ShareGroups {
     topics,
   }: DescribeShareGroupOffsetsRequest['groups'][number]): Promise<DescribedOffsets> {
     const { byName } = this.#options.image().topics;
-    const asked = new Map<string, readonly number[]>();
+    const requested = new Map<string, readonly number[]>();
     const unknown: DescribedTopic[] = [];
     if (topics === null) {
       const initialized = await this.#read(groupId, (machine) => machine.initializedSharePartitions(groupId));
       if (initialized.value === null) return { groupId, ...errorOf(initialized) };
-      for (const [topicId, partitions] of initialized.value) asked.set(topicId, [...partitions]);
+      for (const [topicId, partitions] of initialized.value) requested.set(topicId, [...partitions]);
     }
     for (const { topicName, partitions } of topics ?? []) {
       const topic = byName.get(topicName);
-      if (topic !== undefined) asked.set(topic.id, partitions);
+      if (topic !== undefined) requested.set(topic.id, partitions);
       else {
         unknown.push({
           topicName,
@@ -151,17 +151,17 @@ export class ShareGroups {
         });
       }
     }
-    const isNamed = groupId !== '' || asked.size === 0;
-    if (!isNamed || ![...asked.values()].every(isAnswerable)) return { groupId, ...unanswerable };
-    const described = asked.size === 0 ? [] : await this.#describeTopics(groupId, asked);
+    const isNamed = groupId !== '' || requested.size === 0;
+    if (!isNamed || ![...requested.values()].every(isValidPartitionList)) return { groupId, ...invalidRequestError };
+    const described = requested.size === 0 ? [] : await this.#describeTopics(groupId, requested);
     return { groupId, topics: [...described, ...unknown] };
   }
 
-  async #describeTopics(groupId: string, asked: ReadonlyMap<string, readonly number[]>): Promise<DescribedTopic[]> {
+  async #describeTopics(groupId: string, requested: ReadonlyMap<string, readonly number[]>): Promise<DescribedTopic[]> {
     const { state, image, endOffsets } = this.#options;
     const { results } = await state.readSummary({
       groupId,
-      topics: [...asked].map(([topicId, partitions]) => ({
+      topics: [...requested].map(([topicId, partitions]) => ({
         topicId,
         partitions: partitions.map((partition) => ({ partition, leaderEpoch: -1 })),
       })),
@@ -253,8 +253,8 @@ export class ShareGroups {
       if (noted.value === null && noted.errorCode !== ErrorCode.NONE) return errorOf(noted);
     }
     const { byId } = this.#options.image().topics;
-    const told = results.map((each) => ({ ...each, topicName: byId.get(each.topicId)?.name ?? '' }));
-    return { responses: [...unknown, ...told] };
+    const named = results.map((each) => ({ ...each, topicName: byId.get(each.topicId)?.name ?? '' }));
+    return { responses: [...unknown, ...named] };
   }
 
   /**

@@ -60,11 +60,11 @@ function sharesOf(members: readonly StreamsAssignorMember[]): Share[] {
 
 function tasksOf(
   subtopologies: ReadonlyMap<string, SubtopologyTasks>,
-  isMeant: (source: SubtopologyTasks) => boolean,
+  isIncluded: (source: SubtopologyTasks) => boolean,
 ): Task[] {
   const tasks: Task[] = [];
   for (const [subtopologyId, source] of subtopologies) {
-    if (!isMeant(source)) continue;
+    if (!isIncluded(source)) continue;
     for (let partition = 0; partition < source.taskCount; partition++) tasks.push({ subtopologyId, partition });
   }
   return tasks.sort(byPartition);

@@ -152,8 +152,8 @@ export class StreamsHeartbeat {
     const [reason] = reasons;
     if (reason === undefined) return { epoch: group.epoch, configured };
     const epoch = this.#membership.nextEpoch(group, reason);
-    const facts = { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs: configs };
-    records.push(streamsEpochRecord(groupId, facts));
+    const epochState = { epoch, metadataHash, validatedTopologyEpoch, assignmentConfigs: configs };
+    records.push(streamsEpochRecord(groupId, epochState));
     group.metadataRefreshAtMs = this.#context.clock.wallMs() + metadataRefreshIntervalMs;
     return { epoch, configured };
   }

@@ -9,8 +9,8 @@ const leaveStaticEpoch = -2;
 
 /** Returns an error, or null if the request is valid. */
 export function validateStreamsHeartbeat(request: StreamsGroupHeartbeatRequest): StreamsRequestError | null {
-  const mistake = unsupported(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
-  if (mistake !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: mistake };
+  const error = unsupported(request) ?? identityError(request) ?? epochError(request) ?? taskError(request);
+  if (error !== null) return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage: error };
   if (request.memberEpoch !== 0 || request.topology === null) return null;
   for (const { stateChangelogTopics } of request.topology.subtopologies) {
     for (const { name, partitions } of stateChangelogTopics) {
