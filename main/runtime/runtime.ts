@@ -79,9 +79,9 @@ export type File = {
 };
 
 export type OpenMode =
-  | 'read' // must exist
-  | 'write' // read and write, must exist
-  | 'create'; // read and write, made when missing, kept when there
+  | 'read' // Read only. The file must exist.
+  | 'write' // Read and write. The file must exist.
+  | 'create'; // Read and write. A missing file is created, and an existing one is not truncated.
 
 export type Disk = {
   open(path: string, mode: OpenMode): File;

@@ -157,7 +157,7 @@ export class SimulatedCopier {
     return isCommit ? to : from;
   }
 
-  /** Null of an attempt: no answer came. */
+  /** Retries until the attempt succeeds. An attempt returns an error code, or null if there was no response. */
   async #until(what: string, attempt: () => Promise<number | null>): Promise<void> {
     for (let count = 0; count < attemptsMax; count++) {
       const code = await attempt();
@@ -165,7 +165,7 @@ export class SimulatedCopier {
       if (code !== null && !retriable.has(code)) throw new Refused(`${what}: ${errorName(code)}`);
       await this.#pause();
     }
-    throw new Refused(`${what}: no end of it`);
+    throw new Refused(`${what}: still failing after ${attemptsMax} attempts`);
   }
 
   async #coordinated<Q, P>(
