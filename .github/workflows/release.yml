@@ -20,6 +20,39 @@ jobs:
     needs: notes
     uses: ./.github/workflows/test.yml
 
+  desktop:
+    needs: notes
+    uses: ./.github/workflows/desktop.yml
+
+  # The executable embeds the Node.js that builds it, so each processor type needs its own runner.
+  binary:
+    name: Single executable for ${{ matrix.name }}
+    needs: notes
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: linux-x64, system: ubuntu-latest }
+          - { name: darwin-arm64, system: macos-latest }
+          - { name: darwin-x64, system: macos-15-intel }
+          - { name: win32-x64, system: windows-latest, extension: .exe }
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 22, cache: npm }
+      - run: npm ci
+      - run: npm run binary
+      - name: Run a drill with the executable
+        shell: bash
+        run: release/highwater-${{ matrix.name }}${{ matrix.extension }} drill run leader-crash
+      - uses: actions/upload-artifact@v4
+        with:
+          name: packages-binary-${{ matrix.name }}
+          if-no-files-found: error
+          path: release/highwater-*
+
   build:
     name: Packages for ${{ matrix.name }}
     needs: notes
@@ -37,7 +70,6 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 22, cache: npm }
       - run: npm ci
-      - run: npm run binary
       - name: npm run package
         shell: bash
         run: npm run package -- ${{ matrix.options }}
@@ -56,7 +88,6 @@ jobs:
           name: packages-${{ matrix.name }}
           if-no-files-found: error
           path: |
-            release/highwater-*
             release/*.dmg
             release/*.zip
             release/*.exe
@@ -66,7 +97,7 @@ jobs:
             release/latest*.yml
 
   release:
-    needs: [notes, test, build]
+    needs: [notes, test, desktop, binary, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -1,18 +1,20 @@
-// The package on Electron's own binary, started as a person starts it: fuses set, sandbox on, nothing from the source tree.
-// Only where the binary is (docs/TESTING.md).
+// Starts the packaged app on real Electron, with its fuses set, the sandbox on and nothing from the source tree.
+// HIGHWATER_INSTALLED_APP names the executable of an installed app. Without it, the spec packages the app for Linux.
 
 import { spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { chromium, expect, test } from '@playwright/test';
 import { electronBinary } from '../../build/starting/electron-binary.mjs';
-import { temporaryDirectory } from '../support/cluster.ts';
+import { isAlive, temporaryDirectory } from '../support/cluster.ts';
 import { electronArguments } from '../support/electron-double/launch.ts';
 import { packExecutable } from '../support/packaged-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
 test('the package shows its cluster, kills and starts a broker, and quits in order', async () => {
   const temporary = temporaryDirectory();
-  const executable = await packExecutable(dirname(electronBinary() ?? ''), temporary.path);
+  const executable =
+    process.env['HIGHWATER_INSTALLED_APP'] ?? (await packExecutable(dirname(electronBinary() ?? ''), temporary.path));
   const args = [...electronArguments, '--remote-debugging-port=0', '--cluster-port=0'];
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
   const child = spawn(
@@ -20,7 +22,7 @@ test('the package shows its cluster, kills and starts a broker, and quits in ord
     [...args, `--user-data-dir=${join(temporary.path, 'user')}`, `--data=${join(temporary.path, 'data')}`],
     { env, stdio: ['ignore', 'ignore', 'pipe'] },
   );
-  const exited = new Promise<number | null>((resolve) => child.once('exit', resolve));
+  const exited = new Promise<number | null>((resolve, reject) => child.once('exit', resolve).once('error', reject));
   try {
     let output = '';
     const debuggerAddress = new Promise<string>((resolve, reject) => {
@@ -29,7 +31,7 @@ test('the package shows its cluster, kills and starts a broker, and quits in ord
         const [, address] = /DevTools listening on (ws:\S+)/.exec(output) ?? [];
         if (address !== undefined) resolve(address);
       });
-      void exited.then((code) => reject(new Error(`the app ended with code ${code}: ${output}`)));
+      exited.then((code) => reject(new Error(`the app ended with code ${code}: ${output}`)), reject);
     });
     const browser = await chromium.connectOverCDP(await debuggerAddress);
     const windows = () => browser.contexts().flatMap((context) => context.pages());
@@ -43,8 +45,13 @@ test('the package shows its cluster, kills and starts a broker, and quits in ord
     await cluster.brokerAction(2, 'Start');
     await expect(cluster.brokerHead(2)).not.toContainText('Killed');
     await browser.close();
+    const { brokers } = JSON.parse(readFileSync(join(temporary.path, 'data/highwater/running.json'), 'utf8')) as {
+      brokers: { pid: number }[];
+    };
     child.kill('SIGTERM');
-    expect(await exited).toBe(0);
+    // Windows terminates the process at once, so it has no exit code there. The brokers must exit in either case.
+    expect(await exited).toBe(process.platform === 'win32' ? null : 0);
+    await expect.poll(() => brokers.filter(({ pid }) => isAlive(pid))).toEqual([]);
   } finally {
     child.kill('SIGKILL');
     await exited;

@@ -110,7 +110,7 @@ test('each workspace has a window of its own; links, the menu and a switch insid
   await expect.poll(places).toEqual(['#/cluster']);
 });
 
-test('the window comes back where it was, maximized or not; a signal quits without asking', async ({}, testInfo) => {
+test('the window comes back where it was, maximized or not; a signal quits without asking @signals', async ({}, testInfo) => {
   const remembered = () =>
     (JSON.parse(readFileSync(join(userData, 'shell.json'), 'utf8')) as { window: object }).window;
   const quit = async () => {
