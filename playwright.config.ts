@@ -1,24 +1,24 @@
-// Browser tests. The renderer must have been built: `npm run build`. Playwright stays at 1.59: later ones read the whole page
-// as an accessibility tree each time that something expected is not there yet, which costs more than all else in a test.
+// Browser tests. They need `npm run build`. Playwright is pinned to 1.59: later versions take an accessibility snapshot
+// of the whole page whenever an expectation is not met yet, which costs more than the rest of a test.
 
 import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { electronBinary } from './build/starting/electron-binary.mjs';
 import { chromiumArguments, chromiumPath } from './tests/e2e/chromium.ts';
 
-// What the specs import of the app is translated as for vitest, and mostly has been: Playwright's own way takes a core for
-// half a minute.
+// Compile the app modules that specs import with the same hooks as Vitest, whose cache is usually warm. Playwright's
+// own compiler needs half a minute of CPU time for them.
 const folders = ['app', 'main', 'renderer'].map((folder) => new URL(`./${folder}/`, import.meta.url).href);
 register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { folders } });
 
 const executablePath = chromiumPath();
-/** Against a made-up cluster: they start no processes, and may run side by side. */
+/** These specs use a fixture and start no brokers, so they can run in parallel. */
 const ofThePage = ['renderer.spec.ts', 'topics.spec.ts', 'messages.spec.ts', 'dialogs.spec.ts'];
 
 export default defineConfig({
   testDir: 'tests/e2e',
   outputDir: 'test-results/e2e',
-  // Clusters are real processes on few cores: side by side they would measure each other.
+  // Clusters are real processes. On a machine with few cores, parallel tests would distort each other's timing.
   workers: 1,
   timeout: 180_000,
   expect: { timeout: 30_000 },
@@ -28,9 +28,9 @@ export default defineConfig({
   projects: [
     { name: 'page', testMatch: ofThePage, fullyParallel: true },
     { name: 'browser', testIgnore: ['electron*.spec.ts', ...ofThePage] },
-    // The desktop shell's own bundles over a double of Electron; see tests/support/electron-double/host.ts.
+    // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
-    // The same on the real thing, only where it is: a skipped test proves nothing.
+    // Runs specs on real Electron. The project exists only if the binary is installed, so that no test is skipped.
     ...(electronBinary() === null
       ? []
       : [
@@ -44,7 +44,7 @@ export default defineConfig({
     browserName: 'chromium',
     viewport: { width: 1280, height: 800 },
     launchOptions: { args: chromiumArguments(), ...(executablePath === undefined ? {} : { executablePath }) },
-    // A trace of every test doubles its time: PWTRACE=1 for the one that is looked into.
+    // Tracing doubles a test's duration. Set PWTRACE=1 when you investigate a failure.
     trace: process.env['PWTRACE'] === undefined ? 'off' : 'retain-on-failure',
     screenshot: 'only-on-failure',
   },

@@ -1,10 +1,10 @@
-// Unit, data-driven, simulation and process tests. Browser tests live in playwright.config.ts.
+// Unit, data-driven, simulation, process and package tests. Browser tests are configured in playwright.config.ts.
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from './build/testing/longest-first.ts';
 
 /**
- * Node loads the engine's modules by itself, which takes a third of the time that Vite needs. A worker keeps them for all its
- * files.
+ * Node loads the engine's modules directly, which takes a third of the time that Vite needs. A worker reuses the loaded
+ * modules for all its test files.
  */
 const onNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -14,7 +14,7 @@ const onNode = {
 
 export default defineConfig({
   test: {
-    // Code of a simulated node that has ended meets its end wherever it goes on (main/runtime/simulated/node-life.ts).
+    // Code that resumes on a stopped simulated node throws NodeStopped by design (main/runtime/simulated/node-life.ts).
     onUnhandledError: (error) => error.name !== 'NodeStopped',
     sequence: { sequencer: LongestFirst },
     projects: [

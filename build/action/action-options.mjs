@@ -1,11 +1,11 @@
-// The words of `options` in action.yml, as a shell would split them: at blanks, except inside quotes. Nothing else has a
-// meaning, so that passwords and paths are passed on as they are.
+// Splits the `options` input of action.yml into arguments: at whitespace, except inside quotes. No other character is
+// special, so passwords and paths pass through unchanged.
 
 const quoted = `(?<![^\\s=])(?:"([^"]*)"|'([^']*)')`;
 const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
 
 /**
- * A quote opens at the beginning of a word or of a value: `--config "a=b c"`, `--config a="b c"`.
+ * A quote counts only at the start of an argument or of a value: `--config "a=b c"`, `--config a="b c"`.
  * @param {string} text
  */
 export function optionsIn(text) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { optionsIn } from './action-options.mjs';
 
-test('words end at blanks and lines, and not inside quotes', () => {
+test('splits at spaces and newlines, but not inside quotes', () => {
   expect(optionsIn('')).toEqual([]);
   expect(optionsIn('  --brokers 1\n  --topic orders:3\n')).toEqual(['--brokers', '1', '--topic', 'orders:3']);
   expect(optionsIn(`--config "a=b c" --config a='b "c"' --config=a="b c" --data ""`)).toEqual([
@@ -10,7 +10,7 @@ test('words end at blanks and lines, and not inside quotes', () => {
   ]);
 });
 
-test('quotes and slashes inside a word are its own', () => {
+test('keeps quotes and backslashes in the middle of an argument', () => {
   const words = ['--user', "ann:it's", '--user', "bob:it's", '--data', 'C:\\data', '--config', 'a={"b":"c"}', '"open'];
   expect(optionsIn(words.join(' '))).toEqual(words);
 });

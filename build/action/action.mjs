@@ -1,5 +1,5 @@
-// The step of action.yml: builds Highwater where it is not built yet, starts a cluster that outlives the step, and hands its
-// addresses to the steps that follow. The runner ends it with the job.
+// The script behind action.yml. It builds Highwater if necessary, starts a cluster that outlives the step, and passes
+// the cluster's addresses to later steps. The runner stops the cluster when the job ends.
 import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ if (!existsSync(cli)) {
   if (build.status !== 0) process.exit(build.status ?? 1);
 }
 
-// Files, since a pipe would close with this step.
+// The cluster writes to files, because a pipe would close when this step ends.
 const folder = mkdtempSync(join(tmpdir(), 'highwater-action-'));
 const [output, errors] = ['ready.json', 'errors.log'].map((name) => join(folder, name));
 const files = [openSync(output, 'w'), openSync(errors, 'w')];
@@ -40,7 +40,7 @@ if (ready.bootstrap === undefined) {
   console.error(readFileSync(errors, 'utf8'));
   process.exit(1);
 }
-/** GitHub reads `name=value` lines from files that these variables name. */
+/** Appends `name=value` lines to the file named by one of GitHub's environment variables. */
 const hand = (variable, text) => process.env[variable] && appendFileSync(process.env[variable], `${text}\n`);
 hand('GITHUB_OUTPUT', `bootstrap=${ready.bootstrap}\njson=${JSON.stringify(ready)}`);
 hand('GITHUB_ENV', `KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}`);

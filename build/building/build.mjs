@@ -1,5 +1,5 @@
-// `npm run build`: everything into dist/ — the Node bundles and the renderer. With --package, what goes into the npm package:
-// types in place of source maps and of bytecode, which fits one version of Node.
+// `npm run build`: builds the Node bundles and the renderer into dist/. With --package it builds the npm package, which
+// has type declarations but no source maps and no bytecode (bytecode works with only one version of Node).
 import { join } from 'node:path';
 import { build as viteBuild } from 'vite';
 import { bundle } from './bundle.mjs';

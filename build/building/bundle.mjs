@@ -1,5 +1,6 @@
-// Bundles everything that runs on Node into dist/: one file per entry, so that a broker starts in 0.1 s.
-// Packages with native or wasm parts stay outside; the rest is bundled, because resolving it costs start time.
+// Bundles all code that runs on Node into dist/, one file per entry point, so that a broker starts in 0.1 s.
+// Dependencies are bundled too, because resolving modules slows the start. The exceptions are listed in `external`,
+// mostly packages with native or WebAssembly parts.
 import { build } from 'esbuild';
 import { chmodSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,11 +26,12 @@ const common = {
   platform: 'node',
   target: 'node20',
   minifySyntax: true,
-  // V8 keeps the source, and comments that it keeps in classes make it two bytes a character: 3.3 MB a process instead of
-  // 1.3. Names stay, and lines stay short, so that a stack still tells where it was.
+  // V8 keeps the source in memory. A non-ASCII character in a comment that esbuild retains makes V8 store two bytes per
+  // character: 3.3 MB per process instead of 1.3 MB. Identifiers are kept and lines are short, so stack traces stay
+  // useful.
   minifyWhitespace: true,
   lineLimit: 160,
-  // The licences' whole texts stand in dist/THIRD-PARTY-LICENSES.txt.
+  // The full license texts are in dist/THIRD-PARTY-LICENSES.txt.
   legalComments: 'none',
   metafile: true,
   logLevel: 'warning',
@@ -38,8 +40,8 @@ const common = {
 };
 
 /**
- * Builds all Node entries; resolves with the paths of all modules in them when dist/ is complete. `isPackage`: for npm, without
- * source maps and without the desktop app, which npm would pack because package.json names it for Electron.
+ * Builds every Node entry point and resolves with the paths of all bundled modules. `isPackage` omits the source maps
+ * and the desktop app. npm would otherwise pack the app, because package.json names it as `main` for Electron.
  */
 export async function bundle({ isPackage = false } = {}) {
   for (const name of ['cli', 'broker', 'electron', 'embed.js', 'embed.js.map', 'embed.cjs', 'embed.cjs.map'])
@@ -60,10 +62,10 @@ export async function bundle({ isPackage = false } = {}) {
       entryPoints: {
         'cli/main': 'app/cli/main.ts',
         'broker/process': 'main/broker/process.ts',
-        // The thread in which messages are searched.
+        // The worker thread that searches messages.
         'broker/judge': 'main/cluster/messages/judge-thread.ts',
       },
-      // `import()` becomes `require`: a script that was compiled before knows no loader.
+      // Compile `import()` to `require`: the launcher runs the bundle as a `vm.Script`, which has no module loader.
       supported: { 'dynamic-import': false },
     }),
     build({ ...cjs, entryPoints: { embed: 'main/host/embed.ts' } }),
@@ -72,7 +74,7 @@ export async function bundle({ isPackage = false } = {}) {
     cpSync(join(root, 'build/resources/tray'), join(root, 'dist/electron/tray'), { recursive: true });
     jobs.push(
       build({ ...cjs, entryPoints: { 'electron/main': 'app/electron/main.ts' } }),
-      // A sandboxed preload has no __filename and may require next to nothing: without the banner.
+      // A sandboxed preload script has no __filename and can require very few modules, so it gets no banner.
       build({ ...cjs, entryPoints: { 'electron/preload': 'app/electron/preload.ts' }, banner: {} }),
     );
   }

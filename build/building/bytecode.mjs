@@ -1,11 +1,12 @@
-// V8's bytecode of the broker, for starts that need not compile it: taken from a cluster that is started for it and
-// stopped when it is ready, since what a start runs is what has to be in it. Without it all works, and starts later.
+// Generates V8 bytecode for the broker, so that later starts skip compilation. It starts a cluster and stops it as soon
+// as it is ready, which captures exactly the functions that run at startup. Without the bytecode, starts are only
+// slower.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 
 const timeoutMs = 60_000;
 
-/** Resolves when the bytecode lies beside the bundle in dist/broker. */
+/** Resolves when the bytecode has been written next to the bundle in dist/broker. A failure only prints a warning. */
 export function writeBytecode(root) {
   return new Promise((resolve) => {
     const cluster = spawn(

@@ -1,6 +1,7 @@
-// The ESM door of the embeddable API. One bundle behind both: a program may use `import` and `require` side by side.
+// Generates the ESM entry point of the embeddable API. It wraps the CommonJS bundle, so a program that uses both
+// `import` and `require` loads only one copy.
 
-/** `source`: of the API; each function that it exports is one of the module's names. */
+/** Returns a module that re-exports each function that `source`, the API's source code, exports. */
 export function embedModule(source) {
   const names = [...source.matchAll(/^export (?:async )?function (\w+)/gm)].map(([, name]) => name);
   return `import embed from './embed.cjs';\nexport const { ${names.join(', ')} } = embed;\n`;

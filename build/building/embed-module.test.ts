@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import * as api from '../../main/host/embed.ts';
 import { embedModule } from './embed-module.mjs';
 
-test('`import` gives every function that `require` does', () => {
+test('the ESM entry point exports every function of the API', () => {
   const source = readFileSync(fileURLToPath(new URL('../../main/host/embed.ts', import.meta.url)), 'utf8');
   const names = /\{ (.*) \}/.exec(embedModule(source))?.[1]?.split(', ');
   expect(names?.toSorted()).toEqual(Object.keys(api).toSorted());

@@ -1,5 +1,5 @@
-// What the single executable runs: unpacks Highwater's files once for each version, then goes on as the command line, or as
-// the broker that a supervisor started from the same executable.
+// The entry point of the single executable. It unpacks Highwater's files once per version, then runs either the command
+// line or, when a supervisor has started this executable as a broker, the broker.
 const { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } = require('node:fs');
 const { createRequire } = require('node:module');
 const { homedir } = require('node:os');
@@ -12,7 +12,7 @@ const home = resolve(process.env.HIGHWATER_HOME || join(homedir(), '.highwater')
 const root = join(home, 'program', getAsset('id', 'utf8'));
 
 if (!existsSync(root)) {
-  // Under its name only when it is whole: two may start at once.
+  // Unpack into a private directory and rename it when complete, because two processes may start at once.
   const unfinished = `${root}.${process.pid}`;
   const files = v8.deserialize(gunzipSync(Buffer.from(getAsset('files'))));
   for (const [path, content] of files) {
@@ -31,7 +31,7 @@ const [executable, , ...args] = process.argv;
 const broker = join(root, 'dist/broker/process.js');
 const at = args.indexOf(broker);
 if (at >= 0) {
-  // Options of Node, which it does not read itself in a single executable.
+  // A single executable does not parse Node's options, so pass them to V8 here.
   for (const flag of args.slice(0, at)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }

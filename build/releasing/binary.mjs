@@ -1,6 +1,6 @@
-// `npm run binary`: Highwater as one executable for this system that needs no Node: Node's own, with the built files inside.
-// Brokers are further processes of the same file. The Node that runs this goes in, so it must be one from nodejs.org or alike
-// (distributions that split Node into libraries can't be copied).
+// `npm run binary`: builds one executable for this system that runs without an installed Node. It is a copy of the Node
+// executable that runs this script, with the built files injected. Brokers are further processes of the same file. Use
+// a self-contained Node, such as the one from nodejs.org: a build that is split into shared libraries cannot be copied.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -25,7 +25,7 @@ const isWindows = process.platform === 'win32';
 const isMac = process.platform === 'darwin';
 const useless = /\.(map|bytecode|ts|mts|cts|md)$/;
 
-/** Folders of the packages that are not bundled, with those for this system that they chose. */
+/** The directories of the runtime dependencies, including the native packages that npm installed for this system. */
 function packageFolders() {
   const npm = isWindows ? 'npm.cmd' : 'npm';
   const list = execFileSync(npm, ['ls', '--omit=dev', '--all', '--parseable'], { cwd: root, shell: isWindows });
@@ -41,7 +41,7 @@ function filesBelow(/** @type {string} */ folder) {
   });
 }
 
-// `--built`: of dist/ as it is.
+// `--built` skips the build and uses the existing dist/.
 if (!process.argv.includes('--built')) {
   const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {
     stdio: 'inherit',
@@ -80,7 +80,7 @@ try {
   rmSync(target, { force: true });
   copyFileSync(process.execPath, target);
   chmodSync(target, 0o755);
-  // A signature would no longer fit; macOS runs only what has one.
+  // Injection invalidates the signature. Sign again afterwards, because macOS runs only signed executables.
   if (isMac) execFileSync('codesign', ['--remove-signature', target]);
   const options = { sentinelFuse: fuse, ...(isMac ? { machoSegmentName: 'NODE_SEA' } : {}) };
   await inject(target, 'NODE_SEA_BLOB', readFileSync(config.output), options);

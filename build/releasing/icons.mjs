@@ -1,5 +1,5 @@
-// Draws the app's icon and the tray's pictures from SVG with Chromium, into build/resources. Run by hand when a
-// drawing changes: `node build/releasing/icons.mjs`. The PNGs are kept in the tree, so that a build needs no browser.
+// Renders the app icon and the tray icons from SVG into build/resources, using Chromium. Run it after changing a
+// drawing: `node build/releasing/icons.mjs`. The PNG files are committed, so that a build needs no browser.
 import { chromium } from '@playwright/test';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ mkdirSync(join(resources, 'tray'), { recursive: true });
 const bar = (x, height, rest = '') =>
   `<rect x="${x}" y="${14 - height}" width="3" height="${height}" rx=".6" ${rest}/>`;
 const hollow = 'fill="none" stroke="currentColor" stroke-width="1"';
-/** Three brokers; the states differ in shape, so that they read without colour. */
+/** The bars represent three brokers. Each state has its own shape, so that it is recognizable without color. */
 const pictures = {
   ready: bar(2, 12) + bar(6.5, 9) + bar(11, 12),
   degraded: bar(2, 12) + bar(6.5, 9) + `<rect x="11.500" y="5.500" width="2" height="8" rx=".4" ${hollow}/>`,
@@ -39,7 +39,8 @@ await draw(readFileSync(join(root, 'renderer/icon.svg'), 'utf8'), 1024, 'icon.pn
 for (const [name, drawing] of Object.entries(pictures)) {
   for (const scale of [1, 2]) {
     const suffix = scale === 1 ? '' : '@2x';
-    // macOS: black with alpha, coloured by the menu bar. Elsewhere: on a plate of its own, for light and dark panels.
+    // macOS uses black template images, which the menu bar tints. Other systems get an icon with its own background,
+    // which works on both light and dark panels.
     await draw(tray(drawing, '#000', ''), 16 * scale, `tray/${name}Template${suffix}.png`);
     await draw(
       tray(`<g transform="translate(2 2) scale(.75)">${drawing}</g>`, '#5db8f0', plate),

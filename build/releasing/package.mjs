@@ -1,6 +1,7 @@
-// `npm run package [-- OPTIONS OF electron-builder]`: installers of the desktop app for this system, into release/. Nothing is
-// published. Signs where the owner's keys are in the environment (CSC_LINK, WIN_CSC_LINK, APPLE_…). Updates come from the
-// releases of the repository that GitHub builds it in; a package that was built elsewhere looks for none.
+// `npm run package [-- ELECTRON-BUILDER OPTIONS]`: builds the desktop app's installers for this system into release/,
+// without publishing them. It signs them if signing keys are in the environment (CSC_LINK, WIN_CSC_LINK, APPLE_…). An
+// app built by GitHub Actions gets its updates from that repository's releases; any other build does not check for
+// updates.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { root } from '../root.mjs';
 
 /**
- * Options that depend on who builds it, and where.
+ * Returns the electron-builder options that depend on the build environment.
  * @param {NodeJS.ProcessEnv} env
  * @param {NodeJS.Platform} platform
  * @param {{ homepage?: string }} about
@@ -20,15 +21,15 @@ export function packageOptions(env, platform, { homepage }) {
   const address = isOnGithub ? `${env.GITHUB_SERVER_URL}/${owner}/${repo}` : 'file:///opt/Highwater';
   const hasAppleKey = (env.CSC_LINK ?? '') !== '';
   return [
-    // A Debian package must name one: the repository's, or where it is installed.
+    // A Debian package must have a homepage. Use the repository's URL, or else the installation directory.
     ...(homepage === undefined ? [`-c.extraMetadata.homepage=${address}`] : []),
     ...(isOnGithub ? ['-c.publish.provider=github', `-c.publish.owner=${owner}`, `-c.publish.repo=${repo}`] : []),
-    // Apple's processors run nothing without a signature: this one names nobody.
+    // Apple silicon runs only signed code, so use an ad-hoc signature when there is no certificate.
     ...(platform === 'darwin' && !hasAppleKey ? ['-c.mac.identity=-', '-c.mac.hardenedRuntime=false'] : []),
   ];
 }
 
-/** A secret that is not set reaches a workflow's step as an empty text, which is no key. */
+/** GitHub passes an unset secret as an empty string, which electron-builder would treat as a signing key. */
 export function withoutEmptyKeys(/** @type {NodeJS.ProcessEnv} */ env) {
   return Object.fromEntries(
     Object.entries(env).filter(([name, value]) => value !== '' || !/^(WIN_)?CSC_|^APPLE_/.test(name)),
@@ -36,8 +37,9 @@ export function withoutEmptyKeys(/** @type {NodeJS.ProcessEnv} */ env) {
 }
 
 /**
- * Native packages that npm left out because they are for another processor: a Mac packages for both.
- * @param {string} folder with node_modules and package-lock.json
+ * Adds the native packages that npm skipped because they are for another processor. A Mac builds the installers for
+ * both arm64 and x64.
+ * @param {string} folder contains node_modules and package-lock.json
  * @param {string} system
  * @param {string} cpu
  */
@@ -67,7 +69,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     if (status !== 0) process.exit(status ?? 1);
   };
   const given = process.argv.slice(2);
-  // `--built`: of dist/ as it is.
+  // `--built` skips the build and uses the existing dist/.
   if (!given.includes('--built')) run('build/building/build.mjs');
   for (const cpu of ['arm64', 'x64']) {
     if (process.platform === 'darwin' && given.includes(`--${cpu}`)) addNativePackages(root, 'darwin', cpu);

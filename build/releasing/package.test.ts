@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { packageOptions, withoutEmptyKeys } from './package.mjs';
 import { notesOf } from './release-notes.mjs';
 
-test('a package that GitHub builds names its repository and looks there for updates; any other names none', () => {
+test('only a build on GitHub uses the repository as its homepage and update source', () => {
   const github = { GITHUB_REPOSITORY: 'owner/name', GITHUB_SERVER_URL: 'https://git.example' };
   expect(packageOptions(github, 'linux', {})).toEqual([
     '-c.extraMetadata.homepage=https://git.example/owner/name',
@@ -14,7 +14,7 @@ test('a package that GitHub builds names its repository and looks there for upda
   expect(packageOptions({}, 'win32', { homepage: 'https://highwater.example' })).toEqual([]);
 });
 
-test('a Mac without the owner’s key signs for nobody; secrets that are not set are no keys', () => {
+test('macOS builds are signed ad hoc without a certificate, and empty signing variables are dropped', () => {
   const adHoc = '-c.mac.identity=-';
   expect(packageOptions({ CSC_LINK: '' }, 'darwin', {})).toContain(adHoc);
   expect(packageOptions({ CSC_LINK: 'a key' }, 'darwin', {})).not.toContain(adHoc);
@@ -22,7 +22,7 @@ test('a Mac without the owner’s key signs for nobody; secrets that are not set
   expect(withoutEmptyKeys(env)).toEqual({ WIN_CSC_LINK: 'a key', PATH: '' });
 });
 
-test('the notes of a release are its section of the changelog', () => {
+test("release notes are the version's section of the changelog", () => {
   const changelog =
     '# Changelog\n\n## Unreleased\n\n- soon\n\n## 0.2.0 (2030-01-01)\n\n### Added\n\n- this\n\n## 0.1.0\n';
   expect(notesOf(changelog, '0.2.0')).toBe('### Added\n\n- this\n');

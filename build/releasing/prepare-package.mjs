@@ -1,6 +1,7 @@
-// Builds dist/ for the npm package: before `npm pack`, and when npm installs Highwater from a git URL or a folder. An
-// installation in the checkout itself builds nothing: `npm start` and `npm test` do it. Uses nothing but Node until
-// node_modules exists, and prints to stderr: stdout belongs to npm's own answer.
+// Builds dist/ for the npm package. npm runs this before `npm pack`, and when it installs Highwater from a git URL or a
+// folder. `npm install` in the checkout itself builds nothing, because `npm start` and `npm test` do their own build.
+// This script may run before node_modules exists, so it imports no packages. It prints to stderr, because stdout
+// carries npm's own output.
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -9,7 +10,7 @@ import { installIfNeeded } from '../starting/install.mjs';
 
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
-/** npm runs `prepare` after each installation here, and once more after `prepack`. */
+/** npm also runs `prepare` after every install in the checkout, and again after `prepack`. Neither needs a build. */
 function isForOthers() {
   if (process.env.npm_lifecycle_event === 'prepack') return true;
   const askedFrom = process.env.INIT_CWD;

@@ -1,12 +1,12 @@
-// `node build/releasing/release-notes.mjs v0.2.0`: what the changelog says of a version, for its release. The tag must be the version of
-// package.json, and the changelog must have a section of that name.
+// `node build/releasing/release-notes.mjs v0.2.0`: prints the changelog's section for a release. It fails unless the
+// tag matches the version in package.json and the changelog has a section for that version.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { root } from '../root.mjs';
 
 /**
- * Throws when there is nothing to say.
+ * Throws if the version's section is missing or empty.
  * @param {string} changelog
  * @param {string} version
  */

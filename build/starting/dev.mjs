@@ -1,6 +1,6 @@
-// `npm run dev`: the app while one works on it. Changes of the page show at once; a change of the engine builds it again and
-// restarts the cluster on its data. `-- --fixture large` shows a made-up cluster instead (renderer/dev/fixture-world.ts has
-// the names), other options go to `highwater app`.
+// `npm run dev`: runs the app for development. Changes to the page appear immediately. A change to the engine rebuilds
+// it and restarts the cluster with the same data. `-- --fixture large` shows a fixture in place of a real cluster
+// (renderer/dev/fixture-world.ts lists the names). Other options are passed to `highwater app`.
 import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
 import { join } from 'node:path';
@@ -19,10 +19,10 @@ const clusterPort = args.includes('--cluster-port') ? [] : ['--cluster-port', '0
 
 /** @type {import('node:child_process').ChildProcess | null} */
 let engine = null;
-/** Stays the same over restarts, so that the page finds the next engine. */
+/** The engine keeps its port across restarts, because Vite's proxy points at it. */
 let enginePort = 0;
 
-/** Resolves with the engine's own address, which has the token. */
+/** Starts the engine and resolves with its URL, which includes the access token. */
 async function start() {
   if (scenario === null) await bundle();
   const command =
@@ -64,7 +64,7 @@ async function stop() {
 const first = await start();
 enginePort = Number(first.port);
 const target = `http://127.0.0.1:${enginePort}`;
-// The engine answers pages of its own origin only.
+// The engine accepts requests only from its own origin.
 const toEngine = { target, changeOrigin: true, ws: true, rewriteWsOrigin: true, headers: { origin: target } };
 const vite = await createServer({
   configFile: join(root, 'renderer/vite.config.ts'),
@@ -87,7 +87,7 @@ await vite.listen();
 const page = vite.resolvedUrls?.local[0] ?? '';
 console.log(`\nThe page is at ${page}${first.search}`);
 
-/** One restart at a time; what changes meanwhile leads to another one. */
+/** Restarts never overlap. A change during a restart triggers one more. */
 let restarting = false;
 let hasChanged = false;
 async function restart() {
@@ -114,7 +114,7 @@ for (const folder of scenario === null ? ['main', 'app'] : ['renderer/dev']) {
   watch(join(root, folder), { recursive: true }, (_, name) => {
     if (name === null || /\.test\.|~$/.test(name)) return;
     clearTimeout(soon);
-    // An editor writes a file in several steps.
+    // Debounce, because editors save a file in several steps.
     soon = setTimeout(() => void restart(), 100);
   });
 }

@@ -1,5 +1,6 @@
-// Where Electron's own binary is, or null: `require('electron')` itself would try to download it. Uses nothing but
-// Node, since `npm start` asks before node_modules exists.
+// Returns the path of the Electron binary, or null if it is not installed. `require('electron')` cannot be used for
+// this, because it would try to download the binary. This file imports no packages: `npm start` loads it before
+// node_modules exists.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
@@ -10,7 +11,7 @@ const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron
 export function electronBinary() {
   const given = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   const named = join(modules, 'path.txt');
-  // Written when all is unpacked: without it the binary may be there and the half of its files not.
+  // The installer writes path.txt last. Without that file, the binary may exist while other files are still missing.
   if (given === undefined && !existsSync(named)) return null;
   const folder = given ?? join(modules, 'dist');
   const name = existsSync(named) ? readFileSync(named, 'utf8').trim() : (names[process.platform] ?? 'electron');

@@ -1,5 +1,5 @@
-// Gets Electron's binary, which npm does not install: through the installer that Electron's package brings, once. Where it
-// can't be had, that is remembered for a day, so that the next start does not ask again.
+// Downloads the Electron binary, which npm does not install, using the installer in Electron's package. A download that
+// cannot start or fails its checksum is remembered for a day, so that later starts do not wait for it again.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 const hooks = pathToFileURL(join(dirname(fileURLToPath(import.meta.url)), 'electron-installer-hooks.mjs')).href;
 const rememberedForMs = 24 * 60 * 60 * 1000;
 
-/** Resolves with null when the binary is there, else with the reason. Shows its progress on stderr. */
+/** Resolves with null on success, or with the reason for the failure. Prints progress to stderr. */
 export async function downloadElectron(root) {
   const folder = join(root, 'node_modules/electron');
   if (!existsSync(join(folder, 'install.js'))) return 'the package electron is not installed';
@@ -25,7 +25,7 @@ export async function downloadElectron(root) {
   return reason;
 }
 
-/** In a terminal one line that moves on; elsewhere a line for each quarter. */
+/** Updates a single line in a terminal. Otherwise prints one line per 25 %. */
 function progressPrinter(version) {
   const megabytes = (bytes) => (bytes / 1e6).toFixed(0);
   const { stderr } = process;
@@ -50,7 +50,7 @@ function rememberedRefusal(file, version) {
   }
 }
 
-/** Electron's installer uses a proxy only when it is told to, and does not know those of npm's own settings. */
+/** Electron's installer uses a proxy only if that is enabled explicitly, and it does not read npm's proxy settings. */
 function withProxy(env) {
   const ofNpm = {
     HTTP_PROXY: env.npm_config_proxy,
@@ -62,7 +62,7 @@ function withProxy(env) {
   return hasProxy ? { ...all, ELECTRON_GET_USE_PROXY: 'true', NODE_USE_ENV_PROXY: '1' } : env;
 }
 
-/** A download that began and broke off is tried again by the next start. */
+/** Runs Electron's installer. An interrupted download is not a final failure: the next start retries it. */
 function install(script, onProgress) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, ['--import', hooks, script], {
@@ -89,7 +89,7 @@ function install(script, onProgress) {
   });
 }
 
-/** The first line of a stack that says something, with its innermost cause where there is one. */
+/** Extracts the last error message from the installer's stderr, which is the innermost cause if there is one. */
 function reasonIn(errors) {
   const lines = errors.split('\n').filter((line) => /\w*Error\b.*: ./.test(line));
   return (lines.at(-1) ?? errors.trim().split('\n')[0] ?? '').replace(/^.*?\w*Error[^:]*: /, '').trim() || 'it failed';

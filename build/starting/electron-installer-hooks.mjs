@@ -1,11 +1,11 @@
-// Loaded into Electron's own installer before it runs: tells `npm start` how far the download is, and gives up on a server
-// that does not answer. By itself the installer waits for minutes, and says nothing for the first 30 seconds.
+// Preloaded into Electron's installer. It reports download progress to `npm start` and gives up on an unresponsive
+// server. On its own, the installer waits for minutes and prints nothing for the first 30 seconds.
 const answerWithinMs = Number(process.env.HIGHWATER_DOWNLOAD_PATIENCE_MS ?? 8000);
 const reportEveryMs = 200;
 const send = (message) => process.connected && process.send(message, () => undefined);
 
 process.on('disconnect', () => process.exit(1));
-// A listener alone would keep the installer from ending.
+// The listener above would otherwise keep the installer's process alive.
 process.channel?.unref();
 
 const plainFetch = globalThis.fetch;

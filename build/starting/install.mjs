@@ -1,15 +1,17 @@
-// The dependencies, as package-lock.json names them: installed by `npm start` and `npm test` where they are missing or of
-// another version, so that neither a fresh clone nor a pull needs a command before. Uses nothing but Node.
+// Installs the dependencies in package-lock.json if they are missing or outdated, so that `npm start` and `npm test`
+// work right after a clone or a pull. This file must not import any package.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const account = 'node_modules/.package-lock.json';
 
-/** As `engines` in package.json. Older ones fail in the middle of the build, with a stack that does not tell why. */
+/**
+ * Must match `engines` in package.json. Older versions fail in the middle of the build with an unhelpful stack trace.
+ */
 const oldestNode = [20, 19];
 
-/** Why this Node.js can't build Highwater; null: it can. */
+/** Returns an error message if this version of Node.js is too old to build Highwater, and null otherwise. */
 export function nodeProblem(version = process.versions.node) {
   const [major, minor] = version.split('.').map(Number);
   const [oldestMajor, oldestMinor] = oldestNode;
@@ -18,8 +20,8 @@ export function nodeProblem(version = process.versions.node) {
 }
 
 /**
- * Whether `node_modules` below `root` holds what the lock file asks for. npm keeps its own account of what it installed
- * there; optional packages may be absent from it, being for other systems.
+ * Whether `node_modules` in `root` matches the lock file, according to npm's own record of installed packages. Optional
+ * packages may be missing, because they can be for other platforms.
  */
 export function isInstalled(root) {
   if (!existsSync(join(root, account))) return false;
@@ -32,8 +34,9 @@ export function isInstalled(root) {
 }
 
 /**
- * Ends the process when this Node.js is too old, and with npm's own messages when npm can't install. `isQuiet` keeps stdout free
- * for whoever asked; npm then still installs what builds need, whatever it was told about the package that asks for this one.
+ * Exits the process if Node.js is too old or if npm fails. `isQuiet` is for use inside an npm lifecycle script: it
+ * sends npm's output to stderr, and installs the build tools regardless of the options of the outer npm command, such
+ * as `--omit=dev`.
  */
 export function installIfNeeded(root, { isQuiet = false } = {}) {
   const problem = nodeProblem();
@@ -42,7 +45,7 @@ export function installIfNeeded(root, { isQuiet = false } = {}) {
     process.exit(1);
   }
   if (isInstalled(root)) return;
-  // `npm ci` removes what is there before it asks for anything; `npm install` puts it back when something can't be had.
+  // `npm ci` deletes node_modules before it downloads anything. `npm install` restores it if a download fails.
   const isUpdate = existsSync(join(root, account));
   const command = isUpdate ? ['install', '--no-save'] : ['ci'];
   console.error(`${isUpdate ? 'Updating' : 'Installing'} dependencies (npm ${command[0]})…`);

@@ -26,27 +26,27 @@ function installed(packages: Record<string, { version: string }>): void {
   lock('node_modules/.package-lock.json', packages);
 }
 
-test('a fresh clone has nothing installed', () => {
+test('a fresh clone is not installed', () => {
   expect(isInstalled(root)).toBe(false);
 });
 
-test('packages for other systems are not missed', () => {
+test('optional packages for other platforms may be missing', () => {
   installed({ 'node_modules/a': { version: '1.2.3' } });
   expect(isInstalled(root)).toBe(true);
 });
 
-test('a pull that brings another version of a package asks for an installation', () => {
+test('a package with a different version than the lock file needs an install', () => {
   installed({ 'node_modules/a': { version: '1.2.2' } });
   expect(isInstalled(root)).toBe(false);
 });
 
-test('an installation that lacks a package is not whole', () => {
+test('a missing package needs an install', () => {
   installed({});
   expect(isInstalled(root)).toBe(false);
 });
 
-test('without a network an update that fails leaves what was installed, and says so', async () => {
-  // A port of ours on which nothing listens any more.
+test('an update that fails offline keeps the installed packages and reports that', async () => {
+  // Reserve a port and close it again, so that connections to the registry are refused.
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const registry = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
@@ -86,7 +86,7 @@ test('without a network an update that fails leaves what was installed, and says
   });
 });
 
-test('a Node.js that is too old is told at once, with the one that package.json asks for', () => {
+test('rejects Node.js versions older than the one in package.json, and names that version', () => {
   const { engines } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')) as {
     engines: { node: string };
   };

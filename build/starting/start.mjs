@@ -1,5 +1,6 @@
-// `npm start`: installs if needed, builds, starts a cluster and opens the desktop app; where Electron can't run, the same
-// page in the browser. Uses nothing but Node until node_modules exists.
+// `npm start`: installs dependencies if needed, builds, starts a cluster and opens the desktop app. If Electron cannot
+// run, it opens the same page in the browser. This script may run before node_modules exists, so it imports no
+// packages.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { electronBinary } from './electron-binary.mjs';
@@ -7,15 +8,15 @@ import { downloadElectron } from './electron-download.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
-/** Chromium ends within this time when it can't have its sandbox, its libraries or a screen. */
+/** Chromium exits within this time if its sandbox, its libraries or a display are unavailable. */
 const brokenStartMs = 10_000;
-/** A switch of Chromium's, and not one of ours. */
+/** This switch belongs to Chromium, so it must not be passed to `highwater app`. */
 const withoutSandbox = '--no-sandbox';
 
 const given = process.argv.slice(2);
 const args = given.filter((each) => each !== '--browser');
 const isBrowserWanted =
-  // npm keeps the flag for itself when `--` was forgotten.
+  // In `npm start --browser`, without `--`, npm consumes the flag and sets this variable.
   given.includes('--browser') || process.env.npm_config_browser === 'true' || given.includes('--no-open');
 
 /** @type {Set<import('node:child_process').ChildProcess>} */
@@ -26,12 +27,12 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
   process.on(signal, () => {
     isEnding = true;
     for (const child of children) child.kill(signal);
-    // The app shuts its cluster down first; nothing else is waited for.
+    // Once the app is running, wait for it to shut down its cluster. Before that, exit immediately.
     if (!isOpen) process.exit(130);
   });
 }
 
-/** Resolves with how it ended. */
+/** Resolves with the command's exit code and signal. */
 function run(command, commandArgs, env = process.env) {
   return new Promise((resolve) => {
     const child = spawn(command, commandArgs, { cwd: root, stdio: 'inherit', env });
@@ -45,7 +46,7 @@ function run(command, commandArgs, env = process.env) {
   });
 }
 
-/** Why the page opens in the browser, with the way to the desktop app where there is one; null: the desktop app opens. */
+/** Returns the reason to fall back to the browser, or null if the desktop app can run. Downloads Electron if needed. */
 async function whyBrowser() {
   if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY)
     return 'no display was found';
@@ -62,7 +63,9 @@ function openBrowser() {
   return run(process.execPath, [join(root, 'dist/cli/main.js'), 'app', ...own]);
 }
 
-/** A shell inside an Electron program (an editor's terminal) may ask for plain Node: that is not meant for us. */
+/**
+ * A terminal inside an Electron-based editor may set ELECTRON_RUN_AS_NODE, which would start Electron as plain Node.
+ */
 async function openDesktop() {
   const { ELECTRON_RUN_AS_NODE: _, ...environment } = process.env;
   const beganMs = performance.now();

@@ -1,5 +1,5 @@
-// `npm start` in a checkout of the test's own, whose build and app are scripts, with Electron's own installer and a download
-// server on loopback.
+// Tests `npm start` in a temporary checkout whose build and app are stub scripts. Electron's real installer downloads
+// from a server on loopback.
 
 import { createHash } from 'node:crypto';
 import { spawn } from 'node:child_process';
@@ -45,7 +45,7 @@ function write(path: string, text: string): void {
   writeFileSync(join(root, path), text);
 }
 
-/** Lays the checkout out; the server has a binary that is `text`. */
+/** Creates the checkout, and makes the server offer an archive whose Electron binary is the script `text`. */
 function offer(text: string): void {
   const { version } = JSON.parse(readFileSync(join(checkout, 'node_modules/electron/package.json'), 'utf8')) as {
     version: string;
@@ -72,7 +72,7 @@ function offer(text: string): void {
 
 const sha256 = (bytes: Buffer) => createHash('sha256').update(bytes).digest('hex');
 
-/** What `npm start -- --no-sandbox ARGS` prints: as root Electron runs only so. */
+/** Returns the output of `npm start -- --no-sandbox ARGS`. Electron needs that switch to run as root. */
 async function start(args: readonly string[] = [], environment: NodeJS.ProcessEnv = {}): Promise<string> {
   const { port } = (server.address() ?? { port: 0 }) as AddressInfo;
   const child = spawn(process.execPath, [join(root, 'build/starting/start.mjs'), '--no-sandbox', ...args], {
@@ -94,7 +94,7 @@ async function start(args: readonly string[] = [], environment: NodeJS.ProcessEn
   return output;
 }
 
-test('the first start downloads Electron and says so, the next one needs no network', async () => {
+test('the first start downloads Electron and shows progress, and the second needs no network', async () => {
   const first = await start(['--brokers', '1']);
   expect(first).toMatch(/Downloading Electron [\d.]+ \(only once\): 3 of 3 MB/);
   expect(first).toContain('desktop app: --no-sandbox --brokers 1');
@@ -103,7 +103,7 @@ test('the first start downloads Electron and says so, the next one needs no netw
   expect(requests).toHaveLength(1);
 });
 
-test('a refused download opens the browser, names the way to the desktop app, and is remembered', async () => {
+test('a refused download opens the browser, explains how to install Electron, and is not retried', async () => {
   answer = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
@@ -115,7 +115,7 @@ test('a refused download opens the browser, names the way to the desktop app, an
   expect(requests).toHaveLength(1);
 });
 
-test('a download that breaks off opens the browser, and is tried again by the next start', async () => {
+test('an interrupted download opens the browser and is retried by the next start', async () => {
   answer = (response, bytes) => {
     response.writeHead(200, { 'content-length': bytes.length });
     response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy());
@@ -126,7 +126,7 @@ test('a download that breaks off opens the browser, and is tried again by the ne
   expect(requests).toHaveLength(2);
 });
 
-test('without a network, and with a server that says nothing, the browser opens within seconds', async () => {
+test('the browser opens if the download server is unresponsive or unreachable', async () => {
   answer = () => undefined;
   const impatient = { HIGHWATER_DOWNLOAD_PATIENCE_MS: '300' };
   expect(await start([], impatient)).toMatch(/\(127\.0\.0\.1:\d+ does not answer\)[^]*browser: /);
@@ -138,10 +138,10 @@ test('without a network, and with a server that says nothing, the browser opens 
   expect(await start([], closed)).toMatch(/\(connect ECONNREFUSED [^)]+\)[^]*browser: /);
 });
 
-test('the download goes through the proxy that npm was told of', async () => {
+test("the download uses the proxy from npm's configuration", async () => {
   const led: string[] = [];
   const { port } = server.address() as AddressInfo;
-  // As a proxy it leads everybody to itself.
+  // The server also acts as the proxy, and tunnels every connection to itself.
   server.on('connect', (request, socket) => {
     led.push(request.url ?? '');
     const there = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
@@ -156,13 +156,13 @@ test('the download goes through the proxy that npm was told of', async () => {
   elsewhere.close();
 });
 
-test('another archive than the one that the package knows is not opened', async () => {
+test('an archive with the wrong checksum is not unpacked', async () => {
   answer = (response, bytes) => response.writeHead(200).end(Buffer.concat([bytes, Buffer.from('more')]));
   expect(await start()).toMatch(/could not be downloaded \(.*checksum.*\)[^]*browser: /i);
   expect(existsSync(join(root, 'node_modules/electron/dist'))).toBe(false);
 });
 
-test('--browser, a machine without a display and a binary that ends at once open the browser', async () => {
+test('opens the browser with --browser, without a display, and when Electron exits immediately', async () => {
   expect(await start(['--browser', '--brokers', '1'])).toBe('browser: --brokers 1\n');
   expect(await start([], { DISPLAY: '', WAYLAND_DISPLAY: '' })).toContain('Opening the browser: no display was found.');
   expect(requests).toHaveLength(0);

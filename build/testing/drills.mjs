@@ -1,5 +1,6 @@
-// `npm run drills [NAME…]`: runs the library (or some of it) from the command line, one drill after another on real
-// processes, and prints a table. Ends with an error when a drill does not pass. Needs `npm run build`.
+// `npm run drills [NAME…]`: runs every drill in the library, or the named ones, through the command line, and prints a
+// table of results. The drills run one at a time on real processes. Exits with an error if any drill fails. Needs `npm
+// run build`.
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { root } from '../root.mjs';
@@ -27,7 +28,7 @@ for (const name of wanted) {
   try {
     run = JSON.parse(result.stdout);
   } catch {
-    // What it printed instead comes below.
+    // The output was not JSON. The drill is reported as failed below, with its stderr.
   }
   const measures = run?.verdict?.measures ?? {};
   const outcome = run?.state ?? 'no run';

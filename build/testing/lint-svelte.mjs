@@ -1,5 +1,5 @@
-// `node build/testing/lint-svelte.mjs`: the house rules that .oxlintrc.json has for TypeScript, in Svelte files, whose markup oxlint
-// does not read. Svelte's own parser does.
+// `node build/testing/lint-svelte.mjs`: applies the TypeScript rules of .oxlintrc.json to Svelte files. It uses
+// Svelte's parser, because oxlint does not read markup.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ import { parse } from 'svelte/compiler';
 import { isSpreadLiteral, spreadLiteralMessage } from './lint-rules.mjs';
 import { root } from '../root.mjs';
 
-/** What is wrong with a part of the syntax tree; null: nothing. */
+/** Returns the rule that a syntax node violates, or null. */
 function faultOf(node) {
   const { type, operator } = node;
   if (isSpreadLiteral(node)) return spreadLiteralMessage;
@@ -18,7 +18,7 @@ function faultOf(node) {
   return null;
 }
 
-/** Each fault with its line. */
+/** Returns every violation with its line number. */
 export function lint(source) {
   const faults = [];
   const visit = (part) => {

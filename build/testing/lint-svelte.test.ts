@@ -16,12 +16,12 @@ test.each([
     '{#if value != null}one{/if}',
   ],
   ['a spread object literal', 'const all = { ...{ a: 1 } };', '{show({ ...{ b: 2 } })}'],
-])('%s is found in scripts and in markup', (_, code, markup) => {
+])('reports %s in scripts and in markup', (_, code, markup) => {
   const lines = code.split('\n').length + 1;
   expect(lint(script(code) + markup).map(({ line }) => line)).toEqual([lines, lines + 2]);
 });
 
-test('what the rules allow passes', () => {
+test('accepts code that follows the rules', () => {
   const code = 'let { value }: { value: unknown } = $props();\nconst isOne = value === 1 && !value;';
   expect(lint(`${script(code)}<p class="any">any == {isOne !== true}!</p>`)).toEqual([]);
 });

@@ -1,9 +1,9 @@
-// The order in which vitest takes test files: the longest first, since one that begins last keeps a single core busy
-// while the others idle. By itself vitest knows durations only where it has run before, and goes by size elsewhere.
+// Makes Vitest run the longest test files first. A long file that starts last keeps one core busy while the others are
+// idle. Vitest knows durations only from an earlier run in the same checkout, and otherwise sorts by file size.
 
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** What takes ten seconds or more on two idle cores, in this order; the rest follows as vitest has it. */
+/** The files that take ten seconds or more on two idle cores, longest first. The rest follow in Vitest's order. */
 const longest = [
   'simulation/seeds-second-half',
   'simulation/seeds-first-half',
@@ -44,7 +44,7 @@ function rankOf({ moduleId }: TestSpecification): number {
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    // A worker serves one project: those stay together.
+    // Keep each project's files together, because a worker serves only one project.
     const projects = [...new Set(sorted.map(({ project }) => project))];
     return projects.flatMap((project) =>
       sorted.filter((each) => each.project === project).sort((a, b) => rankOf(a) - rankOf(b)),

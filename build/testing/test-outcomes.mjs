@@ -1,12 +1,12 @@
-// What the JSON reports of Vitest and Playwright say, for the last lines of `npm test`. CI keeps only the end of the output:
-// a failed test must be named there, with its cause.
+// Extracts the failures from the JSON reports of Vitest and Playwright, for the summary of `npm test`. CI keeps only
+// the end of the output, so the summary must name each failed test and its cause.
 import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 const causeLinesMax = 6;
 const lineLengthMax = 240;
 
-/** The beginning of a message and of its stack, without the frames of libraries. */
+/** Returns the first lines of an error message and its stack trace, without library frames. */
 function causeOf(message) {
   return stripVTControlCharacters(message ?? '')
     .split('\n')
@@ -15,7 +15,7 @@ function causeOf(message) {
     .slice(0, causeLinesMax);
 }
 
-/** A test that was skipped counts as failed. So does a file that failed outside of its tests. */
+/** A skipped test counts as failed, and so does a file that failed outside its tests. */
 export function vitestOutcome(report, root) {
   const failures = report.testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(root, name).replaceAll('\\', '/');
@@ -30,7 +30,7 @@ export function vitestOutcome(report, root) {
   return { passed: report.numPassedTests, failures };
 }
 
-/** A test that was skipped, or passed only when it was repeated, counts as failed. */
+/** A test that was skipped, or that passed only on a retry, counts as failed. */
 export function playwrightOutcome(report) {
   const specsOf = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsOf)];
   const failures = specsOf(report).flatMap(({ file, line, title, tests }) =>

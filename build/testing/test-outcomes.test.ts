@@ -9,7 +9,7 @@ const file = (status: string, message: string, ...assertionResults: object[]) =>
   testResults: [{ name: resolve(root, 'main/a.test.ts'), status, message, assertionResults }],
 });
 
-test('a failed test is named with its file and its cause, without the frames of libraries', () => {
+test('lists a failed test with its file and cause, without library frames', () => {
   const message = [
     '\u001b[31mAssertionError\u001b[39m: expected 1 to be 2',
     '    at a.test.ts:5:3',
@@ -23,19 +23,19 @@ test('a failed test is named with its file and its cause, without the frames of 
   });
 });
 
-test('tests that were skipped because a hook failed have its cause', () => {
+test("a test that was skipped because a hook failed reports the hook's error", () => {
   const report = file('failed', 'no cluster', { fullName: 'adds', status: 'skipped', failureMessages: [] });
   expect(vitestOutcome(report, root).failures).toEqual([{ name: 'main/a.test.ts: adds', cause: ['no cluster'] }]);
 });
 
-test('a file that fails outside of its tests is a failure, and one that passes is not', () => {
+test('a file that fails outside its tests counts as a failure', () => {
   expect(vitestOutcome(file('failed', 'no such module', passing), root).failures).toEqual([
     { name: 'main/a.test.ts', cause: ['no such module'] },
   ]);
   expect(vitestOutcome(file('passed', '', passing), root).failures).toEqual([]);
 });
 
-test('browser tests that failed, were flaky or were skipped are named, in nested suites too', () => {
+test('lists failed, flaky and skipped browser tests, including those in nested suites', () => {
   const spec = (title: string, status: string, ...results: object[]) => ({
     file: 'a.spec.ts',
     line: 7,

@@ -1,4 +1,4 @@
-// Module hooks for Node: TypeScript files become JavaScript, which is kept in node_modules/.cache for the next process.
+// Module hooks that compile TypeScript for Node. The output is cached in node_modules/.cache for later processes.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 const cache = fileURLToPath(new URL('../../node_modules/.cache/typescript', import.meta.url));
 mkdirSync(cache, { recursive: true });
-/** Where the files lie that are translated here; null: anywhere. */
+/** The URLs of the folders whose files these hooks compile, or null for all files. */
 let folders = null;
 
 export function initialize(only) {
@@ -32,7 +32,7 @@ async function translate(path, text, kept) {
     sourcesContent: false,
     target: 'node20',
   });
-  // Other processes read here, too: they find a whole file or none.
+  // Write and then rename, so that another process never reads a partial file.
   const written = `${kept}.${process.pid}`;
   writeFileSync(written, code);
   renameSync(written, kept);
