@@ -144,17 +144,17 @@ class Campaign {
       if (state === 'paused') await this.#supervisor.resume(id);
       else if (state !== 'running' && state !== 'starting') await this.#supervisor.start(id);
     }
-    this.#note(`${(this.#world.nowMs / 1000).toFixed(1)} s  peace`);
+    this.#note(`${(this.#world.nowMs / 1000).toFixed(1)} s  faults cleared`);
     const beginMs = this.#world.nowMs;
     if (!(await this.#clients.waitUntilRecovered(recoveryTimeoutMs)))
-      this.#addViolation('not whole', this.#clients.waitingFor);
+      this.#addViolation('not recovered', this.#clients.waitingFor);
     if (!(await this.#clients.waitForProgress(recoveryTimeoutMs)))
       this.#addViolation('not served', this.#clients.waitingFor);
-    this.#note(`whole and serving after ${((this.#world.nowMs - beginMs) / 1000).toFixed(1)} s of peace`);
+    this.#note(`recovered and serving after ${((this.#world.nowMs - beginMs) / 1000).toFixed(1)} s`);
   }
 
   outcome(directory: string): CampaignOutcome {
-    for (const failure of this.#injector.failures) this.#addViolation('a verb failed', failure);
+    for (const failure of this.#injector.failures) this.#addViolation('a fault injection failed', failure);
     for (const { pid, what } of this.#deaths)
       if (!this.#injector.doomedPids.has(pid)) this.#addViolation('crashed', what);
     for (const each of this.#history.lostPositions.map(({ message }) => message))

@@ -21,7 +21,7 @@ const { counts, troubles, refusedSequences, violations, directory } = await runC
   keepDirectory: true,
 });
 
-console.log(`\ntroubles: ${[...troubles].map(([kind, count]) => `${count} ${kind}`).join(', ')}`);
+console.log(`\nfaults: ${[...troubles].map(([kind, count]) => `${count} ${kind}`).join(', ')}`);
 console.log(`sent ${counts.sent}, acknowledged ${counts.acknowledged}, given up ${counts.failed}, read ${counts.read}`);
 console.log(
   `lost ${counts.lost.all}, duplicated ${counts.duplicated}, reordered ${counts.reordered}; sequences refused ${refusedSequences}`,

@@ -43,7 +43,7 @@ export type ClientFleetOptions = {
   readonly sideTopics: readonly string[];
   /** Returns the highest epoch that any node of the metadata quorum has reported. */
   readonly quorumEpoch: () => number;
-  /** Called when the quorum leader is asked to remove a voter. */
+  /** Called when a voter removal is sent to the quorum leader. */
   readonly onVoterLeaving: (leader: number) => void;
   readonly note: (actor: string, text: string) => void;
 };

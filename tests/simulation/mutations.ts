@@ -19,7 +19,7 @@ const { values } = parseArgs({
   },
 });
 
-const rows = ['| bug | seed | what showed it |', '| --- | --- | --- |'];
+const rows = ['| bug | seed | violated rules |', '| --- | --- | --- |'];
 const cache = resolve('node_modules/.cache/mutations');
 
 function applied({ file, from, to }: Mutation): Plugin {

@@ -117,8 +117,8 @@ async function runMany(seeds: Iterable<number>): Promise<number> {
   }
   progress(totals, failed.length, startMs);
   console.log(
-    `\nlost and told, not blamed, in ${totals.seedsWithLoss} seeds: ${totals.noDiskLeft} no disk held any more, ` +
-      `${totals.givenUp} Kafka gives up (KIP-966), ${totals.toUnclean} by an unclean election that a topic asks for`,
+    `\nexcused record losses in ${totals.seedsWithLoss} seeds: ${totals.noDiskLeft} with no surviving copy, ` +
+      `${totals.givenUp} that Kafka also loses (KIP-966), ${totals.toUnclean} in unclean elections that the topic enables`,
   );
   console.log(`failing seeds: ${failed.length === 0 ? 'none' : failed.join(' ')}`);
   return failed.length;

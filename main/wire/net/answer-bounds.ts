@@ -43,7 +43,9 @@ export function validateResponse({ key }: Api, response: unknown): void {
   for (const { name, partitions } of (response as MetadataResponse).topics) {
     for (const { partitionIndex } of partitions) {
       if (partitionIndex >= 0 && partitionIndex < partitions.length) continue;
-      throw new ProtocolError(`${name ?? 'a topic'} has ${partitions.length} partitions and one is ${partitionIndex}`);
+      throw new ProtocolError(
+        `${name ?? 'a topic'} has ${partitions.length} partitions but lists partition ${partitionIndex}`,
+      );
     }
   }
 }

@@ -1,4 +1,4 @@
-// Tests a SASL listener over real connections: when failures are reported, and what may be sent before the login.
+// Tests a SASL listener over real connections, including the failure delay and the frame size limit before the login.
 
 import { afterEach, expect, it } from 'vitest';
 import { byteClient } from '../../../tests/support/byte-client.ts';

@@ -4,7 +4,7 @@
 import type { EncodedChunks } from '../protocol/schema.ts';
 import type { RequestSource } from './router.ts';
 
-/** What the connection must do with a received frame. */
+/** The action that the connection must take for a received frame. */
 export type AuthenticationStep =
   /** The frame is an ordinary request and goes to the router. */
   | { readonly kind: 'serve' }

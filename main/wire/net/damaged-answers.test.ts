@@ -32,16 +32,14 @@ const short = Buffer.alloc(2);
 short.writeInt16BE(ErrorCode.UNSUPPORTED_VERSION);
 
 test.each([
-  ['eight bytes, the last four of which are nothing', framed(correlationId, Buffer.alloc(4))],
-  ['an error and no versions', framed(correlationId, short)],
-  ['a correlation id and no more', framed(correlationId)],
+  ['a correlation id and four zero bytes', framed(correlationId, Buffer.alloc(4))],
+  ['an error code without versions', framed(correlationId, short)],
+  ['only a correlation id', framed(correlationId)],
   ['three bytes', framed(Buffer.alloc(3))],
-  ['a page of the web', Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')],
+  ['an HTTP response', Buffer.from('HTTP/1.1 400 Bad Request\r\n\r\n')],
 ])('closes the connection when the ApiVersions response is %s', async (_, bytes) => {
   const { world, connected } = await answered(bytes, true);
-  await expect(world.settle(connected)).rejects.toThrow(
-    /^node-1:9092 sent an answer to ApiVersions that is damaged: ./,
-  );
+  await expect(world.settle(connected)).rejects.toThrow(/^node-1:9092 sent a malformed ApiVersions response: ./);
   expect(world.failures).toEqual([]);
   expect(world.isAlive(2)).toBe(true);
 });
@@ -53,6 +51,6 @@ test('rejects a Metadata response whose partition index exceeds the partition co
   const { world, connected } = await answered(framed(correlationId, Buffer.alloc(1), body), false);
   const client = await world.settle(connected);
   const asked = client.send(metadataApi, { topics: null }, { version });
-  await expect(world.settle(asked)).rejects.toThrow('orders has 1 partitions and one is 2147483646');
+  await expect(world.settle(asked)).rejects.toThrow('orders has 1 partitions but lists partition 2147483646');
   expect(client.isOpen).toBe(false);
 });

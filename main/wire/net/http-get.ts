@@ -65,7 +65,8 @@ function bodyOf(answer: Buffer, url: URL): string {
   const headEnd = answer.indexOf('\r\n\r\n');
   const [status = '', ...headers] = answer.toString('latin1', 0, Math.max(0, headEnd)).split('\r\n');
   const code = /^HTTP\/1\.[01] (\d{3})/.exec(status)?.[1];
-  if (code !== '200') throw new NetworkError('refused', `${url.host} answers ${code ?? 'nothing that is HTTP'}`);
+  if (code !== '200')
+    throw new NetworkError('refused', `${url.host} returned ${code ?? 'a response that is not HTTP'}`);
   const body = answer.subarray(headEnd + 4);
   const isChunked = headers.some((each) => /^transfer-encoding:.*chunked/i.test(each));
   return (isChunked ? decodeChunked(body) : body).toString('utf8');

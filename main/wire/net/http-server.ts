@@ -45,7 +45,7 @@ export class HttpServer {
   }
 
   get port(): number {
-    if (this.#listener === null) throw new NetworkError('closed', 'the server does not listen');
+    if (this.#listener === null) throw new NetworkError('closed', 'the server is not listening');
     return this.#listener.port;
   }
 

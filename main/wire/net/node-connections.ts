@@ -112,7 +112,7 @@ export class NodeConnections {
   #state(nodeId: number): NodeState {
     if (this.#isClosed) throw new NetworkError('closed', 'the connections of this node are closed');
     const endpoint = this.#options.endpointOf(nodeId);
-    if (endpoint === null) throw new NetworkError('unreachable', `nobody knows where node ${nodeId} listens`);
+    if (endpoint === null) throw new NetworkError('unreachable', `the endpoint of node ${nodeId} is unknown`);
     const known = this.#nodes.get(nodeId);
     if (known !== undefined && known.endpoint.host === endpoint.host && known.endpoint.port === endpoint.port)
       return known;
@@ -129,7 +129,7 @@ export class NodeConnections {
     const refused = this.#refusedLogin;
     if (refused !== null && clock.monotonicMs() < refused.untilMs) throw refused.error;
     if (clock.monotonicMs() < state.blockedUntilMs) {
-      throw new NetworkError('refused', `node ${nodeId} could not be reached just now; trying again after the backoff`);
+      throw new NetworkError('refused', `node ${nodeId} was unreachable; retrying after the backoff`);
     }
     state.open = null;
     state.client = this.#connect(nodeId, state);
@@ -155,7 +155,7 @@ export class NodeConnections {
       });
       if (this.#nodes.get(nodeId) !== state) {
         client.close();
-        throw new NetworkError('closed', `the connection to node ${nodeId} was closed here`);
+        throw new NetworkError('closed', `the connection to node ${nodeId} was closed locally`);
       }
       state.open = client;
       state.failureCount = 0;

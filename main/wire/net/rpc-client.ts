@@ -136,7 +136,9 @@ export class RpcClient {
     const served = this.#served.get(api.key);
     const version = Math.min(newest, served?.max ?? -1);
     if (served === undefined || version < Math.max(served.min, api.versions.min)) {
-      throw new UnsupportedVersionError(`${this.#where} does not serve a version of ${api.name} that we speak`);
+      throw new UnsupportedVersionError(
+        `${this.#where} does not serve a version of ${api.name} that Highwater supports`,
+      );
     }
     return version;
   }
@@ -159,7 +161,10 @@ export class RpcClient {
     return new Promise<P>((resolve, reject) => {
       if (!this.#isOpen) throw new NetworkError('closed', `the connection to ${this.#where} is closed`);
       if (this.#pending.length >= (this.#options.inFlightMax ?? defaults.inFlightMax)) {
-        throw new NetworkError('overloaded', `${this.#pending.length} requests to ${this.#where} have no answer yet`);
+        throw new NetworkError(
+          'overloaded',
+          `${this.#pending.length} requests to ${this.#where} are already in flight`,
+        );
       }
       const untyped = api as Api;
       const version = options.version ?? this.versionOf(untyped);
@@ -189,7 +194,7 @@ export class RpcClient {
 
   /** Closes the connection. Pending requests fail with NetworkError 'closed'. */
   close(): void {
-    this.#close(new NetworkError('closed', `the connection to ${this.#where} was closed here`));
+    this.#close(new NetworkError('closed', `the connection to ${this.#where} was closed locally`));
   }
 
   get #where(): string {
@@ -238,7 +243,10 @@ export class RpcClient {
         });
       }
       if (answer.errorCode !== ErrorCode.NONE) {
-        throw new NetworkError('damaged', `${this.#where} answers ApiVersions with ${errorName(answer.errorCode)}`);
+        throw new NetworkError(
+          'damaged',
+          `${this.#where} responded to ApiVersions with ${errorName(answer.errorCode)}`,
+        );
       }
       this.#apiVersions = answer;
       this.#served = new Map(
@@ -257,9 +265,8 @@ export class RpcClient {
         if (this.#isOpen) this.#onFrame(frame);
       });
     } catch (error) {
-      const asked = this.#pending[0];
-      const what =
-        asked === undefined ? 'bytes that nobody asked for' : `an answer to ${asked.api.name} that is damaged`;
+      const pending = this.#pending[0];
+      const what = pending === undefined ? 'unexpected bytes' : `a malformed ${pending.api.name} response`;
       const why = errorMessage(error);
       this.#close(new NetworkError('damaged', `${this.#where} sent ${what}: ${why}`, error));
     }
@@ -268,10 +275,10 @@ export class RpcClient {
   #onFrame(frame: Buffer): void {
     const first = this.#pending[0];
     if (first === undefined) throw new ProtocolError(`${frame.length} bytes`);
-    if (frame.length < correlationIdBytes) throw new ProtocolError(`it has ${frame.length} bytes`);
+    if (frame.length < correlationIdBytes) throw new ProtocolError(`the frame has only ${frame.length} bytes`);
     const correlationId = peekCorrelationId(frame);
     if (first.correlationId !== correlationId) {
-      throw new ProtocolError(`it is for request ${correlationId}, not ${first.correlationId}`);
+      throw new ProtocolError(`its correlation id is ${correlationId}, not ${first.correlationId}`);
     }
     const response = decodeResponse(first, frame);
     validateResponse(first.api, response);

@@ -350,7 +350,7 @@ export class ServerConnection implements RequestSource {
   /** Closes the connection because its unread responses hold memory that the node needs. */
   lose(): void {
     const { connectionId, clientAddress } = this;
-    const message = 'it takes no answers, and those of all clients hold too much memory';
+    const message = 'the client is not reading its responses, and unread responses exceed the memory limit';
     this.#environment.onProblem({ kind: 'answers-untaken', connectionId, clientAddress, message, error: null });
     this.destroy();
   }

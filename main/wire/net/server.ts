@@ -190,7 +190,7 @@ export class RpcServer {
 
   /** The bound port, which the system chooses if the requested port was 0. */
   get port(): number {
-    if (this.#listener === null) throw new NetworkError('closed', 'the server does not listen');
+    if (this.#listener === null) throw new NetworkError('closed', 'the server is not listening');
     return this.#listener.port;
   }
 

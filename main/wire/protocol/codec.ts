@@ -153,7 +153,8 @@ function readTagged(reader: WireReader, values: Values, count: number, tagged: r
     const end = reader.position + size;
     try {
       values[known.name] = known.codec.read(reader);
-      if (reader.position !== end) throw new ProtocolError(`tagged field is not the ${size} bytes long that it says`);
+      if (reader.position !== end)
+        throw new ProtocolError(`tagged field does not have its declared size of ${size} bytes`);
     } catch (error) {
       throw locate(error, known.name);
     }

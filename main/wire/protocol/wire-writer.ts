@@ -123,7 +123,7 @@ export class WireWriter {
       this.#block.writeBigInt64BE(value, at);
       return;
     }
-    if (!Number.isSafeInteger(value)) throw new ProtocolError(`${value} is no 64-bit integer that a number can hold`);
+    if (!Number.isSafeInteger(value)) throw new ProtocolError(`${value} is not a safe integer`);
     putInt64(this.#block, at, value);
   }
 

@@ -189,7 +189,7 @@ function readBody<T>(message: BodyCodec<T>, value: Buffer | null, what: string):
     return message.decodeFrom(body, Math.min(body.readInt16BE(0), message.versions.max));
   } catch (error) {
     if (error instanceof ProtocolError)
-      throw invalidRecord(`Control record (${what}) is broken: ${error.message}`, error);
+      throw invalidRecord(`Control record (${what}) is malformed: ${error.message}`, error);
     throw error;
   }
 }

@@ -33,11 +33,11 @@ describe.each([
   { name: 'the simulated disk', makeDisk: simulatedDisk },
 ])('log vectors on $name', ({ makeDisk }) => {
   test.each([
-    { suite: segmentsSuite(makeDisk), count: 15, fact: 'every file of a partition is the one that Kafka leaves' },
-    { suite: recoverySuite(makeDisk), count: 22, fact: 'a damaged directory is mended as Kafka mends it' },
-    { suite: sequencesSuite(makeDisk), count: 21, fact: 'producers are answered as Kafka answers them' },
-    { suite: compactionSuite(makeDisk), count: 18, fact: 'compaction leaves of a batch what Kafka leaves' },
-    { suite: datadirSuite(makeDisk), count: 210, fact: 'directories of a live cluster open and read as in Kafka' },
+    { suite: segmentsSuite(makeDisk), count: 15, fact: 'writes the same partition files as Kafka' },
+    { suite: recoverySuite(makeDisk), count: 22, fact: 'recovers a damaged directory as Kafka does' },
+    { suite: sequencesSuite(makeDisk), count: 21, fact: 'checks producer sequences as Kafka does' },
+    { suite: compactionSuite(makeDisk), count: 18, fact: 'compacts batches as Kafka does' },
+    { suite: datadirSuite(makeDisk), count: 210, fact: 'opens and reads the data directories of a real Kafka cluster' },
   ])('$fact', ({ suite, count }) => {
     const { passed, failures } = outcome(suite);
     expect(failures).toEqual([]);

@@ -21,12 +21,12 @@ test.each([
   {
     suite: batchesSuite,
     count: 146,
-    fact: 'batches of format 2 read as Kafka reads them and are built as Kafka builds them',
+    fact: 'reads and builds format 2 batches as Kafka does',
   },
   { suite: legacySuite, count: 28, fact: 'message formats 0 and 1 are read, compressed or not' },
   { suite: kraftControlSuite, count: 15, fact: 'control records of the metadata log are read and written' },
   { suite: appendSuite, count: 27, fact: 'a leader stores the bytes that Kafka stores' },
-  { suite: invalidSuite, count: 129, fact: 'what Kafka refuses is refused, with its error and its words' },
+  { suite: invalidSuite, count: 129, fact: 'rejects invalid batches with Kafka’s error codes and messages' },
 ])('$fact', ({ suite, count }) => {
   const { passed, failures } = outcome(suite);
   expect(failures).toEqual([]);

@@ -10,9 +10,9 @@ import { restCases, type RestCase } from './golden-cases.ts';
 
 /** Cases in which the response deliberately differs from the real registry's, by case number. */
 const explained: ReadonlyMap<number, string> = new Map([
-  [1, 'no NOOP records at the start: the end of the log is asked for'],
-  [12, 'the commit is ours'],
-  [139, 'a schema that was found by its meaning is answered like any other, without time and deletion mark'],
+  [1, 'no NOOP record is written at startup, because the log end offset is requested instead'],
+  [12, 'the commit id differs'],
+  [139, 'a schema found by equivalence is returned like any other, without a timestamp or deletion flag'],
 ]);
 
 /** Cases that the HTTP layer decides, which the server's own tests cover. */

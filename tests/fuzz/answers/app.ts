@@ -284,7 +284,9 @@ async function run(random: Random): Promise<number> {
   } as const;
   const secrets = { password: null, privateKey: null };
   // Opening needs correct discovery responses. All other responses are random from the start.
-  const made = await ask('the first look', () => ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }));
+  const made = await ask('opening the cluster', () =>
+    ExternalCluster.open({ runtime, settings, secrets, path: '/theirs' }),
+  );
   if (!(made instanceof ExternalCluster)) return cluster.answers;
   cluster.isHealthy = false;
   const { handlers, subscribe } = made.api();

@@ -260,7 +260,7 @@ export class Copier {
     await this.#maybePauseWithin();
   }
 
-  /** Null of an attempt: no answer came. */
+  /** Retries `attempt` until it succeeds. An attempt returns an error code, or null if there was no response. */
   async #retry(what: string, attempt: () => Promise<number | null>): Promise<void> {
     let code: number | null = null;
     for (let count = 0; count < attemptsMax; count++) {

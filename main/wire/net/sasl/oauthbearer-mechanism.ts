@@ -61,7 +61,7 @@ class BearerExchange implements SaslExchange {
       return { token: Buffer.alloc(0), user, endsMs };
     } catch (error) {
       if (!(error instanceof TokenRefused)) throw error;
-      this.#options.log(`a token is refused: ${error.message}`);
+      this.#options.log(`rejected a token: ${error.message}`);
       const { scope } = error;
       this.#refusal =
         scope === null ? '{"status":"invalid_token"}' : `{"status":"insufficient_scope", "scope":"${scope}"}`;

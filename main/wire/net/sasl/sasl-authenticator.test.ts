@@ -219,21 +219,21 @@ describe('SCRAM', () => {
     'Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-256';
   it.each([
     ['an unknown user', 'n,,n=nobody,r=abc', null, generic],
-    ['a message that is none', 'hello', null, generic],
+    ['a malformed first message', 'hello', null, generic],
     ['channel binding', 'p=tls-unique,,n=user,r=abc', null, generic],
-    ['a delegation token that is not there', 'n,,n=user,r=abc,tokenauth=true', null, generic],
-    ['a delegation token that is not said to be one', 'n,,n=token,r=abc', null, generic],
+    ['an unknown delegation token', 'n,,n=user,r=abc,tokenauth=true', null, generic],
+    ['a delegation token without tokenauth', 'n,,n=token,r=abc', null, generic],
     [
-      'an authorization id of somebody else',
+      'the authorization id of another user',
       'n,a=alice,n=user,r=abc',
       null,
       'Authentication failed: Client requested an authorization id that is different from username',
     ],
     ['a wrong proof', rfc.clientFirst, rfc.clientFinal.replace('p=dHzb', 'p=AHzb'), generic],
     ['a short proof', rfc.clientFirst, rfc.clientFinal.replace(/p=.*/, 'p=AAAA'), generic],
-    ['a nonce of its own', rfc.clientFirst, rfc.clientFinal.replace('$k0', '$k1'), generic],
-    ['a second message that is none', rfc.clientFirst, 'c=biws', generic],
-  ])('rejects %s without revealing the cause', (_name, first, final, errorMessage) => {
+    ['a changed nonce', rfc.clientFirst, rfc.clientFinal.replace('$k0', '$k1'), generic],
+    ['a malformed final message', rfc.clientFirst, 'c=biws', generic],
+  ])('rejects %s with Kafka’s error message', (_name, first, final, errorMessage) => {
     const client = new Client();
     client.handshake('SCRAM-SHA-256');
     const last = final === null ? client.token(first) : (client.token(first), client.token(final));

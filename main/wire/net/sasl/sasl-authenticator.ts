@@ -34,7 +34,7 @@ type Login = { readonly user: string; readonly mechanism: string };
 type State =
   | { readonly kind: 'first' }
   /** ApiVersions has been served. Only a handshake may follow. */
-  | { readonly kind: 'named' }
+  | { readonly kind: 'versions-sent' }
   | {
       readonly kind: 'exchanging';
       readonly mechanism: SaslMechanism;
@@ -44,7 +44,7 @@ type State =
       readonly before: Login | null;
     }
   /** The client tried to re-authenticate with a different mechanism. Its next frame fails, as in Kafka. */
-  | { readonly kind: 'spoilt'; readonly message: string }
+  | { readonly kind: 'mechanism-changed'; readonly message: string }
   | { readonly kind: 'done'; readonly login: Login; readonly expiresMs: number | null };
 
 /** Minimum interval between re-authentications on one connection. */
@@ -71,18 +71,18 @@ export class SaslAuthenticator implements Authenticator {
     try {
       switch (state.kind) {
         case 'first':
-        case 'named':
+        case 'versions-sent':
           return this.#begin(frame, state.kind === 'first');
         case 'exchanging':
           return state.isFramed ? this.#framed(frame, source, state) : this.#bare(frame, source, state);
-        case 'spoilt':
+        case 'mechanism-changed':
           return refuse(state.message, { isDelayed: true });
         case 'done':
           return this.#checkSession(frame, state);
       }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error;
-      return refuse(`not a request of the authentication: ${error.message}`, { isDelayed: false });
+      return refuse(`malformed request during authentication: ${error.message}`, { isDelayed: false });
     }
   }
 
@@ -90,7 +90,7 @@ export class SaslAuthenticator implements Authenticator {
     const { header, reader } = open(frame);
     if (header.api.key === ApiKey.ApiVersions && mayAskVersions) {
       // After an unsupported version the client receives the supported range and may retry.
-      if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'named' };
+      if (includesVersion(apiVersionsApi.versions, header.apiVersion)) this.#state = { kind: 'versions-sent' };
       return { kind: 'serve' };
     }
     if (header.api.key === ApiKey.SaslHandshake) return this.#handshake(header, reader, null);
@@ -113,7 +113,7 @@ export class SaslAuthenticator implements Authenticator {
       const message =
         `SASL mechanism '${asked}' requested by client is not supported for re-authentication ` +
         `of mechanism '${before.mechanism}'`;
-      this.#state = { kind: 'spoilt', message };
+      this.#state = { kind: 'mechanism-changed', message };
     } else {
       const isFramed = header.apiVersion >= 1;
       this.#state = { kind: 'exchanging', mechanism, exchange: mechanism.begin(), isFramed, before };
@@ -201,7 +201,7 @@ export class SaslAuthenticator implements Authenticator {
       const { header, reader } = open(frame);
       return this.#handshake(header, reader, login);
     }
-    if (nowMs >= expiresMs) return refuse(`the session of User:${login.user} is over`, { isDelayed: false });
+    if (nowMs >= expiresMs) return refuse(`the session of User:${login.user} has expired`, { isDelayed: false });
     return { kind: 'serve' };
   }
 }

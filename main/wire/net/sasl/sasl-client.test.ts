@@ -50,10 +50,10 @@ describe.each(scramMechanisms)('$name', (mechanism) => {
   });
 
   test.each([
-    ['of another login', `r=other-nonce,s=${salt.toString('base64')},i=4096`],
-    ['that adds nothing', `r=client-part,s=${salt.toString('base64')},i=4096`],
-    ['that is cheap to break', `r=client-partX,s=${salt.toString('base64')},i=1`],
-    ['that never ends', `r=client-partX,s=${salt.toString('base64')},i=999999999`],
+    ['from a different login', `r=other-nonce,s=${salt.toString('base64')},i=4096`],
+    ['without a server nonce', `r=client-part,s=${salt.toString('base64')},i=4096`],
+    ['with too few iterations', `r=client-partX,s=${salt.toString('base64')},i=1`],
+    ['with too many iterations', `r=client-partX,s=${salt.toString('base64')},i=999999999`],
   ])('the client rejects a challenge %s', (_, challenge) => {
     expect(() => new ScramLogin(mechanism, 'alice', 'secret', 'client-part').answer(challenge)).toThrow(
       'did not prove',

@@ -69,7 +69,7 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
   if (handshake.errorCode !== ErrorCode.NONE) {
     throw new LoginError(
       'mechanism',
-      `the listener does not take ${mechanism} (${errorName(handshake.errorCode)})`,
+      `the listener does not support ${mechanism} (${errorName(handshake.errorCode)})`,
       handshake.mechanisms,
     );
   }
@@ -88,7 +88,7 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
     await exchange(separator).catch((error: unknown) => {
       if (!(error instanceof LoginError)) throw error;
     });
-    throw new LoginError('refused', `the token is refused: ${refusal}`);
+    throw new LoginError('refused', `the token was rejected: ${refusal}`);
   }
   const { user, password } = credentials;
   const scram = scramMechanismNamed(mechanism);
@@ -156,7 +156,7 @@ export class ScramLogin {
       this.#expected !== null &&
       signature !== undefined &&
       isSameSecret(Buffer.from(signature, 'base64'), this.#expected);
-    if (!isProved) throw notProved('its signature does not fit');
+    if (!isProved) throw notProved('its signature does not match');
   }
 }
 

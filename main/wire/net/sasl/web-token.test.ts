@@ -32,7 +32,7 @@ describe('readUnsecuredToken', () => {
   it.each([
     [token({ exp: nowSeconds }), /expired/],
     [token({ exp: undefined }), /No expiration time/],
-    [token({ exp: 'soon' }), /no number/],
+    [token({ exp: 'soon' }), /not a number/],
     [token({ iat: nowSeconds + 60 }), /future/],
     [token({ sub: ' ' }), /No principal name/],
     [token({}, { alg: 'HS256' }), /'none'/],
@@ -89,7 +89,7 @@ describe('readSignedToken', () => {
   it('enforces the expected audience and issuer', () => {
     const wanted = { audiences: ['kafka'], issuer: 'https://issuer' };
     expect(read(token({ aud: ['kafka', 'x'], iss: 'https://issuer' }), wanted).user).toBe('alice');
-    expect(() => read(token({ iss: 'https://issuer' }), wanted)).toThrow(/for nobody/);
+    expect(() => read(token({ iss: 'https://issuer' }), wanted)).toThrow(/audience is missing/);
     expect(() => read(token({ aud: 'kafka', iss: 'https://other' }), wanted)).toThrow(/not issued by/);
     expect(() => read(token({ aud: 'kafka' }))).toThrow(/see sasl.oauthbearer.expected.audience/);
   });
@@ -101,12 +101,12 @@ describe('readSignedToken', () => {
       /signature is wrong/,
     ],
     ['no signature', () => `${part({ alg: 'none' })}.${part(claims)}.`, /signed with none/],
-    ['a secret', () => token({}, { alg: 'HS256', kid: 'secret' }), /HS256, which is not taken/],
+    ['a shared-secret algorithm', () => token({}, { alg: 'HS256', kid: 'secret' }), /HS256, which is not supported/],
     ['an unknown key', () => token({}, { alg: 'RS256', kid: 'new' }), /not among the issuer's/],
-    ['the key of another kind', () => token({}, { alg: 'RS256', kid: 'two' }), /not among the issuer's/],
-    ['its end behind it', () => token({ exp: nowSeconds - 31 }), /expired/],
-    ['its beginning before it', () => token({ nbf: nowSeconds + 31 }), /not valid yet/],
-    ['nobody’s name', () => token({ sub: 7 }), /names nobody/],
+    ['a key of the wrong type', () => token({}, { alg: 'RS256', kid: 'two' }), /not among the issuer's/],
+    ['an expiry time in the past', () => token({ exp: nowSeconds - 31 }), /expired/],
+    ['a not-before time in the future', () => token({ nbf: nowSeconds + 31 }), /not valid yet/],
+    ['an invalid subject', () => token({ sub: 7 }), /no subject/],
     ['no time of issue', () => token({ iat: undefined }), /iat/],
   ])('rejects a token with %s', (_, make, message) => {
     expect(() => read(make())).toThrow(message);

@@ -28,7 +28,7 @@ export function readUnsecuredToken(token: string, rules: UnsecuredRules, nowMs: 
   if (endsMs === null) throw new TokenRefused('No expiration time in JWT');
   if (issuedMs !== null && issuedMs > nowMs + clockSkewMs) throw new TokenRefused('it is issued in the future');
   if (nowMs - clockSkewMs >= endsMs) throw new TokenRefused('it has expired');
-  if (issuedMs !== null && endsMs <= issuedMs) throw new TokenRefused('it ends before it begins');
+  if (issuedMs !== null && endsMs <= issuedMs) throw new TokenRefused('it expires before it was issued');
   const scopes = textsOf(claims[scopeClaim]);
   const missing = requiredScope.find((each) => !scopes.includes(each));
   if (missing !== undefined) {
@@ -74,17 +74,19 @@ export function readSignedToken(
   const endsMs = timeOf(claims, 'exp');
   const notBeforeMs = timeOf(claims, 'nbf');
   if (endsMs === null) throw new TokenRefused('it has no expiration time (exp)');
-  if (timeOf(claims, 'iat') === null) throw new TokenRefused('it does not say when it was issued (iat)');
+  if (timeOf(claims, 'iat') === null) throw new TokenRefused('it has no issue time (iat)');
   if (nowMs - clockSkewMs >= endsMs) throw new TokenRefused('it has expired');
   if (notBeforeMs !== null && nowMs + clockSkewMs < notBeforeMs) throw new TokenRefused('it is not valid yet (nbf)');
   if (issuer !== null && claims['iss'] !== issuer) throw new TokenRefused(`it is not issued by ${issuer} (iss)`);
   const named = textsOf(claims['aud']);
   // Like Kafka's JWT library, reject a token that names an audience when no expected audience is configured.
   if (named.length + audiences.length > 0 && !named.some((each) => audiences.includes(each))) {
-    throw new TokenRefused(`it is for ${named.join(', ') || 'nobody'} (aud), see sasl.oauthbearer.expected.audience`);
+    throw new TokenRefused(
+      `its audience is ${named.join(', ') || 'missing'} (aud), see sasl.oauthbearer.expected.audience`,
+    );
   }
   const user = claims[subjectClaim];
-  if (typeof user !== 'string' || user.trim() === '') throw new TokenRefused(`it names nobody (${subjectClaim})`);
+  if (typeof user !== 'string' || user.trim() === '') throw new TokenRefused(`it has no subject (${subjectClaim})`);
   return { user: user.trim(), endsMs };
 }
 
@@ -106,7 +108,7 @@ function algorithmNamed(name: unknown): Algorithm | null {
 
 function checkSignature(header: Claims, signed: string, signature: Buffer, keys: readonly WebKey[]): void {
   const algorithm = algorithmNamed(header['alg']);
-  if (algorithm === null) throw new TokenRefused(`it is signed with ${String(header['alg'])}, which is not taken`);
+  if (algorithm === null) throw new TokenRefused(`it is signed with ${String(header['alg'])}, which is not supported`);
   const { type, hash, options } = algorithm;
   const candidates = keys.filter(
     (each) =>
@@ -143,7 +145,7 @@ export function readWebKeys(text: string): WebKey[] {
 function partsOf(token: string): readonly [header: Claims, claims: Claims, signature: string] {
   const parts = token.split('.');
   const [header = '', claims = '', signature = ''] = parts;
-  if (parts.length !== 3) throw new TokenRefused('it does not have three parts with dots between them');
+  if (parts.length !== 3) throw new TokenRefused('it does not have three parts separated by dots');
   const read = (part: string): Claims => jsonObject(Buffer.from(part, 'base64url').toString('utf8'));
   return [read(header), read(claims), signature];
 }
@@ -162,7 +164,8 @@ function jsonObject(text: string): Claims {
 function timeOf(claims: Claims, name: string): number | null {
   const value = claims[name];
   if (value === undefined) return null;
-  if (typeof value !== 'number' || !Number.isFinite(value)) throw new TokenRefused(`The '${name}' claim is no number`);
+  if (typeof value !== 'number' || !Number.isFinite(value))
+    throw new TokenRefused(`The '${name}' claim is not a number`);
   return value * 1000;
 }
 

@@ -17,7 +17,7 @@ export function derElements(content: Buffer | undefined, countMax = Infinity): D
     const lengthBytes = first < 0x80 ? 0 : first & 0x7f;
     const begin = at + 2 + lengthBytes;
     const length = lengthBytes === 0 ? first : lengthBytes <= 4 ? readLength(content, at + 2, lengthBytes) : Infinity;
-    if (begin + length > content.length) throw new DerError('the bytes end within an element');
+    if (begin + length > content.length) throw new DerError('the data ends inside an element');
     const end = begin + length;
     found.push({ tag: content[at] ?? 0, content: content.subarray(begin, end), whole: content.subarray(at, end) });
     at = end;

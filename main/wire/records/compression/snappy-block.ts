@@ -18,7 +18,7 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
       length = (tag >>> 2) + 1;
       if (length > 60) {
         const lengthBytes = length - 60;
-        if (at + lengthBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: cut inside a length');
+        if (at + lengthBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside a length');
         length = block.readUIntLE(at, lengthBytes) + 1;
         at += lengthBytes;
       }
@@ -27,7 +27,7 @@ export function decodeSnappyBlock(block: Buffer, start: number, declared: number
       at += length;
     } else {
       const offsetBytes = kind === 3 ? 4 : kind;
-      if (at + offsetBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: cut inside an offset');
+      if (at + offsetBytes > end) throw new Error('FAILED_TO_UNCOMPRESS: truncated inside an offset');
       const low = block.readUIntLE(at, offsetBytes);
       at += offsetBytes;
       const offset = kind === 1 ? ((tag >>> 5) << 8) | low : low;

@@ -16,7 +16,7 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
   const blocks: Buffer[] = [];
   let total = 0;
   for (let at = headerBytes; at < source.length;) {
-    if (source.length - at < 4) throw new Error('cut before a block length');
+    if (source.length - at < 4) throw new Error('truncated before a block length');
     // Concatenated streams repeat the header.
     if (source.length - at >= headerBytes && source.compare(magic, 0, magic.length, at, at + magic.length) === 0) {
       at += headerBytes;
@@ -24,7 +24,7 @@ export function snappyDecompress(source: Buffer, outputBytesMax: number): Buffer
     }
     const length = source.readInt32BE(at);
     at += 4;
-    if (length < 0 || length > source.length - at) throw new Error('cut inside a block');
+    if (length < 0 || length > source.length - at) throw new Error('truncated inside a block');
     const block = decompressBlock(source.subarray(at, at + length), outputBytesMax - total);
     total += block.length;
     blocks.push(block);
@@ -39,7 +39,7 @@ function decompressBlock(block: Buffer, outputBytesMax: number): Buffer {
   let at = 0;
   for (let shift = 1; ; shift *= 128) {
     const byte = block[at++];
-    if (byte === undefined || at > 5) throw new Error('FAILED_TO_UNCOMPRESS: block header is broken');
+    if (byte === undefined || at > 5) throw new Error('FAILED_TO_UNCOMPRESS: block header is malformed');
     declared += (byte & 0x7f) * shift;
     if (byte < 0x80) break;
   }

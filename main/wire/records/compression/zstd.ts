@@ -94,7 +94,7 @@ function measureFrame(source: Buffer, start: number): FrameMeasure {
   const magic = readLittleEndian(source, start, 4);
   if (magic >= 0x184d2a50 && magic <= 0x184d2a5f) {
     const endPosition = start + 8 + readLittleEndian(source, start + 4, 4);
-    if (endPosition > source.length) throw new Error('cut inside a skippable frame');
+    if (endPosition > source.length) throw new Error('truncated inside a skippable frame');
     return { endPosition, outputBytesMax: 0, declaredBytes: null };
   }
   if (magic !== frameMagic) throw new Error('not a zstd frame');
@@ -114,10 +114,10 @@ function measureFrame(source: Buffer, start: number): FrameMeasure {
     isLast = (header & 1) === 1;
     bound += kind === 2 ? blockBytesMax : size;
     at += 3 + (kind === 1 ? 1 : size);
-    if (at > source.length) throw new Error('cut inside a block');
+    if (at > source.length) throw new Error('truncated inside a block');
   }
   if ((descriptor & 0x04) !== 0) at += 4;
-  if (at > source.length) throw new Error('cut inside a checksum');
+  if (at > source.length) throw new Error('truncated inside a checksum');
   if (declared !== null && declared > bound) throw new Error('declares more than its blocks can hold');
   // Report at least one byte, to distinguish an empty frame from a skippable one.
   return { endPosition: at, outputBytesMax: Math.max(1, declared ?? bound), declaredBytes: declared };

@@ -23,11 +23,11 @@ export function octetsOf({ tag, content }: Pick<DerElement, 'tag' | 'content'>):
 
 /** If `end` is null, reads until the end-of-contents marker. */
 function elements(ber: Buffer, start: number, end: number | null, depth: number): Read {
-  if (depth > depthMax) throw new DerError('elements lie too deep within each other');
+  if (depth > depthMax) throw new DerError('elements are nested too deeply');
   const found: Buffer[] = [];
   let at = start;
   while (end === null || at < end) {
-    if (at + 2 > ber.length) throw new DerError('the bytes end within an element');
+    if (at + 2 > ber.length) throw new DerError('the data ends inside an element');
     if (end === null && ber.readUInt16BE(at) === 0) return { der: Buffer.concat(found), end: at + 2 };
     const next = element(ber, at, depth);
     found.push(next.der);

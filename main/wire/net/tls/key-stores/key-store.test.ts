@@ -15,10 +15,10 @@ const names = (certificates: readonly Buffer[]): string[] =>
 
 describe('openKeyStore with a private key', () => {
   it.each([
-    ['JKS, with a password of its own for the key', 'broker.jks', 'other1'],
+    ['JKS with a separate key password', 'broker.jks', 'other1'],
     ['PKCS #12', 'broker.p12', password],
     ['PKCS #12 as Java 15 wrote it', 'broker-older.p12', password],
-    ['PKCS #12 in pieces, as Bouncy Castle writes it', 'broker-bouncy.p12', password],
+    ['PKCS #12 in BER, as Bouncy Castle writes it', 'broker-bouncy.p12', password],
   ])('reads the key and its certificate chain from %s', (_kind, file, keyPassword) => {
     const [key, ...more] = open(file).keys;
     if (key === undefined) throw new Error('no key');

@@ -55,7 +55,8 @@ export function decryptWithPassword(
   const [type, parameters] = derElements(algorithm?.content);
   const scheme = objectIdentifier(type?.content ?? Buffer.alloc(0));
   const older = olderSchemes[scheme];
-  if (older === undefined && scheme !== pbes2) throw new KeyStoreError(`encrypted by ${scheme}, which is not read`);
+  if (older === undefined && scheme !== pbes2)
+    throw new KeyStoreError(`encrypted by ${scheme}, which is not supported`);
   const { name, key, iv } =
     older === undefined ? keyOfPbes2(parameters, password) : keyOfOlder(older, parameters, password);
   const content = encrypted ?? Buffer.alloc(0);
@@ -80,7 +81,7 @@ function keyOfPbes2(parameters: DerElement | undefined, password: string): Secre
   const [hashType] = derElements(optional.find(({ tag }) => tag === sequenceTag)?.content ?? Buffer.alloc(0));
   const prf = hashType === undefined ? 'sha1' : pseudoRandomFunctions[objectIdentifier(hashType.content)];
   if (cipher === undefined || prf === undefined || salt === undefined || iterations === undefined) {
-    throw new KeyStoreError('encrypted by an algorithm that is not read');
+    throw new KeyStoreError('encrypted by an algorithm that is not supported');
   }
   const key = pbkdf2Sync(Buffer.from(password, 'utf8'), salt.content, numberOf(iterations), cipher.keyBytes, prf);
   return { name: cipher.name, key, iv: iv?.content ?? Buffer.alloc(0) };
@@ -142,7 +143,7 @@ export function digestOf(algorithm: DerElement | undefined): Digest {
   const [type] = derElements(algorithm?.content);
   const name = objectIdentifier(type?.content ?? Buffer.alloc(0));
   const digest = digests[name];
-  if (digest === undefined) throw new KeyStoreError(`protected by ${name}, which is not read`);
+  if (digest === undefined) throw new KeyStoreError(`protected by ${name}, which is not supported`);
   return digest;
 }
 
