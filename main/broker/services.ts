@@ -48,7 +48,7 @@ import { ProducerIds } from './registration/producer-ids.ts';
 import { ClientQuotas } from './quotas/client-quotas.ts';
 import { MoveThrottle } from './quotas/move-throttle.ts';
 import { SharedReplicationThrottle } from './quotas/replication-throttle.ts';
-import { ResponseMemory } from '../wire/net/answer-memory.ts';
+import { ResponseMemory } from '../wire/net/response-memory.ts';
 import { throttledRoutes } from './quotas/throttled-routes.ts';
 import type { RefusalReports } from './listeners/refusal-reports.ts';
 import { loggedRoutes } from './reporting/request-log.ts';

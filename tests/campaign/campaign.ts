@@ -15,7 +15,7 @@ import { HistoryRecorder } from '../simulation/history-recorder.ts';
 import { CampaignClients } from './campaign-clients.ts';
 import { realWorld } from './real-world.ts';
 import { differingReplicas } from './replica-files.ts';
-import { FaultInjector, type CampaignFaultKind } from './trouble.ts';
+import { FaultInjector, type CampaignFaultKind } from './fault-injector.ts';
 
 export type CampaignOptions = {
   readonly seed: number;

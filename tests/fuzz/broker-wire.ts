@@ -21,7 +21,7 @@ import type { Connection, Random } from '../../main/runtime/runtime.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf, controllerPortOf } from '../simulation/ports.ts';
 import { SimulatedBrokers } from '../simulation/simulated-brokers.ts';
-import { singleBrokerSettings } from './answers/lone-broker.ts';
+import { singleBrokerSettings } from './answers/single-broker.ts';
 import { Finding, oneOf, type FuzzTarget } from './fuzz-target.ts';
 import { mutate } from './mutate.ts';
 import { randomStruct, type Vocabulary } from './schema-values.ts';

@@ -14,7 +14,7 @@ import { buildBatch } from '../../main/wire/records/batch-builder.ts';
 import { batchesIn } from '../../main/wire/records/record-batch.ts';
 import { recordsOf } from '../../main/wire/records/record.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { seedsTimeoutMs } from './hold-seeds.ts';
+import { seedsTimeoutMs } from './seed-tests.ts';
 import { clientPortOf } from './ports.ts';
 import { SimulatedBrokers } from './simulated-brokers.ts';
 

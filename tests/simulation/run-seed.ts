@@ -27,8 +27,8 @@ import { Journal } from './journal.ts';
 import { isReplicaOffline, mainDirectory, secondDirectory } from './log-directories.ts';
 import { checkMarkers } from './marker-checks.ts';
 import { MetadataFacts } from './metadata-facts.ts';
-import { requestTriggerOf } from './sent-moments.ts';
-import { QuorumTracker } from './quorum-watch.ts';
+import { requestTriggerOf } from './request-triggers.ts';
+import { QuorumTracker } from './quorum-tracker.ts';
 import { offsetsPartitionCount, SimulatedBrokers } from './simulated-brokers.ts';
 import { compareReplicas, logEnds, WorldChecks } from './world-checks.ts';
 

@@ -1,6 +1,6 @@
 // The seeds are split across two files so that they run on two cores.
 
-import { defineSeedTests } from './hold-seeds.ts';
+import { defineSeedTests } from './seed-tests.ts';
 import { repeatedSeed, testedSeeds } from './tested-seeds.ts';
 
 defineSeedTests(testedSeeds.slice(0, testedSeeds.length / 2).filter((seed) => seed !== repeatedSeed));

@@ -1,9 +1,9 @@
 // Tests the simulator itself: a seed is deterministic, and a shrunk plan still fails. The seeds run in separate files
-// (see hold-seeds.ts).
+// (see seed-tests.ts).
 
 import { expect, it } from 'vitest';
 import { planFaults, type Plan } from './fault-plan.ts';
-import { seedsTimeoutMs } from './hold-seeds.ts';
+import { seedsTimeoutMs } from './seed-tests.ts';
 import { runSeed } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 import { repeatedSeed } from './tested-seeds.ts';

@@ -12,7 +12,7 @@ import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import { removeRaftVoterApi } from '../../wire/protocol/messages/remove-raft-voter.ts';
-import { isNonIdempotent } from '../../wire/protocol/once-only-apis.ts';
+import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { controllerApis, type ControllerApi } from '../controller/controller-apis.ts';

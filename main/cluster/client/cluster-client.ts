@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeQuorumApi } from '../../wire/protocol/messages/describe-quorum.ts';
 import { findCoordinatorApi } from '../../wire/protocol/messages/find-coordinator.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
-import { isNonIdempotent } from '../../wire/protocol/once-only-apis.ts';
+import { isNonIdempotent } from '../../wire/protocol/non-idempotent-apis.ts';
 import { UnsupportedVersionError } from '../../wire/protocol/protocol-error.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { NetworkError, type Runtime } from '../../runtime/runtime.ts';

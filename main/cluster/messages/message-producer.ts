@@ -9,7 +9,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import { type MessageOutputs, type ProducedRecord, refusalsOfOne } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
-import { mayHaveAppended, sequenceErrors } from '../../wire/protocol/produce-answers.ts';
+import { mayHaveAppended, sequenceErrors } from '../../wire/protocol/produce-errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';

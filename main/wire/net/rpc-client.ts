@@ -12,7 +12,7 @@ import { ProtocolError, UnsupportedVersionError } from '../protocol/protocol-err
 import type { Api, VersionRange, Writable } from '../protocol/schema.ts';
 import { WireReader } from '../protocol/wire-reader.ts';
 import { NetworkError, type Clock, type Connection, type Network, type Timer } from '../../runtime/runtime.ts';
-import { maxResponseBytes, validateResponse } from './answer-bounds.ts';
+import { maxResponseBytes, validateResponse } from './response-limits.ts';
 import type { LoginChannel, PeerSecurity } from './peer-security.ts';
 
 export type RpcClientOptions = {

@@ -18,7 +18,7 @@ import {
   type RequestSource,
   type Router,
 } from './router.ts';
-import type { ResponseMemory } from './answer-memory.ts';
+import type { ResponseMemory } from './response-memory.ts';
 import type { RequestMemory } from './request-memory.ts';
 import type { RequestTap, RequestTrace } from './request-tap.ts';
 import type { ServerCounters } from './server-counters.ts';

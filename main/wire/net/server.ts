@@ -9,7 +9,7 @@ import {
   type Timer,
 } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
-import { ResponseMemory } from './answer-memory.ts';
+import { ResponseMemory } from './response-memory.ts';
 import type { Authentication } from './authentication.ts';
 import { ConnectionAdmission, type AdmissionLimits } from './connection-admission.ts';
 import { ConnectionQuotas, noConnectionLimit, type ConnectionQuotaLimits } from './connection-quotas.ts';

@@ -185,7 +185,7 @@ test('rejects zstd before Produce version 7', () => {
   expect(checkProduceRecords(bytes, 7)).toBeNull();
 });
 
-test('compressionNeededBy returns zstd only if the batch or the topic uses it', () => {
+test('requiredCodec returns zstd only if the batch or the topic uses it', () => {
   expect(requiredCodec(batchOf(1))).toBeNull();
   expect(requiredCodec(batchOf(1, { compression: 'zstd' }))).toBe('zstd');
   expect(requiredCodec(batchOf(1, { compression: 'lz4' }), 'zstd')).toBe('zstd');

@@ -2,7 +2,7 @@
 // turns in one process, with the client that reads them.
 
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
-import { ResponseMemory } from '../../../main/wire/net/answer-memory.ts';
+import { ResponseMemory } from '../../../main/wire/net/response-memory.ts';
 import { route } from '../../../main/wire/net/route.ts';
 import { RpcClient } from '../../../main/wire/net/rpc-client.ts';
 import { RpcServer } from '../../../main/wire/net/server.ts';

@@ -9,8 +9,8 @@ import { createTopicsApi } from '../../../main/wire/protocol/messages/create-top
 import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { Finding, type FuzzTarget } from '../fuzz-target.ts';
-import { type SentRequest, ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
-import { textOf, HealthMonitor } from './watch.ts';
+import { type SentRequest, ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
+import { textOf, HealthMonitor } from './health-monitor.ts';
 
 const rounds = 3;
 const roundMs = 3000;

@@ -9,9 +9,9 @@ import type { Random } from '../../../main/runtime/runtime.ts';
 import type { SaslCredentials } from '../../../main/wire/net/sasl/sasl-client.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { Finding, oneOf, type FuzzTarget } from '../fuzz-target.ts';
-import { singleBrokerSettings } from './lone-broker.ts';
-import { ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
-import { HealthMonitor } from './watch.ts';
+import { singleBrokerSettings } from './single-broker.ts';
+import { ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
+import { HealthMonitor } from './health-monitor.ts';
 
 const doctorNode = 50;
 const tests = 150;

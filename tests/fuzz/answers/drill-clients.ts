@@ -15,9 +15,9 @@ import { createTopicsApi } from '../../../main/wire/protocol/messages/create-top
 import { prepareCompression } from '../../../main/wire/records/compression/compression.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import { isBug, oneOf, type FuzzTarget } from '../fuzz-target.ts';
-import { singleBrokerSettings } from './lone-broker.ts';
-import { ResponseCorrupter, corruptingNetwork } from './spoiler.ts';
-import { HealthMonitor } from './watch.ts';
+import { singleBrokerSettings } from './single-broker.ts';
+import { ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
+import { HealthMonitor } from './health-monitor.ts';
 
 const clientNode = 50;
 const rounds = 3;

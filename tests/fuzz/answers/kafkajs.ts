@@ -12,9 +12,9 @@ import type { Connection, Random } from '../../../main/runtime/runtime.ts';
 import { ApiKey } from '../../../main/wire/protocol/api-keys.ts';
 import { clientPortOf } from '../../simulation/ports.ts';
 import type { FuzzTarget } from '../fuzz-target.ts';
-import { singleBrokerSettings } from './lone-broker.ts';
-import { ResponseInterceptor, ResponseCorrupter } from './spoiler.ts';
-import { HealthMonitor } from './watch.ts';
+import { singleBrokerSettings } from './single-broker.ts';
+import { ResponseInterceptor, ResponseCorrupter } from './response-corrupter.ts';
+import { HealthMonitor } from './health-monitor.ts';
 
 const relayNode = 50;
 const workloads = 20;

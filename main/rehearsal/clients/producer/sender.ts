@@ -7,7 +7,7 @@ import { topicInAnswer } from '../../../cluster/client/topic-in-answer.ts';
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
-import { mayHaveAppended, sequenceErrors } from '../../../wire/protocol/produce-answers.ts';
+import { mayHaveAppended, sequenceErrors } from '../../../wire/protocol/produce-errors.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';

@@ -8,7 +8,7 @@ import type { Api } from '../../../main/wire/protocol/schema.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { oneOf } from '../fuzz-target.ts';
 import { mutate } from '../mutate.ts';
-import { replaceRandomValue } from './other-value.ts';
+import { replaceRandomValue } from './replace-value.ts';
 
 export type SentRequest = { readonly api: Api; readonly version: number };
 

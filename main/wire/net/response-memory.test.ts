@@ -1,7 +1,7 @@
 // Memory for unread responses is bounded, and clients that keep reading are still served.
 
 import { expect, test } from 'vitest';
-import { ResponseMemory, type ResponseHolder } from './answer-memory.ts';
+import { ResponseMemory, type ResponseHolder } from './response-memory.ts';
 
 const mebibyte = 1024 * 1024;
 

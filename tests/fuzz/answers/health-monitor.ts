@@ -1,7 +1,7 @@
 // Checks that a process reading corrupted responses neither crashes nor blocks its event loop for more than a second.
 
 import { cpuMs, Finding } from '../fuzz-target.ts';
-import type { ResponseCorrupter } from './spoiler.ts';
+import type { ResponseCorrupter } from './response-corrupter.ts';
 
 const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
