@@ -2,13 +2,17 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** A Vite plugin that adds the id of every module in the renderer's bundle to `modules`. */
+/** A Vite plugin that adds the path of every module and asset, such as a font, in the renderer's build to `modules`. */
 export function collectModules(/** @type {Set<string>} */ modules) {
+  let viteRoot = '';
   return {
     name: 'collect-modules',
-    /** @param {unknown} _options @param {Record<string, { modules?: Record<string, unknown> }>} output */
+    configResolved: (config) => void (viteRoot = config.root),
     generateBundle(_options, output) {
-      for (const chunk of Object.values(output)) for (const id of Object.keys(chunk.modules ?? {})) modules.add(id);
+      for (const file of Object.values(output)) {
+        for (const id of Object.keys(file.modules ?? {})) modules.add(id);
+        for (const name of file.originalFileNames ?? []) modules.add(path.resolve(viteRoot, name));
+      }
     },
   };
 }

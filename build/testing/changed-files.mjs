@@ -4,7 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 const sourceFolders = ['app', 'build', 'main', 'renderer'];
-const isTest = (file) => /\.(test|spec)\.ts$/.test(file);
+/** The tests in docs/ are examples for users and belong to no test project. */
+const isTest = (file) => /\.(test|spec)\.ts$/.test(file) && !file.startsWith('docs/');
 
 /** Lists the files that `git ARGS` prints, leaving out deleted ones. */
 function gitFiles(root, command, ...args) {

@@ -33,7 +33,7 @@ test('a source file that no test imports selects the tests in its folder', () =>
   ]);
 });
 
-test('a changed test of any kind selects itself, and a document selects nothing', () => {
+test('a changed test of any kind selects itself, and documentation selects nothing', () => {
   const changed = ['tests/e2e/topics.spec.ts', 'tests/processes/restart.test.ts'];
-  expect(testsOfFiles(root, [...changed, 'main/log/README.md'])).toEqual(changed);
+  expect(testsOfFiles(root, [...changed, 'main/log/README.md', 'docs/examples/orders.test.ts'])).toEqual(changed);
 });

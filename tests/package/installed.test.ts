@@ -43,6 +43,7 @@ test('the package includes the page, its license and notice, and the licenses of
   const licenses = readFileSync(join(project, 'node_modules/highwater/dist/THIRD-PARTY-LICENSES.txt'), 'utf8');
   expect(licenses).toMatch(/^svelte \d/m);
   expect(licenses).toMatch(/^ws \d/m);
+  expect(licenses).toMatch(/^@fontsource-variable\/inter \d/m);
 });
 
 test('the installed command passes a drill that kills a leader', async () => {
