@@ -1,30 +1,32 @@
-# Packages for each platform. What depends on who builds them, build/releasing/package.mjs adds: keys, homepage, where updates are.
+# The desktop packages for each platform. build/releasing/package.mjs adds the settings that depend on the build
+# environment: signing, the homepage and the update source.
 appId: io.highwater.app
 productName: Highwater
 copyright: Copyright 2026 The Highwater authors
 directories:
   output: release
   buildResources: build/resources
-# What main, preload, page and brokers need, and nothing else. Packages that are bundled into dist are no dependencies.
+# Only what the main process, the preload script, the page and the brokers need. Packages that are bundled into dist/
+# are devDependencies, so they are not copied again.
 files:
   - dist/electron/**/*
   - dist/broker/**/*
   - dist/drills/**/*
   - dist/renderer/**/*
   - package.json
-  # Bytecode fits the V8 that made it, and Electron's is another one.
+  # Bytecode works only with the V8 that generated it, and Electron has a different V8.
   - '!**/*.{map,ts,mts,cts,md,markdown,bytecode}'
-# Licences lie beside the archive, where people can read them.
+# The licenses stay outside the asar archive, where users can read them.
 extraResources:
   - LICENSE
   - NOTICE
   - from: dist/THIRD-PARTY-LICENSES.txt
     to: THIRD-PARTY-LICENSES.txt
 asar: true
-# The native packages are Node-API prebuilds: nothing to compile. Each platform is packaged on that platform.
+# The native packages are Node-API prebuilds, so nothing is compiled. Each platform is packaged on that platform.
 npmRebuild: false
-# Brokers are plain Node processes and read no archive: their bundle, the packages it loads, and package.json, which
-# says that their .js is ESM. The drill files lie beside them.
+# Brokers are plain Node processes and cannot read the asar archive. Unpack their bundle, the packages that it loads,
+# and package.json, which marks their .js launcher as ESM. The drill files are unpacked next to them.
 asarUnpack:
   - dist/broker/**
   - dist/drills/**
@@ -36,28 +38,28 @@ asarUnpack:
   - node_modules/@antoniomuso/**
   - node_modules/@bokuweb/**
 electronFuses:
-  # On: brokers run in Electron's own executable as plain Node (ELECTRON_RUN_AS_NODE), so that SIGKILL, SIGSTOP and
-  # SIGTERM reach them as real processes. utilityProcess takes no signals. The price: whoever may start programs as
-  # this user may run scripts in this executable; the two fuses below keep the environment from doing so by itself.
+  # Brokers run in Electron's executable as plain Node (ELECTRON_RUN_AS_NODE), so that they are real processes that
+  # receive SIGKILL, SIGSTOP and SIGTERM. A utilityProcess takes no signals. The cost is that any program running as
+  # this user can run scripts with this executable.
   runAsNode: true
-  # Off: the environment and the command line of the app must not bring in code or a debugger.
+  # The app's environment and command line must not be able to inject code or attach a debugger.
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
-  # The app's code comes from the archive, and the archive is the one that was built.
+  # Load code only from the archive, and verify that the archive has not been modified.
   onlyLoadAppFromAsar: true
   enableEmbeddedAsarIntegrityValidation: true
   enableCookieEncryption: true
-  # The page is app://highwater/; file:// gets no more than a web page's rights.
+  # The page is served from app://highwater/, so file:// needs no extra privileges.
   grantFileProtocolExtraPrivileges: false
-  # No snapshot of its own for the main process.
+  # The main process has no V8 snapshot of its own.
   loadBrowserProcessSpecificV8Snapshot: false
 protocols:
   - name: Highwater cluster
     schemes: [highwater]
-# Names without blanks, the same in a release as on the disk.
+# File names have no spaces, so that they stay the same when they are uploaded to a release.
 artifactName: ${productName}-${version}-${os}-${arch}.${ext}
 publish: null
-# By it desktops know which icon the windows belong to.
+# Linux desktops use this name to match the app's windows to its icon.
 extraMetadata:
   desktopName: highwater.desktop
 linux:
@@ -67,14 +69,14 @@ linux:
   synopsis: A Kafka-compatible cluster that you can watch fail and recover
   maintainer: The Highwater authors
 mac:
-  # Updates want the archive.
+  # The updater needs the zip archive.
   target: [dmg, zip]
   category: public.app-category.developer-tools
-  # The Finder offers the app for drill files, and goes on opening them with what its person chose.
+  # The Finder offers the app for drill files, without replacing the user's default app for YAML.
   fileAssociations:
     - { ext: [yaml, yml], name: Drill, role: Editor, rank: Alternate }
 win:
   target: [nsis]
 nsis:
-  # An uninstall leaves clusters and settings: what goes is chosen in the app.
+  # Uninstalling keeps clusters and settings. Users delete those in the app.
   deleteAppDataOnUninstall: false

@@ -1,5 +1,6 @@
-# A tag like v0.2.0 becomes a draft of a release: installers and executables of all systems, checksums, what the changelog says.
-# The owner publishes it; from then on installed apps find it. Without the secrets below nothing is signed.
+# Turns a tag like v0.2.0 into a draft release with the installers and executables for all systems, their checksums, and
+# the version's section of the changelog. Installed apps find the update once a maintainer publishes the draft. The
+# installers are signed only if the secrets below are set.
 name: Release
 on:
   push:
@@ -74,7 +75,7 @@ jobs:
         shell: bash
         run: npm run package -- ${{ matrix.options }}
         env:
-          # Apple: a "Developer ID Application" certificate, and a login for its notary.
+          # macOS: a "Developer ID Application" certificate, and credentials for notarization.
           CSC_LINK: ${{ matrix.name == 'mac' && secrets.MAC_CERTIFICATE || '' }}
           CSC_KEY_PASSWORD: ${{ matrix.name == 'mac' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
           APPLE_ID: ${{ secrets.APPLE_ID }}

@@ -1,4 +1,4 @@
-# Everything that must hold, and a day with Highwater on each system that people have.
+# Runs the whole test suite on Linux, and the platform-dependent checks on Linux, macOS and Windows.
 name: Test
 on:
   push:
@@ -8,7 +8,7 @@ on:
 permissions:
   contents: read
 concurrency:
-  # A newer push makes the older one's result useless; a release waits for its own.
+  # A new push cancels the pull request's previous run. Other runs, such as a release's, always finish.
   group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 

@@ -141,13 +141,13 @@ module.exports = {
           '^main/(cluster|registry|rehearsal/clients|rehearsal/presets)/',
           '^main/host/(engine|embed)\\.ts$',
           '^main/wire/records/compression/',
-          // Loads pure functions (checksums, LZ4), later than an import would.
+          // Loads pure functions (checksums, LZ4) lazily, with `require`.
           '^main/wire/records/native-library\\.ts$',
-          // The same, when the first expression comes.
+          // Loads the regular expression engine lazily, on first use.
           '^main/wire/protocol/topic-regex\\.ts$',
-          // A checksum by node:zlib.
+          // Computes a checksum with node:zlib.
           '^main/wire/records/legacy\\.ts$',
-          // Pure functions of their arguments, as compression is: salts and nonces come from the Runtime.
+          // These are deterministic, like compression: salts and nonces come from the Runtime.
           '^main/wire/net/sasl/(scram-keys|web-token)\\.ts$',
           '^main/wire/net/tls/key-stores/',
         ],
