@@ -21,7 +21,7 @@ import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-tele
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
 import { pushTelemetryApi } from '../wire/protocol/messages/push-telemetry.ts';
 import type { RaftNode } from './raft/raft-node.ts';
-import { AssignmentTurns } from './replication/assignment-turns.ts';
+import { AssignmentQueue } from './replication/assignment-turns.ts';
 import { ImageMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
 import { NodeLeaderConnections } from './replication/node-leader-connections.ts';
 import { ReplicaManager } from './replication/replica-manager.ts';
@@ -86,7 +86,7 @@ export class Services {
   readonly answers = new ResponseMemory();
   readonly #options: ServicesOptions;
   readonly #replicas: ReplicaManager;
-  readonly #assignmentTurns: AssignmentTurns;
+  readonly #assignmentTurns: AssignmentQueue;
   readonly #groups: GroupCoordinator;
   readonly #transactions: TransactionServices;
   readonly #connections: BrokerConnections;
@@ -116,7 +116,7 @@ export class Services {
     this.#clientMetrics = new ClientMetrics({ clock, random, settings, image });
     this.#assignments = new DirectoryAssignments({ clock, channel: controllerChannel, nodeId, brokerEpoch, image });
     this.#replicas = this.#createReplicas(metadata);
-    this.#assignmentTurns = new AssignmentTurns({
+    this.#assignmentTurns = new AssignmentQueue({
       clock,
       apply: (changes, isMore) => this.#replicas.applyChanges(changes, isMore),
       isUrgent: isInternalTopic,

@@ -3,7 +3,7 @@
 
 import { configError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
-import { listenerSettingNamed } from '../broker/metadata/configs/listener-settings.ts';
+import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
 import { decidedSettings } from '../cluster/supervisor/decided-settings.ts';
 import { nearest } from '../core/nearest.ts';
 
@@ -31,7 +31,7 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
     const reason = decidedElsewhere[name];
     if (reason !== undefined) return [{ name, message: `${name} can’t be set here: ${reason}`, severity: 'error' }];
     // One listener may have its own, and so may one of its mechanisms.
-    const base = listenerSettingNamed(name)?.base ?? name;
+    const base = parseListenerSetting(name)?.base ?? name;
     const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(ofMechanism, ''));
     if (definition === undefined && ofParts.test(name)) return [];
     if (definition === undefined) {

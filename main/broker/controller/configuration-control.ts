@@ -12,7 +12,7 @@ import type { MetadataRecord } from '../../wire/protocol/messages/metadata-recor
 import { brokerRuleError } from '../metadata/configs/broker-rules.ts';
 import { configError, listValues, type ConfigDefinition } from '../metadata/configs/config-definition.ts';
 import {
-  brokerConfigNamed,
+  findBrokerConfig,
   brokerConfigs,
   brokerConfigValue,
   clientMetricsConfigs,
@@ -21,7 +21,7 @@ import {
   inheritedValue,
   topicConfigs,
 } from '../metadata/configs/config-schema.ts';
-import { listenerSettingNamed, storeSettings } from '../metadata/configs/listener-settings.ts';
+import { parseListenerSetting, tlsStoreSettings } from '../metadata/configs/listener-settings.ts';
 import { configKey, ConfigResourceType, configValues, type ConfigResource } from '../metadata/settings-image.ts';
 import { isElrEnabled } from './metadata-queries.ts';
 import {
@@ -272,7 +272,7 @@ function validateBroker(
   const names = [...changes.keys()];
   const fixed = names.filter((name) => brokerConfigs.has(name) && brokerConfigs.get(name)?.dynamic === undefined);
   if (fixed.length > 0) refuse(`Cannot update these configs dynamically: [${fixed.join(', ')}]`);
-  const stores = names.filter((name) => storeSettings.has(name));
+  const stores = names.filter((name) => tlsStoreSettings.has(name));
   if (stores.length > 0) {
     refuse(
       'These security configs can be dynamically updated only per-listener using the listener prefix: ' +
@@ -280,12 +280,12 @@ function validateBroker(
     );
   }
   for (const [name, value] of changes) {
-    const definition = brokerConfigNamed(name);
+    const definition = findBrokerConfig(name);
     const error = definition === undefined || value === null ? null : configError(definition, value);
     if (error !== null) refuse(error);
   }
   const perBroker = names.filter((name) => {
-    const ofListener = listenerSettingNamed(name);
+    const ofListener = parseListenerSetting(name);
     return ofListener === null
       ? brokerConfigs.get(name)?.dynamic === 'per-broker'
       : ofListener.dynamic !== 'cluster-wide';

@@ -3,7 +3,7 @@
 // the client is then throttled until the balance is back at zero.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { closestQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';
+import { resolveQuota, type QuotaClient } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -40,7 +40,7 @@ export class MutationQuotas {
    * throttle time.
    */
   begin(image: ClientQuotasImage, client: QuotaClient, isStrict: boolean): MutationUse {
-    const limit = closestQuota(image, 'controller_mutation_rate', client);
+    const limit = resolveQuota(image, 'controller_mutation_rate', client);
     if (limit === null) return { use: () => {}, throttleMs: () => 0 };
     const { bound, sharedBy } = limit;
     const waitMs = (): number => {

@@ -13,7 +13,7 @@ import { encodeRequest } from '../../wire/protocol/headers.ts';
 import { alterConfigsApi } from '../../wire/protocol/messages/alter-configs.ts';
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
-import { listenerSettingNamed } from '../metadata/configs/listener-settings.ts';
+import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import { ConfigResourceType, configValues } from '../metadata/settings-image.ts';
 import type { ControllerChannel } from '../registration/controller-channel.ts';
@@ -139,7 +139,7 @@ function refusalOf(options: ConfigChangesOptions, resource: Resource, replaces: 
     return refused(`Unexpected broker id, expected ${nodeId}, but received ${resourceName}`);
   }
   const ofListeners = configs.flatMap((each) => {
-    const setting = listenerSettingNamed(each.name);
+    const setting = parseListenerSetting(each.name);
     return setting === null ? [] : [{ ...each, ...setting }];
   });
   if (ofListeners.length === 0 && !replaces) return null;

@@ -10,7 +10,7 @@ import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import {
-  asTold,
+  normalizeDescribedConfig,
   describeBrokerConfigs,
   describeClientMetricsConfigs,
   describeClusterWideConfigs,
@@ -104,15 +104,17 @@ function configsOf({ image: newest, settings, loggers }: DescribeConfigsOptions,
       const nameError = topicNameError(name);
       if (nameError !== null) return { errorCode: ErrorCode.INVALID_TOPIC_EXCEPTION, errorMessage: nameError };
       if (!image.topics.byName.has(name)) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, errorMessage: '' };
-      return describeTopicConfigs(set, layers).map(asTold);
+      return describeTopicConfigs(set, layers).map(normalizeDescribedConfig);
     }
     case ConfigResourceType.BROKER:
       if (name === '') return describeClusterWideConfigs(layers);
-      if (name === String(settings.nodeId)) return describeBrokerConfigs(layers).map(asTold);
+      if (name === String(settings.nodeId)) return describeBrokerConfigs(layers).map(normalizeDescribedConfig);
       if (!/^-?\d+$/.test(name)) return invalid(`Broker id must be an integer, but it is: ${name}`);
       return invalid(`Unexpected broker id, expected ${settings.nodeId} or empty string, but received ${name}`);
     case ConfigResourceType.GROUP:
-      return name === '' ? invalid('Group name must not be empty') : describeGroupConfigs(set, layers).map(asTold);
+      return name === ''
+        ? invalid('Group name must not be empty')
+        : describeGroupConfigs(set, layers).map(normalizeDescribedConfig);
     case ConfigResourceType.CLIENT_METRICS:
       if (name === '') return invalid('Client metrics subscription name must not be empty');
       return describeClientMetricsConfigs(set);

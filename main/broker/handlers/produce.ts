@@ -14,7 +14,7 @@ import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
-import type { AppendOutcome, AppendTarget, AppendTerms } from '../replication/appends.ts';
+import type { AppendOutcome, AppendTarget, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
 import { AppendOrder, whenStarted, type Started } from './append-order.ts';
@@ -101,7 +101,7 @@ class ProduceRequests {
     request: ProduceRequest,
     topics: TopicParts[],
     targets: readonly AppendTarget[],
-    terms: AppendTerms,
+    terms: AppendOptions,
   ): Started<Answer> {
     const { clock, replicas } = this.#dependencies;
     const parts: ReturnType<ReplicaManager['appendRecords']>[] = [];

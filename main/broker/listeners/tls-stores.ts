@@ -3,7 +3,7 @@
 // SslFactory, this validates a change before it is forwarded to the controller.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
-import { listenerSettingNamed } from '../metadata/configs/listener-settings.ts';
+import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import { subjectOf } from '../../wire/net/tls/distinguished-name.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
@@ -82,7 +82,7 @@ export class TlsStores {
   #settingsWith(changed: Changed): SettingSource {
     const { settings } = this.#options;
     const ofListener = (name: string): string | undefined =>
-      listenerSettingNamed(name)?.dynamic === 'per-broker' ? changed.get(name) : undefined;
+      parseListenerSetting(name)?.dynamic === 'per-broker' ? changed.get(name) : undefined;
     return { text: (name) => ofListener(name) ?? settings.text(name) };
   }
 

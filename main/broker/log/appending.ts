@@ -14,7 +14,7 @@ import { LogError, UnexpectedAppendOffset } from './log-error.ts';
 import type { AppendAsLeaderOptions, AppendResult } from './log-types.ts';
 import type { BatchMetadata } from './producer-entry.ts';
 
-export type AppendFacts = {
+export type AppendContext = {
   readonly name: string;
   readonly config: LogConfig;
   readonly logEndOffset: Offset;
@@ -24,7 +24,11 @@ export type AppendFacts = {
 /**
  * Validates the batches and assigns offsets, the leader epoch and timestamps, in place if possible. Throws LogError.
  */
-export function validateAsLeader(records: Buffer, options: AppendAsLeaderOptions, facts: AppendFacts): ValidatedAppend {
+export function validateAsLeader(
+  records: Buffer,
+  options: AppendAsLeaderOptions,
+  facts: AppendContext,
+): ValidatedAppend {
   const { config } = facts;
   return accepted(
     validateForLeader(records, {
@@ -49,7 +53,7 @@ export function validateAsLeader(records: Buffer, options: AppendAsLeaderOptions
 export function validateAsFollower(
   records: Buffer,
   leaderEpoch: LeaderEpoch | null,
-  facts: AppendFacts,
+  facts: AppendContext,
 ): ValidatedAppend {
   const usable = leaderEpoch === null ? records : upToEpoch(records, leaderEpoch);
   const settings = { topicPartition: facts.name, segmentBytesMax: facts.config.segmentBytes };
@@ -58,7 +62,7 @@ export function validateAsFollower(
   return validated;
 }
 
-export function resultOf(validated: ValidatedAppend, logStartOffset: Offset): AppendResult {
+export function toAppendResult(validated: ValidatedAppend, logStartOffset: Offset): AppendResult {
   return {
     firstOffset: toOffset(Math.max(0, validated.firstOffset)),
     lastOffset: toOffset(validated.lastOffset),
@@ -78,7 +82,7 @@ export function duplicateResult(
   logStartOffset: Offset,
 ): AppendResult {
   return {
-    ...resultOf(validated, logStartOffset),
+    ...toAppendResult(validated, logStartOffset),
     firstOffset: toOffset(known.firstOffset),
     lastOffset: toOffset(known.lastOffset),
     logAppendTimeMs: known.timestamp,
@@ -105,7 +109,7 @@ function accepted(validation: AppendValidation): ValidatedAppend {
   throw new LogError(validation.errorCode, validation.message, validation.recordErrors);
 }
 
-function checkFollows(validated: ValidatedAppend, { name, logEndOffset }: AppendFacts): void {
+function checkFollows(validated: ValidatedAppend, { name, logEndOffset }: AppendContext): void {
   const first = validated.firstOffset >= 0 ? validated.firstOffset : validated.lastOffsetOfFirstBatch;
   if (first >= logEndOffset) return;
   throw new UnexpectedAppendOffset(

@@ -8,7 +8,7 @@ import { recordsOf } from '../../wire/records/record.ts';
 import type { Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, movableClock, openKitLog, record, startMs, type MovableClock } from './log.test-kit.ts';
+import { append, batchOf, movableClock, openTestLog, record, startMs, type MovableClock } from './log.test-kit.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 const settings = {
@@ -27,7 +27,7 @@ function newDisk(): Disk {
 }
 
 function open(disk: Disk, clock: MovableClock = movableClock(), tailCacheBytesMax = 0): PartitionLog {
-  return openKitLog({ disk, clock, settings, tailCacheBytesMax });
+  return openTestLog({ disk, clock, settings, tailCacheBytesMax });
 }
 
 /** Reads all data records as a read_committed consumer would. */
@@ -157,7 +157,7 @@ describe.each(Array.from({ length: 12 }, (_, seed) => seed))('seed %i', (seed) =
       log.abandon();
       world.crash(1);
       disk = world.runtimeFor(1).disk;
-      const again = openKitLog({ disk, settings, hadCleanShutdown: false, recoveryPoint: 0 });
+      const again = openTestLog({ disk, settings, hadCleanShutdown: false, recoveryPoint: 0 });
       again.updateHighWatermark(again.logEndOffset);
       expect(again.logEndOffset).toBe(log.logEndOffset);
       expect(latest(values(again))).toEqual(latest(before));

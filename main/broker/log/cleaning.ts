@@ -26,7 +26,7 @@ import type { Segment } from './segment.ts';
 /**
  * Yields the bytes read and written since the last yield, or a promise that the caller must wait for before resuming.
  */
-export type Cleaning = Generator<number | Promise<void>, number | null, undefined>;
+export type CleaningPass = Generator<number | Promise<void>, number | null, undefined>;
 
 /** The bytes processed between two yields. */
 const pieceBytes = 256 * 1024;
@@ -47,7 +47,7 @@ export type CleanableLog = {
 };
 
 /** Runs one pass. Returns the new first dirty offset, or null if the pass was abandoned. */
-export function* clean(log: CleanableLog, range: CleaningRange): Cleaning {
+export function* clean(log: CleanableLog, range: CleaningRange): CleaningPass {
   const map = new OffsetMap();
   yield* buildMap(log, range, map);
   if (log.isStale()) return null;

@@ -26,14 +26,14 @@ export class DeletedLogs {
   removeDue(nowMs: number): number {
     if (this.#removals.length === 0) return Number.POSITIVE_INFINITY;
     for (const { path, dueMs } of this.#removals) {
-      if (dueMs <= nowMs) this.#disk.discard(path).catch((error: unknown) => this.#stays(path, error));
+      if (dueMs <= nowMs) this.#disk.discard(path).catch((error: unknown) => this.#onRemovalFailed(path, error));
     }
     this.#removals = this.#removals.filter((removal) => removal.dueMs > nowMs);
     return Math.min(...this.#removals.map((removal) => removal.dueMs), Number.POSITIVE_INFINITY);
   }
 
   /** Retries later if another program, such as a virus scanner, has the directory open. */
-  #stays(path: string, error: unknown): void {
+  #onRemovalFailed(path: string, error: unknown): void {
     if (error instanceof DiskError && error.code === 'busy') this.add(path, busyRetryMs);
     else this.#onFailure(error);
   }

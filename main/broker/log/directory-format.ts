@@ -37,7 +37,7 @@ export function formatLogDirectory(options: FormatOptions): void {
  * Reads meta.properties and throws LogDirectoryError unless it matches the node and cluster. A null `clusterId` accepts
  * any cluster.
  */
-export function identify(options: {
+export function verifyDirectoryIdentity(options: {
   readonly disk: Disk;
   readonly path: string;
   readonly nodeId: number;

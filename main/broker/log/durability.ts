@@ -12,13 +12,13 @@ import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
-import type { UnsyncedMarks } from './unsynced-marks.ts';
+import type { UnsyncedMarkers } from './unsynced-marks.ts';
 
 export type DurabilityOptions = {
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedMarks;
+  readonly marks: UnsyncedMarkers;
   readonly clock: Clock;
   readonly recoveryPoint: Offset;
 };
@@ -77,8 +77,8 @@ export class Durability {
    * undetected. The whole log is flushed, because syncing only the truncated segment could preserve it while the end of
    * the previous segment is lost.
    */
-  secureCut(logEndOffset: Offset): void {
-    if (this.#options.marks.hasCut) this.flush(logEndOffset);
+  syncPendingTruncation(logEndOffset: Offset): void {
+    if (this.#options.marks.hasTruncation) this.flush(logEndOffset);
   }
 
   /** Like `flush`, but asynchronous. Records appended during the sync are not covered. */

@@ -62,14 +62,14 @@ export class FilePool {
 export type ReadableFile = Pick<File, 'read' | 'size'>;
 
 /** An open file handle. A sync in progress keeps it open after its owner has released it. */
-type Opening = { readonly file: File; syncs: number; isReleased: boolean };
+type OpenHandle = { readonly file: File; syncs: number; isReleased: boolean };
 
 export class PooledFile {
   readonly #pool: FilePool;
   /** Stored separately from the name to save memory: both strings are usually shared with other files. */
   #directory: string;
   #name: string;
-  #opening: Opening | null = null;
+  #opening: OpenHandle | null = null;
   #isRemoved = false;
   /** True if the file appeared in a directory listing, which saves an existence check before the first open. */
   #isSeen: boolean;
@@ -103,7 +103,7 @@ export class PooledFile {
   }
 
   /** Like `get`, but allows writes and marks the file as needing a sync. */
-  getToChange(): Pick<File, 'read' | 'size' | 'write' | 'truncate'> {
+  getForWrite(): Pick<File, 'read' | 'size' | 'write' | 'truncate'> {
     this.wasUsed = true;
     this.#changeCount++;
     return this.#opening?.file ?? this.#open().file;
@@ -133,7 +133,7 @@ export class PooledFile {
     this.#syncedChangeCount = Math.max(this.#syncedChangeCount, covered);
   }
 
-  async #syncOpening(opening: Opening): Promise<void> {
+  async #syncOpening(opening: OpenHandle): Promise<void> {
     opening.syncs++;
     try {
       await opening.file.sync();
@@ -168,7 +168,7 @@ export class PooledFile {
     this.#pool.disk.remove(this.path);
   }
 
-  #open(): Opening {
+  #open(): OpenHandle {
     assert(!this.#isRemoved, `${this.path} is used after it was removed`);
     const file = this.#pool.disk.open(this.path, this.#isSeen ? 'write' : 'create');
     this.#isSeen = false;

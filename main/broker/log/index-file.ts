@@ -67,7 +67,7 @@ export class IndexFile {
   writePending(): void {
     if (this.#pendingCount === 0) return;
     const bytes = this.#pendingBuffer().subarray(0, this.#pendingCount * this.entryBytes);
-    this.#fileToChange().write(bytes, (this.count - this.#pendingCount) * this.entryBytes);
+    this.#fileForWrite().write(bytes, (this.count - this.#pendingCount) * this.entryBytes);
     this.#pendingCount = 0;
     this.#blockFirst = -1;
     this.#blockCount = 0;
@@ -79,7 +79,7 @@ export class IndexFile {
     if (count >= onDisk) this.#pendingCount = count - onDisk;
     else {
       this.#pendingCount = 0;
-      const file = this.#fileToChange();
+      const file = this.#fileForWrite();
       file.truncate(count * this.entryBytes);
       if (this.#isPreallocated) file.truncate(this.maxEntries * this.entryBytes);
       this.#blockFirst = -1;
@@ -93,7 +93,7 @@ export class IndexFile {
     if (this.#isPreallocated) return;
     // Read `count` before extending the file, while its size still gives the number of entries.
     const bytes = Math.max(this.maxEntries, this.count) * this.entryBytes;
-    const file = this.#fileToChange();
+    const file = this.#fileForWrite();
     if (file.size() < bytes) file.truncate(bytes);
     this.#isPreallocated = true;
   }
@@ -104,7 +104,7 @@ export class IndexFile {
     this.writePending();
     this.#isPreallocated = false;
     const bytes = count * this.entryBytes;
-    if (this.file.sizeBytes() !== bytes || !this.file.exists()) this.file.getToChange().truncate(bytes);
+    if (this.file.sizeBytes() !== bytes || !this.file.exists()) this.file.getForWrite().truncate(bytes);
   }
 
   /** Discards all entries and truncates the file. */
@@ -115,7 +115,7 @@ export class IndexFile {
     this.#blockCount = 0;
     this.#isPreallocated = false;
     this.#isOutdated = false;
-    this.file.getToChange().truncate(0);
+    this.file.getForWrite().truncate(0);
   }
 
   /** Like `reset`, but defers truncating the file until the next write. */
@@ -137,8 +137,8 @@ export class IndexFile {
     this.#blockCount = 0;
   }
 
-  #fileToChange(): ReturnType<PooledFile['getToChange']> {
-    const file = this.file.getToChange();
+  #fileForWrite(): ReturnType<PooledFile['getToChange']> {
+    const file = this.file.getForWrite();
     if (this.#isOutdated) file.truncate(0);
     this.#isOutdated = false;
     return file;

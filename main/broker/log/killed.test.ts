@@ -7,7 +7,7 @@ import { buildEndTransactionMarker } from '../../wire/records/control-records.ts
 import type { Disk, File } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, contents, movableClock, openKitLog, startMs } from './log.test-kit.ts';
+import { append, contents, movableClock, openTestLog, startMs } from './log.test-kit.ts';
 import { logConfigFrom } from './log-config.ts';
 import { formatLogDirectory, LogDirectory } from './log-directory.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -55,7 +55,7 @@ const settingsOf = (seed: number) => ({
 function work(disk: Disk, seed: number): string[] {
   const random = seededRandom(seed, 'work');
   const acknowledged: string[] = [];
-  const log = openKitLog({ disk, settings: settingsOf(seed) });
+  const log = openTestLog({ disk, settings: settingsOf(seed) });
   const sequences = new Map<number, number>();
   let epoch = 0;
   let firstProducerId = 0;
@@ -107,7 +107,7 @@ function work(disk: Disk, seed: number): string[] {
 function killInRecovery(disk: Disk, seed: number): void {
   const dying = dyingDisk(disk, seededRandom(seed, 'second kill').below(30));
   try {
-    openKitLog({ disk: dying, settings: settingsOf(seed), hadCleanShutdown: false }).abandon();
+    openTestLog({ disk: dying, settings: settingsOf(seed), hadCleanShutdown: false }).abandon();
   } catch (error) {
     if (!(error instanceof Killed)) throw error;
   }
@@ -135,14 +135,14 @@ test.each(Array.from({ length: 150 }, (_, seed) => seed))(
       disk.makeDirectory('/data');
       const acknowledged = work(dyingDisk(disk, changesMax), seed);
       if (seed % 3 === 0) killInRecovery(disk, seed);
-      const log = openKitLog({ disk, settings, hadCleanShutdown: false, hasKeptPower });
+      const log = openTestLog({ disk, settings, hadCleanShutdown: false, hasKeptPower });
       const found = contents(log);
       for (const line of acknowledged) if (line !== 'marker') expect(found).toContain(line);
       const states = [stateOf(log)];
       append(log, ['on']);
       states.push(stateOf(log));
       log.close();
-      states.push(stateOf(openKitLog({ disk, settings, tailCacheBytesMax: 0 })));
+      states.push(stateOf(openTestLog({ disk, settings, tailCacheBytesMax: 0 })));
       return states;
     });
     expect(opened).toEqual(checked);

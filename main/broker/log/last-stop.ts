@@ -13,7 +13,7 @@ const cleanShutdownName = '.kafka_cleanshutdown';
 /** A marker that stays valid only until the machine restarts or loses power. */
 const powerMarkName = '.highwater-power-mark';
 
-export class LastStop {
+export class ShutdownMarkers {
   /** The broker epoch recorded by a clean shutdown (-1 if it recorded none). Null after an unclean shutdown. */
   readonly brokerEpoch: number | null;
   readonly hasKeptPower: boolean;
@@ -53,7 +53,7 @@ export class LastStop {
    * Removes the power marker after a disk error. The operating system may have dropped the failed writes, so the next
    * start must run a full recovery.
    */
-  distrust(): void {
+  removePowerMarker(): void {
     try {
       this.#disk.remove(this.#powerMark);
     } catch (error) {

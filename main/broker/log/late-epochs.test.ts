@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { toLeaderEpoch } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, openKitLog } from './log.test-kit.ts';
+import { append, openTestLog } from './log.test-kit.ts';
 
 const path = '/data/t-0/leader-epoch-checkpoint';
 
@@ -18,7 +18,7 @@ function newWorld() {
 
 test('assignEpoch returns before the checkpoint is written, and the write follows in the background', async () => {
   const { world, disk, clock, read } = newWorld();
-  const log = openKitLog({ disk, clock });
+  const log = openTestLog({ disk, clock });
   log.assignEpoch(toLeaderEpoch(3), log.logEndOffset);
   expect(disk.exists(path)).toBe(false);
   await world.runFor(2000);
@@ -29,7 +29,7 @@ const whole = ['index', 'log', 'timeindex'].map((ending) => `0000000000000000000
 
 test("an empty new log gets all of Kafka's files after a short delay", async () => {
   const { world, disk, clock } = newWorld();
-  const log = openKitLog({ disk, clock });
+  const log = openTestLog({ disk, clock });
   const names = (): string[] => disk.list('/data/t-0').sort();
   expect(names()).not.toContain(whole[0]);
   await world.runFor(2000);
@@ -40,11 +40,11 @@ test("an empty new log gets all of Kafka's files after a short delay", async () 
 
 test('a log killed before its index files exist recovers without a journal entry', () => {
   const { world, disk, clock } = newWorld();
-  append(openKitLog({ disk, clock }), ['a'], {}, 1);
+  append(openTestLog({ disk, clock }), ['a'], {}, 1);
   world.kill(1);
   const told: unknown[] = [];
   const journal = { record: (entry: unknown) => `broker-1:${told.push(entry)}` as const };
-  const again = openKitLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false, journal });
+  const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false, journal });
   expect([again.logEndOffset, told]).toEqual([1, []]);
   append(again, ['b'], {}, 1);
   expect(again.read(0, 1000, 'log-end', true).sizeBytes).toBeGreaterThan(0);
@@ -52,20 +52,20 @@ test('a log killed before its index files exist recovers without a journal entry
 
 test('a clean shutdown writes the deferred files immediately', () => {
   const { disk, clock } = newWorld();
-  openKitLog({ disk, clock }).close();
+  openTestLog({ disk, clock }).close();
   expect(disk.list('/data/t-0').sort()).toEqual(expect.arrayContaining([...whole, 'leader-epoch-checkpoint']));
 });
 
 test('a flush and a clean shutdown both write the epochs that have records', () => {
   const { disk, clock, read } = newWorld();
-  const log = openKitLog({ disk, clock });
+  const log = openTestLog({ disk, clock });
   append(log, ['a'], {}, 1);
   log.flush();
   expect(read()).toBe('0\n1\n1 0\n');
   append(log, ['b'], {}, 2);
   log.close();
   expect(read()).toBe('0\n2\n1 0\n2 1\n');
-  expect(openKitLog({ disk, recoveryPoint: 2 }).epochEntries).toEqual([
+  expect(openTestLog({ disk, recoveryPoint: 2 }).epochEntries).toEqual([
     { epoch: 1, startOffset: 0 },
     { epoch: 2, startOffset: 1 },
   ]);
@@ -73,11 +73,11 @@ test('a flush and a clean shutdown both write the epochs that have records', () 
 
 test('recovery restores unwritten epochs from the batches', () => {
   const { world, disk, clock } = newWorld();
-  const log = openKitLog({ disk, clock });
+  const log = openTestLog({ disk, clock });
   append(log, ['a'], {}, 1);
   append(log, ['b'], {}, 4);
   world.kill(1);
-  const again = openKitLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
+  const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
   expect(again.epochEntries).toEqual([
     { epoch: 1, startOffset: 0 },
     { epoch: 4, startOffset: 1 },

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { LaterWrites } from './later-writes.ts';
+import { DeferredWrites } from './later-writes.ts';
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });
-  const writes = new LaterWrites(world.runtimeFor(1).clock);
+  const writes = new DeferredWrites(world.runtimeFor(1).clock);
   let written = 0;
   const add = (count: number): void => {
-    for (let index = 0; index < count; index++) writes.add({ writeLate: () => void written++ });
+    for (let index = 0; index < count; index++) writes.add({ writeDeferred: () => void written++ });
   };
   return { world, add, written: () => written };
 }

@@ -6,20 +6,20 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 const delayMs = 1000;
 /** The writes per event-loop iteration, which take a few milliseconds in total. */
-const perTurn = 16;
+const writesPerIteration = 16;
 const pauseMs = 20;
 /**
  * This many new writers within one delay indicate a burst of new logs or leaders. The writes are then delayed again, to
  * leave the disk to that work.
  */
-const floodMin = 500;
+const burstSizeMin = 500;
 
 /** The owner of a deferred write. The callback must not throw. */
-export type LateWriter = { writeLate(): void };
+export type DeferredWriter = { writeDeferred(): void };
 
-export class LaterWrites {
+export class DeferredWrites {
   readonly #clock: Clock;
-  readonly #waiting = new Set<LateWriter>();
+  readonly #waiting = new Set<DeferredWriter>();
   #timer: Timer | null = null;
 
   constructor(clock: Clock) {
@@ -27,19 +27,19 @@ export class LaterWrites {
   }
 
   /** Schedules a write. Adding a writer that is already waiting has no effect. */
-  add(writer: LateWriter): void {
+  add(writer: DeferredWriter): void {
     this.#waiting.add(writer);
     if (this.#timer === null) this.#delay();
   }
 
-  remove(writer: LateWriter): void {
+  remove(writer: DeferredWriter): void {
     this.#waiting.delete(writer);
   }
 
   /** Waits until a burst is over. The wait is bounded, because each log is queued at most once. */
   #delay(): void {
     const countBefore = this.#waiting.size;
-    this.#after(delayMs, () => (this.#waiting.size - countBefore >= floodMin ? this.#delay() : this.#writeSome()));
+    this.#after(delayMs, () => (this.#waiting.size - countBefore >= burstSizeMin ? this.#delay() : this.#writeSome()));
   }
 
   #after(ms: number, action: () => void): void {
@@ -49,9 +49,9 @@ export class LaterWrites {
   #writeSome(): void {
     let count = 0;
     for (const writer of this.#waiting) {
-      if (count++ === perTurn) break;
+      if (count++ === writesPerIteration) break;
       this.#waiting.delete(writer);
-      writer.writeLate();
+      writer.writeDeferred();
     }
     if (this.#waiting.size > 0) this.#after(pauseMs, () => this.#writeSome());
     else this.#timer = null;

@@ -5,14 +5,14 @@
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
 import { CodecNotLoaded } from '../../wire/records/compression/codec-not-loaded.ts';
-import type { Cleaning } from './cleaning.ts';
+import type { CleaningPass } from './cleaning.ts';
 import type { CleaningRange } from './cleaning-range.ts';
 import type { PartitionLog } from './partition-log.ts';
 
 /** The chunks processed per call, before control returns to the event loop. */
 const piecesPerStepMax = 8;
 /** How often to poll for the completion of a sync. */
-const deviceLookMs = 20;
+const syncPollMs = 20;
 
 /** The cleaner's dynamic settings, which are read again on every step. */
 export type CleanerSettings = {
@@ -32,7 +32,7 @@ export const cleanerDefaults: CleanerSettings = {
 
 type Work = {
   readonly log: PartitionLog;
-  readonly steps: Cleaning;
+  readonly steps: CleaningPass;
   /** `waiting` while a sync is in progress. */
   state: 'ready' | 'waiting' | { readonly failure: unknown };
 };
@@ -76,8 +76,8 @@ export class LogCleaner {
   step(logs: readonly PartitionLog[], nowMs: number): number {
     const settings = this.#options.settings();
     if (this.#work === null) {
-      const nextLookMs = this.#idleSinceMs + settings.backoffMs;
-      if (nowMs < nextLookMs) return nextLookMs;
+      const nextCheckMs = this.#idleSinceMs + settings.backoffMs;
+      if (nowMs < nextCheckMs) return nextCheckMs;
       this.#work = settings.isEnabled ? this.#chooseWork(logs, nowMs) : null;
       if (settings.isEnabled) this.#deleteOldSegments(logs, nowMs);
       if (this.#work === null) {
@@ -85,7 +85,7 @@ export class LogCleaner {
         return nowMs + settings.backoffMs;
       }
     }
-    if (this.#work.state === 'waiting') return nowMs + deviceLookMs;
+    if (this.#work.state === 'waiting') return nowMs + syncPollMs;
     if (nowMs < this.#throttledUntilMs) return this.#throttledUntilMs;
     const bytes = this.#advance(this.#work);
     this.#throttledUntilMs = nowMs + (bytes / settings.bytesPerSecondMax) * 1000;

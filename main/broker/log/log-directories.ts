@@ -33,7 +33,7 @@ export class LogDirectories {
     this.#online = [...directories];
     this.#offline = [...offlinePaths];
     this.#paths = [...directories.map(({ path }) => path), ...offlinePaths];
-    this.#refuseDoubles();
+    this.#rejectDuplicateLogs();
   }
 
   /** The directory with the metadata log. The node cannot run without it. */
@@ -262,7 +262,7 @@ export class LogDirectories {
    * keep. Different topic ids are allowed: one topic was deleted while its directory was offline, and the metadata will
    * identify it as a stray.
    */
-  #refuseDoubles(): void {
+  #rejectDuplicateLogs(): void {
     const known = new Map<string, { readonly path: string; readonly topicId: TopicId | null }>();
     for (const { logs, path } of this.#online) {
       for (const [name, { topicId }] of logs) {

@@ -29,9 +29,9 @@ import { lockDirectory } from './directory-lock.ts';
 import { FilePool } from './file-pool.ts';
 import { cleanerDefaults, LogCleaner, type CleanerSettings } from './log-cleaner.ts';
 import { DeletedLogs } from './deleted-logs.ts';
-import { identify } from './directory-format.ts';
-import { LastStop } from './last-stop.ts';
-import { LaterWrites } from './later-writes.ts';
+import { verifyDirectoryIdentity } from './directory-format.ts';
+import { ShutdownMarkers } from './last-stop.ts';
+import { DeferredWrites } from './later-writes.ts';
 import { defaultLogConfig, type LogConfig } from './log-config.ts';
 import { LogDirectoryError } from './log-error.ts';
 import type { MetaProperties } from './meta-properties.ts';
@@ -40,7 +40,7 @@ import type { LogEnvironment, PartitionLogOptions } from './log-environment.ts';
 import { PartitionLog } from './partition-log.ts';
 import { joinPath } from './segment-names.ts';
 import { TailCache, tailCacheBytesMaxDefault } from './tail-cache.ts';
-import { TopicIdNotes } from './topic-id-notes.ts';
+import { TopicIdFile } from './topic-id-notes.ts';
 
 export { bootstrapName, formatLogDirectory } from './directory-format.ts';
 export { readMetaProperties, type MetaProperties } from './meta-properties.ts';
@@ -98,9 +98,9 @@ export class LogDirectory {
   readonly meta: MetaProperties;
   readonly #options: LogDirectoryOptions;
   readonly #environment: LogEnvironment;
-  readonly #topicIds: TopicIdNotes;
+  readonly #topicIds: TopicIdFile;
   readonly #lock: { release(): void };
-  readonly #lastStop: LastStop;
+  readonly #shutdownMarkers: ShutdownMarkers;
   readonly #logs = new Map<string, PartitionLog>();
   /** Future logs: copies in progress that will replace logs in the node's other directories. Keyed by `topic-n`. */
   readonly #futures = new Map<string, PartitionLog>();
@@ -124,17 +124,17 @@ export class LogDirectory {
     this.path = path;
     this.#options = options;
     this.#lock = lock;
-    this.meta = identify(options);
-    this.#lastStop = new LastStop(disk, path);
+    this.meta = verifyDirectoryIdentity(options);
+    this.#shutdownMarkers = new ShutdownMarkers(disk, path);
     this.#deletedLogs = new DeletedLogs(disk, clock, (error) => this.#noteFailure(error));
-    this.#topicIds = new TopicIdNotes(disk, path);
+    this.#topicIds = new TopicIdFile(disk, path);
     const shared = options.environment ?? {
       pool: new FilePool(disk, options.openFilesMax),
       clock,
       jitter: () => options.random.next(),
       preallocateIndexes: options.preallocateIndexes ?? true,
       tailCache: new TailCache(options.tailCacheBytesMax ?? tailCacheBytesMaxDefault),
-      laterWrites: new LaterWrites(clock),
+      deferredWrites: new DeferredWrites(clock),
       ...(options.journal === undefined ? {} : { journal: options.journal }),
     };
     this.#environment = { ...shared, topicIds: this.#topicIds };
@@ -149,7 +149,7 @@ export class LogDirectory {
       onCleaned: () => void this.#cleanedToFile.write().catch((error: unknown) => this.#noteFailure(error)),
     });
     this.#openLogs();
-    this.#lastStop.markPower();
+    this.#shutdownMarkers.markPower();
     this.#trimTopicIds();
     const nowMs = clock.wallMs();
     this.#nextRetentionMs = nowMs + this.#retentionIntervalMs;
@@ -157,12 +157,12 @@ export class LogDirectory {
   }
 
   get hadCleanShutdown(): boolean {
-    return this.#lastStop.wasClean;
+    return this.#shutdownMarkers.wasClean;
   }
 
   /** The broker epoch recorded by the last clean shutdown, or null after an unclean one. */
   get previousBrokerEpoch(): number | null {
-    return this.#lastStop.brokerEpoch;
+    return this.#shutdownMarkers.brokerEpoch;
   }
 
   /** All live logs except __cluster_metadata, keyed by `topic-n`. */
@@ -194,9 +194,9 @@ export class LogDirectory {
       if (config !== undefined) existing.updateConfig(config);
       return existing;
     }
-    this.#forgetFormer(partitionName(topic, partition));
+    this.#purgeCheckpointEntries(partitionName(topic, partition));
     const directory = this.#liveDirectory(topic, partition);
-    const log = this.#openWhole({
+    const log = this.#openWithoutRecovery({
       directory,
       topic,
       partition,
@@ -216,8 +216,14 @@ export class LogDirectory {
     const name = partitionName(topic, partition);
     const directory = futureDirectoryName(topic, partition, this.#randomHex());
     if (directory === null) return null;
-    this.#forgetFormer(name);
-    const log = this.#openWhole({ directory: joinPath(this.path, directory), topic, partition, topicId, config });
+    this.#purgeCheckpointEntries(name);
+    const log = this.#openWithoutRecovery({
+      directory: joinPath(this.path, directory),
+      topic,
+      partition,
+      topicId,
+      config,
+    });
     this.#futures.set(name, log);
     return log;
   }
@@ -244,7 +250,10 @@ export class LogDirectory {
     const directory = this.#liveDirectory(topic, partition);
     this.#options.disk.rename(future.directory, directory);
     this.syncNames();
-    const log = this.#openWhole({ directory, topic, partition, topicId, config }, { recoveryPoint, logStartOffset });
+    const log = this.#openWithoutRecovery(
+      { directory, topic, partition, topicId, config },
+      { recoveryPoint, logStartOffset },
+    );
     log.updateHighWatermark(highWatermark);
     log.adoptProducers(future);
     this.#logs.set(name, log);
@@ -252,7 +261,7 @@ export class LogDirectory {
   }
 
   /** Opens a log that needs no recovery, because it is new or this process closed it. */
-  #openWhole(
+  #openWithoutRecovery(
     { directory, topic, partition, topicId, config }: LogIdentity,
     { recoveryPoint, logStartOffset } = { recoveryPoint: zeroOffset, logStartOffset: zeroOffset },
   ): PartitionLog {
@@ -275,9 +284,9 @@ export class LogDirectory {
    * Purges the checkpoint entries of a deleted log with the same name. If the new log inherited them, a restart would
    * skip its recovery or hide its first records.
    */
-  #forgetFormer(name: string): void {
+  #purgeCheckpointEntries(name: string): void {
     this.#highWatermarks.delete(name);
-    for (const checkpoint of this.#checkpoints) if (checkpoint.mayName(name)) checkpoint.writeNow();
+    for (const checkpoint of this.#checkpoints) if (checkpoint.mayContain(name)) checkpoint.writeNow();
   }
 
   /** The resources shared by this directory's logs. Raft uses them to open the metadata log. */
@@ -418,7 +427,7 @@ export class LogDirectory {
     if (this.failure !== null) return this.abandon();
     for (const log of this.#everyLog()) log.close();
     this.checkpointNow();
-    this.#lastStop.noteCleanShutdown(brokerEpoch);
+    this.#shutdownMarkers.noteCleanShutdown(brokerEpoch);
     this.#isClosed = true;
     this.#lock.release();
   }
@@ -429,7 +438,7 @@ export class LogDirectory {
    */
   abandon(hasFailed = this.failure !== null): void {
     if (this.#isClosed) return;
-    if (hasFailed) this.#lastStop.distrust();
+    if (hasFailed) this.#shutdownMarkers.removePowerMarker();
     this.#isClosed = true;
     for (const log of this.#everyLog()) log.abandon();
     for (const checkpoint of this.#checkpoints) checkpoint.abandon();
@@ -489,7 +498,7 @@ export class LogDirectory {
         recoveryPoint: toOffset(recoveryPoints.get(name) ?? 0),
         logStartOffset: toOffset(logStarts.get(name) ?? 0),
         hadCleanShutdown: this.hadCleanShutdown,
-        hasKeptPower: this.#lastStop.hasKeptPower,
+        hasKeptPower: this.#shutdownMarkers.hasKeptPower,
         onRecoveryPointLowered: this.#onRecoveryPointLowered,
       });
     } catch (error) {

@@ -3,18 +3,18 @@
 import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import type { LogConfig } from './log-config.ts';
-import type { LaterWrites } from './later-writes.ts';
+import type { DeferredWrites } from './later-writes.ts';
 import type { SegmentEnvironment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
-import type { TopicIdNotes } from './topic-id-notes.ts';
+import type { TopicIdFile } from './topic-id-notes.ts';
 
 /** Resources shared by all logs of a node. */
 export type LogEnvironment = SegmentEnvironment & {
   readonly tailCache: TailCache;
-  readonly laterWrites: LaterWrites;
+  readonly deferredWrites: DeferredWrites;
   readonly journal?: Journal;
   /** The topic id file of the log's directory. If absent, each log syncs its own partition.metadata. */
-  readonly topicIds?: TopicIdNotes;
+  readonly topicIds?: TopicIdFile;
 };
 
 export type PartitionLogOptions = {

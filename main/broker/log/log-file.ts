@@ -12,7 +12,7 @@ const headerChunkBytes = 4096;
  * When batches average less than this size, a header scan reads large sequential chunks instead of seeking to each
  * header.
  */
-const leapBytes = 8192;
+const seekThresholdBytes = 8192;
 const wholeChunkBytes = 256 * 1024;
 
 /**
@@ -37,7 +37,9 @@ export function forEachHeader(
     const needed = Math.min(headerBytes, end - position);
     if (position < chunkStart || position + needed > chunkStart + chunkLength) {
       readBytes =
-        headers > 1 && headers * leapBytes >= readBytes ? Math.min(readBytes * 4, wholeChunkBytes) : headerChunkBytes;
+        headers > 1 && headers * seekThresholdBytes >= readBytes
+          ? Math.min(readBytes * 4, wholeChunkBytes)
+          : headerChunkBytes;
       if (readBytes > chunk.length) chunk = Buffer.allocUnsafe(Math.min(readBytes, end - position));
       headers = 0;
       chunkStart = position;
@@ -47,7 +49,7 @@ export function forEachHeader(
     headers++;
     header.moveTo(chunk, position - chunkStart);
     const size = header.sizeInBytes;
-    if (!isHeaderSound(header) || position + size > end) return position;
+    if (!isHeaderPlausible(header) || position + size > end) return position;
     if (visit(header, position) === false) return position;
     position += size;
   }
@@ -58,7 +60,7 @@ export function forEachHeader(
  * Whether the header's magic byte and size are plausible. Further validation needs the checksum, and so the whole
  * batch.
  */
-export function isHeaderSound(header: RecordBatch): boolean {
+export function isHeaderPlausible(header: RecordBatch): boolean {
   const { magic } = header;
   if (magic < 0 || magic > 2) return false;
   return header.sizeInBytes >= (magic === 2 ? headerBytes : overheadBytes + 14);

@@ -7,7 +7,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
-import { LaterWrites } from './later-writes.ts';
+import { DeferredWrites } from './later-writes.ts';
 import { logConfigFrom } from './log-config.ts';
 import type { AppendResult, ReadLimit } from './log-types.ts';
 import type { LogEnvironment } from './log-environment.ts';
@@ -33,7 +33,7 @@ export function movableClock(nowMs: number = startMs): MovableClock {
   };
 }
 
-export type KitOptions = {
+export type TestLogOptions = {
   readonly disk: Disk;
   readonly clock?: Clock;
   readonly settings?: Readonly<Record<string, string>>;
@@ -46,23 +46,23 @@ export type KitOptions = {
   readonly journal?: Journal;
 };
 
-export function kitEnvironment(options: KitOptions): LogEnvironment {
+export function testLogEnvironment(options: TestLogOptions): LogEnvironment {
   return {
     pool: new FilePool(options.disk, options.openFilesMax ?? 16),
     clock: options.clock ?? movableClock(),
     jitter: () => 0,
     preallocateIndexes: false,
     tailCache: new TailCache(options.tailCacheBytesMax),
-    laterWrites: new LaterWrites(options.clock ?? movableClock()),
+    deferredWrites: new DeferredWrites(options.clock ?? movableClock()),
     ...(options.journal && { journal: options.journal }),
   };
 }
 
 /** Opens or creates the log in `/data/t-0`. */
-export function openKitLog(options: KitOptions): PartitionLog {
+export function openTestLog(options: TestLogOptions): PartitionLog {
   const settings = { 'segment.index.bytes': '4096', 'transaction.partition.verification.enable': 'false' };
   return PartitionLog.open({
-    environment: kitEnvironment(options),
+    environment: testLogEnvironment(options),
     directory: '/data/t-0',
     topic: 't',
     partition: toPartitionId(0),

@@ -43,7 +43,7 @@ test('writeNow supersedes a background write in progress', async () => {
   lines.push({ name: 't-0', topic: 't', partition: 0, offset: 9 });
   world.disk(node).syncDelayMs = 1500;
   const renewal = checkpoint.write();
-  expect(checkpoint.mayName('t-0')).toBe(true);
+  expect(checkpoint.mayContain('t-0')).toBe(true);
   // Simulate a truncation. If the background write won, recovery would trust torn records after a crash.
   lines[0] = { name: 't-0', topic: 't', partition: 0, offset: 3 };
   checkpoint.writeNow();

@@ -35,7 +35,7 @@ export class OffsetCheckpoint<Log extends NamedLog> {
    * Identifies the background write in progress. A write that no longer finds its own token here was superseded and
    * must not replace the file.
    */
-  #underWay: object | null = null;
+  #activeWrite: object | null = null;
 
   constructor(options: OffsetCheckpointOptions<Log>) {
     this.#options = options;
@@ -56,7 +56,7 @@ export class OffsetCheckpoint<Log extends NamedLog> {
   }
 
   /** Whether the file, or a write in progress, may have an entry for the log. */
-  mayName(log: string): boolean {
+  mayContain(log: string): boolean {
     return this.#named.has(log);
   }
 
@@ -65,7 +65,7 @@ export class OffsetCheckpoint<Log extends NamedLog> {
     const lines = this.#changedLines();
     if (lines === null) return;
     const { text, named } = compose(lines);
-    this.#underWay = null;
+    this.#activeWrite = null;
     this.#written = null;
     this.#options.disk.writeFileAtomic(this.#path, Buffer.from(text));
     this.#written = lines;
@@ -77,27 +77,27 @@ export class OffsetCheckpoint<Log extends NamedLog> {
    * call catches up.
    */
   async write(): Promise<void> {
-    if (this.#underWay !== null) return;
+    if (this.#activeWrite !== null) return;
     const lines = this.#changedLines();
     if (lines === null) return;
     const { text, named } = compose(lines);
     const write = {};
-    this.#underWay = write;
+    this.#activeWrite = write;
     this.#written = null;
     this.#named = new Set([...this.#named, ...named]);
     try {
-      await this.#replace(text, () => this.#underWay === write);
-      if (this.#underWay !== write) return;
+      await this.#replace(text, () => this.#activeWrite === write);
+      if (this.#activeWrite !== write) return;
       this.#written = lines;
       this.#named = named;
     } finally {
-      if (this.#underWay === write) this.#underWay = null;
+      if (this.#activeWrite === write) this.#activeWrite = null;
     }
   }
 
   /** Cancels a background write, so that it cannot replace the file after the directory's lock is released. */
   abandon(): void {
-    this.#underWay = null;
+    this.#activeWrite = null;
   }
 
   async #replace(text: string, isWanted: () => boolean): Promise<void> {

@@ -4,7 +4,7 @@
 // Unlike Kafka, it writes these files without a sync, so that creating or electing thousands of partitions does not
 // block on the disk. It tracks which files and directory entries are unsynced, and Durability syncs them before it
 // advances the recovery point. Otherwise a power loss could keep records whose epochs or segment file names are lost.
-// The topic id is needed even earlier (see `secureTopicId`).
+// The topic id is needed even earlier (see `syncTopicId`).
 
 import type { TopicId } from '../../core/ids.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -19,14 +19,14 @@ import {
 import { loadEpochs, type LoadedEpochs } from './epoch-file.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { LogError } from './log-error.ts';
-import type { LateWriter, LaterWrites } from './later-writes.ts';
+import type { DeferredWriter, DeferredWrites } from './later-writes.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
-import type { TopicIdNotes } from './topic-id-notes.ts';
+import type { TopicIdFile } from './topic-id-notes.ts';
 
 /** The owner of files whose creation can be deferred. */
-export type IncompleteFiles = { completeFiles(): void };
+export type DeferredFiles = { completeFiles(): void };
 
 /** The delay before retrying the removal of a file that another program has open. */
 export const busyRetryMs = 60_000;
@@ -39,18 +39,18 @@ type SmallFile = (typeof smallFiles)[number];
 const none: readonly never[] = [];
 
 /** Receives the errors of background work. */
-export type FailureNotes = { noteFailure(error: unknown): void };
+export type FailureListener = { noteFailure(error: unknown): void };
 
 type Removal = { readonly paths: readonly string[]; readonly dueMs: number };
 
-export class PartitionDirectory implements LateWriter {
+export class PartitionDirectory implements DeferredWriter {
   readonly path: string;
   /** True if this process just created the directory, so it is known to be empty. */
   readonly isNew: boolean;
   readonly #disk: Disk;
-  readonly #laterWrites: LaterWrites;
-  readonly #topicIds: TopicIdNotes | null;
-  readonly #owner: FailureNotes;
+  readonly #deferredWrites: DeferredWrites;
+  readonly #topicIds: TopicIdFile | null;
+  readonly #owner: FailureListener;
   /** Numbers the changes, because a sync covers only those made before it started. */
   #changeCount = 0;
   /** For each small file, the number of its latest unsynced change, or 0 if it is synced. */
@@ -62,18 +62,18 @@ export class PartitionDirectory implements LateWriter {
   /** The entries in the checkpoint file, or null if unknown. */
   #storedEpochs: readonly EpochEntry[] | null = null;
   /** Returns the current epochs. Set while a deferred checkpoint write is pending. */
-  #lateEpochs: (() => readonly EpochEntry[]) | null = null;
+  #deferredEpochs: (() => readonly EpochEntry[]) | null = null;
   #lacksEpochFile = false;
-  #incomplete: IncompleteFiles | null = null;
+  #incomplete: DeferredFiles | null = null;
   #removals: readonly Removal[] = none;
   /** The small files that existed when the log was opened. */
   #found: readonly SmallFile[] = none;
 
-  constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureNotes) {
-    const { pool, laterWrites, topicIds } = environment;
+  constructor({ environment, directory: path, isThere }: PartitionLogOptions, owner: FailureListener) {
+    const { pool, deferredWrites: laterWrites, topicIds } = environment;
     const { disk } = pool;
     this.#disk = disk;
-    this.#laterWrites = laterWrites;
+    this.#deferredWrites = laterWrites;
     this.#topicIds = topicIds ?? null;
     this.#owner = owner;
     this.path = path;
@@ -92,7 +92,7 @@ export class PartitionDirectory implements LateWriter {
 
   get isUnsynced(): boolean {
     const hasUnsyncedFile = smallFiles.some((name) => this.#unsyncedFiles[name] > 0);
-    return this.#unsyncedNames !== null || hasUnsyncedFile || this.#lateEpochs !== null;
+    return this.#unsyncedNames !== null || hasUnsyncedFile || this.#deferredEpochs !== null;
   }
 
   /**
@@ -123,7 +123,7 @@ export class PartitionDirectory implements LateWriter {
    * Makes the topic id durable before the first append, like Kafka's UnifiedLog.maybeFlushMetadataFile. If records
    * survived a power loss without their id, a later topic of the same name would adopt them.
    */
-  secureTopicId(name: string): void {
+  syncTopicId(name: string): void {
     if (!this.#isTopicIdUnsynced) return;
     if (this.#topicIds !== null) this.#topicIds.secure(name);
     else {
@@ -155,7 +155,7 @@ export class PartitionDirectory implements LateWriter {
     // Write the first entries in place. An empty file has nothing to lose, and a rename over it would make the file
     // system flush immediately.
     const isFirst = this.#storedEpochs?.length === 0;
-    this.#lateEpochs = null;
+    this.#deferredEpochs = null;
     this.#lacksEpochFile = false;
     this.#storedEpochs = [...entries];
     this.#write(epochCheckpointName, epochCheckpointText(entries), isFirst);
@@ -165,18 +165,18 @@ export class PartitionDirectory implements LateWriter {
    * Schedules a deferred write of the epoch checkpoint. A sync of the directory writes it earlier, so it is never
    * behind the recovery point.
    */
-  noteLateEpochs(entries: () => readonly EpochEntry[]): void {
-    this.#lateEpochs = entries;
-    this.#laterWrites.add(this);
+  deferEpochWrite(entries: () => readonly EpochEntry[]): void {
+    this.#deferredEpochs = entries;
+    this.#deferredWrites.add(this);
   }
 
   /** Cancels the deferred writes. */
   release(): void {
-    this.#laterWrites.remove(this);
+    this.#deferredWrites.remove(this);
   }
 
   /** Called by LaterWrites to perform the deferred writes. */
-  writeLate(): void {
+  writeDeferred(): void {
     try {
       this.#completeFiles();
     } catch (error) {
@@ -184,9 +184,9 @@ export class PartitionDirectory implements LateWriter {
     }
   }
 
-  #writeLateEpochs(): void {
-    const entries = this.#lateEpochs?.();
-    this.#lateEpochs = null;
+  #writeDeferredEpochs(): void {
+    const entries = this.#deferredEpochs?.();
+    this.#deferredEpochs = null;
     if (entries !== undefined && !isSame(entries, this.#storedEpochs)) this.writeEpochs(entries);
   }
 
@@ -194,10 +194,11 @@ export class PartitionDirectory implements LateWriter {
    * Performs the deferred writes before a clean shutdown. The checkpoint is not rewritten just for an epoch without
    * records, which the next start would discard.
    */
-  completeAtStop(logEndOffset: number): void {
+  completeBeforeClose(logEndOffset: number): void {
     const isWithin = ({ startOffset }: EpochEntry): boolean => startOffset < logEndOffset;
-    const entries = this.#lateEpochs?.().filter(isWithin);
-    if (entries !== undefined && isSame(entries, this.#storedEpochs?.filter(isWithin) ?? null)) this.#lateEpochs = null;
+    const entries = this.#deferredEpochs?.().filter(isWithin);
+    if (entries !== undefined && isSame(entries, this.#storedEpochs?.filter(isWithin) ?? null))
+      this.#deferredEpochs = null;
     this.#completeFiles();
   }
 
@@ -212,16 +213,16 @@ export class PartitionDirectory implements LateWriter {
    * Defers creating the index files. Thousands of logs may be created at once, and their first appends should not wait
    * for these files.
    */
-  completeLater(files: IncompleteFiles): void {
+  completeLater(files: DeferredFiles): void {
     if (this.#incomplete !== null) return;
     this.#incomplete = files;
-    this.#laterWrites.add(this);
+    this.#deferredWrites.add(this);
   }
 
   #completeFiles(): void {
     this.#incomplete?.completeFiles();
     this.#incomplete = null;
-    this.#writeLateEpochs();
+    this.#writeDeferredEpochs();
     if (this.#lacksEpochFile) this.createEpochFile();
   }
 
@@ -231,7 +232,7 @@ export class PartitionDirectory implements LateWriter {
   }
 
   syncNow(): void {
-    this.#writeLateEpochs();
+    this.#writeDeferredEpochs();
     for (const name of smallFiles) if (this.#unsyncedFiles[name] > 0) this.#syncFileNow(name);
     this.#syncNames();
   }
@@ -247,7 +248,7 @@ export class PartitionDirectory implements LateWriter {
   }
 
   async sync(): Promise<void> {
-    this.#writeLateEpochs();
+    this.#writeDeferredEpochs();
     await Promise.all(smallFiles.map((name) => this.#syncFile(name)));
     const names = this.#unsyncedNames;
     const settled = names === null ? [] : [this.#disk.settleDirectory(this.path)];
@@ -280,14 +281,15 @@ export class PartitionDirectory implements LateWriter {
     for (const { paths, dueMs } of this.#removals) {
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
       else
-        for (const path of paths) this.#disk.discard(path).catch((error: unknown) => this.#stays(path, nowMs, error));
+        for (const path of paths)
+          this.#disk.discard(path).catch((error: unknown) => this.#onRemovalFailed(path, nowMs, error));
     }
     const left = this.#removals.filter((removal) => removal.dueMs > nowMs);
     this.#removals = left.length === 0 ? none : left;
     return nextMs;
   }
 
-  #stays(path: string, nowMs: number, error: unknown): void {
+  #onRemovalFailed(path: string, nowMs: number, error: unknown): void {
     if (error instanceof DiskError && error.code === 'busy') this.removeLater([path], nowMs + busyRetryMs);
     else this.#owner.noteFailure(error);
   }

@@ -8,7 +8,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, contents, movableClock, openKitLog, record, startMs } from './log.test-kit.ts';
+import { append, batchOf, contents, movableClock, openTestLog, record, startMs } from './log.test-kit.ts';
 import { LogError, OffsetOutOfRange, UnexpectedAppendOffset } from './log-error.ts';
 import type { PartitionLog } from './partition-log.ts';
 
@@ -43,9 +43,9 @@ function errorOf(action: () => unknown): LogError {
 
 describe('reading', () => {
   test('returns the same batches from the tail cache and from disk, for any start offset and size', () => {
-    const cached = openKitLog({ disk: newDisk(), settings: smallSegments });
-    const uncached = openKitLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 0 });
-    const half = openKitLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 2000 });
+    const cached = openTestLog({ disk: newDisk(), settings: smallSegments });
+    const uncached = openTestLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 0 });
+    const half = openTestLog({ disk: newDisk(), settings: smallSegments, tailCacheBytesMax: 2000 });
     const expected = fill(cached, 60);
     for (const log of [uncached, half]) expect(fill(log, 60)).toEqual(expected);
     for (const log of [cached, uncached, half]) {
@@ -57,7 +57,7 @@ describe('reading', () => {
 
   test('never splits a batch, and exceeds maxBytes only with minOneBatch', () => {
     for (const tailCacheBytesMax of [0, 1 << 20]) {
-      const log = openKitLog({ disk: newDisk(), tailCacheBytesMax });
+      const log = openTestLog({ disk: newDisk(), tailCacheBytesMax });
       append(log, ['x'.repeat(500)]);
       append(log, ['y']);
       expect(log.read(0, 100, 'log-end', false).records).toEqual([]);
@@ -69,7 +69,7 @@ describe('reading', () => {
 
   test('stops at the requested limit: log end offset, high watermark or last stable offset', () => {
     for (const tailCacheBytesMax of [0, 1 << 20]) {
-      const log = openKitLog({ disk: newDisk(), tailCacheBytesMax });
+      const log = openTestLog({ disk: newDisk(), tailCacheBytesMax });
       append(log, ['a', 'b']);
       append(log, ['open'], { producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true });
       append(log, ['c']);
@@ -83,7 +83,7 @@ describe('reading', () => {
   });
 
   test('returns the aborted transactions that overlap a last-stable read', () => {
-    const log = openKitLog({ disk: newDisk(), settings: smallSegments });
+    const log = openTestLog({ disk: newDisk(), settings: smallSegments });
     append(log, ['a'], { producerId: 4, producerEpoch: 0, baseSequence: 0, isTransactional: true });
     const marker = buildEndTransactionMarker({
       baseOffset: 0,
@@ -103,7 +103,7 @@ describe('reading', () => {
   });
 
   test('reopens files that the pool has closed', () => {
-    const log = openKitLog({ disk: newDisk(), settings: smallSegments, openFilesMax: 2, tailCacheBytesMax: 0 });
+    const log = openTestLog({ disk: newDisk(), settings: smallSegments, openFilesMax: 2, tailCacheBytesMax: 0 });
     const expected = fill(log, 60);
     expect(contents(log)).toEqual(expected);
   });
@@ -113,7 +113,7 @@ describe('truncating', () => {
   test('removes the batches from the offset on, in any segment, and appends continue there', () => {
     for (const offset of [0, 1, 17, 40, 77]) {
       const disk = newDisk();
-      const log = openKitLog({ disk, settings: smallSegments });
+      const log = openTestLog({ disk, settings: smallSegments });
       const expected = fill(log, 60);
       const boundary = log
         .read(offset, 1, 'log-end', true)
@@ -125,13 +125,13 @@ describe('truncating', () => {
       const kept = [...expected.slice(0, boundary), `${boundary}:new`];
       expect(contents(log)).toEqual(kept);
       log.close();
-      const again = openKitLog({ disk, settings: smallSegments });
+      const again = openTestLog({ disk, settings: smallSegments });
       expect(contents(again)).toEqual(kept);
     }
   });
 
   test('to the log end removes only epochs without records', () => {
-    const log = openKitLog({ disk: newDisk() });
+    const log = openTestLog({ disk: newDisk() });
     append(log, ['a'], {}, 3);
     log.assignEpoch(toLeaderEpoch(5), toOffset(1));
     expect(log.truncateTo(1)).toBe(false);
@@ -140,17 +140,17 @@ describe('truncating', () => {
 
   test('fully restarts the log at the given offset, also after reopening', () => {
     const disk = newDisk();
-    const log = openKitLog({ disk, settings: smallSegments });
+    const log = openTestLog({ disk, settings: smallSegments });
     fill(log, 30);
     log.truncateFullyAndStartAt(1000);
     expect([log.logStartOffset, log.logEndOffset, log.sizeBytes]).toEqual([1000, 1000, 0]);
     append(log, ['on']);
     log.close();
-    expect(contents(openKitLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
+    expect(contents(openTestLog({ disk, settings: smallSegments }))).toEqual(['1000:on']);
   });
 
   test('forgets the sequence numbers of the removed batches', () => {
-    const log = openKitLog({ disk: newDisk() });
+    const log = openTestLog({ disk: newDisk() });
     const producer = (baseSequence: number) => ({ producerId: 9, producerEpoch: 0, baseSequence });
     append(log, ['a'], producer(0));
     append(log, ['b'], producer(1));
@@ -161,7 +161,7 @@ describe('truncating', () => {
 
 describe('appendAsFollower', () => {
   test("keeps the leader's offsets, including gaps, and records the epochs", () => {
-    const log = openKitLog({ disk: newDisk() });
+    const log = openTestLog({ disk: newDisk() });
     const first = batchOf(['a'], { baseOffset: 0, partitionLeaderEpoch: 1 });
     const second = batchOf(['b'], { baseOffset: 10, partitionLeaderEpoch: 4 });
     log.appendAsFollower(Buffer.concat([first, second]));
@@ -174,7 +174,7 @@ describe('appendAsFollower', () => {
   });
 
   test('accepts more bytes than fit into one segment', () => {
-    const log = openKitLog({ disk: newDisk(), settings: { 'internal.segment.bytes': '200' } });
+    const log = openTestLog({ disk: newDisk(), settings: { 'internal.segment.bytes': '200' } });
     const batches = ['a', 'b', 'c', 'd', 'e', 'f'].map((value, baseOffset) =>
       batchOf([value], { baseOffset, partitionLeaderEpoch: 1 }),
     );
@@ -184,7 +184,7 @@ describe('appendAsFollower', () => {
   });
 
   test('rejects offsets below the log end and skips batches of a newer epoch', () => {
-    const log = openKitLog({ disk: newDisk() });
+    const log = openTestLog({ disk: newDisk() });
     log.appendAsFollower(batchOf(['a', 'b'], { baseOffset: 0, partitionLeaderEpoch: 1 }));
     const stale = batchOf(['b'], { baseOffset: 1, partitionLeaderEpoch: 1 });
     expect(() => log.appendAsFollower(stale)).toThrow(UnexpectedAppendOffset);
@@ -199,7 +199,7 @@ describe('retention', () => {
     const clock = movableClock(startMs);
     const disk = newDisk();
     const settings = { ...smallSegments, 'retention.ms': '1000', 'file.delete.delay.ms': '500' };
-    const log = openKitLog({ disk, clock, settings });
+    const log = openTestLog({ disk, clock, settings });
     for (let index = 0; index < 30; index++) append(log, [record('v'.repeat(40), startMs + index * 100)]);
     const before = log.segments.length;
     clock.nowMs = startMs + 2500;
@@ -218,7 +218,7 @@ describe('retention', () => {
 
   test('rolls before deleting the last segment, so offsets continue', () => {
     const clock = movableClock(startMs);
-    const log = openKitLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
+    const log = openTestLog({ disk: newDisk(), clock, settings: { 'retention.ms': '1000' } });
     append(log, ['a', 'b']);
     clock.nowMs += 5000;
     expect(log.deleteOldSegments(clock.nowMs)).toBe(1);
@@ -228,7 +228,7 @@ describe('retention', () => {
 
   test('by size keeps at least retention.bytes and never deletes above the high watermark', () => {
     const settings = { ...smallSegments, 'retention.ms': '-1', 'retention.bytes': '1500' };
-    const log = openKitLog({ disk: newDisk(), settings });
+    const log = openTestLog({ disk: newDisk(), settings });
     fill(log, 40);
     const size = log.sizeBytes;
     log.updateHighWatermark(0);
@@ -241,7 +241,7 @@ describe('retention', () => {
 
   test('deletes the segments below a raised log start offset, which survives a restart', () => {
     const disk = newDisk();
-    const log = openKitLog({ disk, settings: smallSegments });
+    const log = openTestLog({ disk, settings: smallSegments });
     const expected = fill(log, 40);
     expect(log.incrementLogStartOffset(25)).toBe(true);
     expect(log.logStartOffsetToCheckpoint).toBe(25);
@@ -249,14 +249,14 @@ describe('retention', () => {
     expect(errorOf(() => log.incrementLogStartOffset(1e6)).errorCode).toBe(ErrorCode.OFFSET_OUT_OF_RANGE);
     expect(log.deleteOldSegments(startMs)).toBeGreaterThan(0);
     log.close();
-    const again = openKitLog({ disk, settings: smallSegments, logStartOffset: 25 });
+    const again = openTestLog({ disk, settings: smallSegments, logStartOffset: 25 });
     expect(contents(again)).toEqual(expected.slice(25));
   });
 });
 
 describe('timestamps', () => {
   test('offsetForTimestamp finds the first record at or after the timestamp in any segment', () => {
-    const log = openKitLog({ disk: newDisk(), settings: smallSegments });
+    const log = openTestLog({ disk: newDisk(), settings: smallSegments });
     for (let index = 0; index < 40; index++) append(log, [record('v'.repeat(30), startMs + index * 10)]);
     for (const index of [0, 1, 13, 39]) {
       expect(log.offsetForTimestamp(startMs + index * 10 - 5)).toMatchObject({
@@ -272,7 +272,7 @@ describe('timestamps', () => {
 
   test('idle producers expire unless they have an open transaction', () => {
     const clock = movableClock(startMs);
-    const log = openKitLog({ disk: newDisk(), clock, settings: { 'producer.id.expiration.ms': '1000' } });
+    const log = openTestLog({ disk: newDisk(), clock, settings: { 'producer.id.expiration.ms': '1000' } });
     append(log, ['a'], { producerId: 1, producerEpoch: 0, baseSequence: 0 });
     append(log, ['b'], { producerId: 2, producerEpoch: 0, baseSequence: 0, isTransactional: true });
     log.removeExpiredProducers(startMs + 2000);
@@ -283,20 +283,20 @@ describe('timestamps', () => {
 describe('reopening a log', () => {
   test('recognizes a duplicate batch after a clean shutdown', () => {
     const disk = newDisk();
-    const log = openKitLog({ disk });
+    const log = openTestLog({ disk });
     const options = { producerId: 5, producerEpoch: 0, baseSequence: 0 };
     append(log, ['a', 'b'], options);
     log.close();
-    const again = openKitLog({ disk });
+    const again = openTestLog({ disk });
     expect(append(again, ['a', 'b'], options)).toMatchObject({ isDuplicate: true, firstOffset: 0, lastOffset: 1 });
   });
 
   test("syncs the previous process's unsynced files with the next flush", () => {
     const world = new SimulatedWorld({ seed: 1 });
     world.runtimeFor(1).disk.makeDirectory('/data');
-    append(openKitLog({ disk: world.runtimeFor(1).disk }), ['a']);
+    append(openTestLog({ disk: world.runtimeFor(1).disk }), ['a']);
     world.kill(1);
-    const again = openKitLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
+    const again = openTestLog({ disk: world.runtimeFor(1).disk, hadCleanShutdown: false });
     append(again, ['b']);
     again.flush();
     world.crash(1);
@@ -320,7 +320,7 @@ describe('reopening a log', () => {
       };
       return file;
     };
-    const log = openKitLog({ disk, settings: { 'index.interval.bytes': '100' } });
+    const log = openTestLog({ disk, settings: { 'index.interval.bytes': '100' } });
     append(log, ['a']);
     await world.settle(log.sync());
     synced.length = 0;
@@ -334,7 +334,7 @@ describe('reopening a log', () => {
 
   test('takes the epochs from the batches, not from a newer checkpoint, after an unclean shutdown', () => {
     const disk = newDisk();
-    const log = openKitLog({ disk });
+    const log = openTestLog({ disk });
     append(log, ['a'], {}, 1);
     append(log, ['b', 'c'], {}, 2);
     log.abandon();
@@ -343,7 +343,7 @@ describe('reopening a log', () => {
     file.truncate(0);
     file.write(Buffer.from('0\n1\n3 0\n'), 0);
     file.close();
-    const again = openKitLog({ disk, hadCleanShutdown: false });
+    const again = openTestLog({ disk, hadCleanShutdown: false });
     expect(contents(again)).toEqual(['0:a', '1:b', '2:c']);
     expect(again.epochEntries).toEqual([
       { epoch: 1, startOffset: 0 },
@@ -353,12 +353,12 @@ describe('reopening a log', () => {
 
   test('rejects a topic id that differs from the stored one', () => {
     const disk = newDisk();
-    openKitLog({ disk }).close();
+    openTestLog({ disk }).close();
     const file = disk.open('/data/t-0/partition.metadata', 'write');
     file.truncate(0);
     file.write(Buffer.from('version: 0\ntopic_id: BBBBBBBBBBBBBBBBBBBBBB'), 0);
     file.close();
-    expect(errorOf(() => openKitLog({ disk })).errorCode).toBe(ErrorCode.INCONSISTENT_TOPIC_ID);
+    expect(errorOf(() => openTestLog({ disk })).errorCode).toBe(ErrorCode.INCONSISTENT_TOPIC_ID);
   });
 
   test.each(Array.from({ length: 25 }, (_, seed) => seed))(
@@ -373,7 +373,7 @@ describe('reopening a log', () => {
       const everWritten = new Set<string>();
       let recoveryPoint = 0;
       for (let life = 0; life < 4; life++) {
-        const log = openKitLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
+        const log = openTestLog({ disk, settings: smallSegments, hadCleanShutdown: false, recoveryPoint });
         const found = contents(log);
         // An unflushed truncation may be undone, which restores the records that it removed.
         expect(found.slice(0, recoveryPoint)).toEqual(written.slice(0, recoveryPoint));
@@ -417,7 +417,7 @@ describe('when the disk fails', () => {
     const world = new SimulatedWorld({ seed: 1 });
     const { disk } = world.runtimeFor(1);
     disk.makeDirectory('/data');
-    const log = openKitLog({ disk });
+    const log = openTestLog({ disk });
     append(log, ['a']);
     world.disk(1).fault = 'no-space';
     expect(() => append(log, ['b'])).toThrow(DiskError);
@@ -426,14 +426,14 @@ describe('when the disk fails', () => {
     expect(log.failure).toMatchObject({ code: 'no-space' });
     expect(contents(log)).toEqual(['0:a']);
     log.close();
-    expect(contents(openKitLog({ disk, hadCleanShutdown: false }))).toEqual(['0:a']);
+    expect(contents(openTestLog({ disk, hadCleanShutdown: false }))).toEqual(['0:a']);
   });
 });
 
 describe('damaged files', () => {
   const path = '/data/t-0/00000000000000000000';
 
-  function spoil(disk: Disk, name: string, change: (bytes: Buffer) => Buffer): void {
+  function corrupt(disk: Disk, name: string, change: (bytes: Buffer) => Buffer): void {
     const bytes = change(Buffer.from(disk.readFile(name)));
     const file = disk.open(name, 'write');
     file.truncate(0);
@@ -450,14 +450,14 @@ describe('damaged files', () => {
 
   test('reads and appends work after any single bit of the offset index is flipped', () => {
     const disk = newDisk();
-    const first = openKitLog({ disk, settings });
+    const first = openTestLog({ disk, settings });
     const expected = fill(first, 12);
     first.close();
     const index = Buffer.from(disk.readFile(`${path}.index`));
     expect(index.length).toBeGreaterThan(24);
     for (let bit = 0; bit < index.length * 8; bit++) {
-      spoil(disk, `${path}.index`, () => flipped(bit >> 3, 1 << (bit & 7))(Buffer.from(index)));
-      const log = openKitLog({ disk, settings, tailCacheBytesMax: 0 });
+      corrupt(disk, `${path}.index`, () => flipped(bit >> 3, 1 << (bit & 7))(Buffer.from(index)));
+      const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
       expect(log.logEndOffset, `bit ${bit}`).toBe(expected.length);
       for (let from = 0; from < expected.length; from += 3) {
         expect(contents(log, from, 150), `bit ${bit} from ${from}`).toEqual(expected.slice(from));
@@ -476,11 +476,11 @@ describe('damaged files', () => {
       (bytes: Buffer) => Buffer.alloc(bytes.length, 0xff),
     ]) {
       const disk = newDisk();
-      const first = openKitLog({ disk, settings });
+      const first = openTestLog({ disk, settings });
       const expected = fill(first, 12);
       first.close();
-      spoil(disk, `${path}.index`, change);
-      const log = openKitLog({ disk, settings, tailCacheBytesMax: 0 });
+      corrupt(disk, `${path}.index`, change);
+      const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
       for (let from = 0; from < expected.length; from++) expect(contents(log, from, 150)).toEqual(expected.slice(from));
       append(log, ['more']);
       log.close();
@@ -489,7 +489,7 @@ describe('damaged files', () => {
 
   test('a segment that lost its index in an unclean shutdown keeps the batches of all epochs', () => {
     const disk = newDisk();
-    const first = openKitLog({ disk, settings });
+    const first = openTestLog({ disk, settings });
     for (const epoch of [1, 3, 5]) {
       first.assignEpoch(toLeaderEpoch(epoch), first.logEndOffset);
       append(first, [`a${epoch}`], {}, epoch);
@@ -499,20 +499,20 @@ describe('damaged files', () => {
     const epochs = first.epochEntries;
     first.abandon();
     disk.remove(`${path}.index`);
-    const log = openKitLog({ disk, settings, hadCleanShutdown: false });
+    const log = openTestLog({ disk, settings, hadCleanShutdown: false });
     expect(contents(log)).toEqual(expected);
     expect(log.epochEntries).toEqual(epochs);
   });
 
   test("a corrupted last time index entry does not change the segment's largest timestamp", () => {
     const disk = newDisk();
-    const first = openKitLog({ disk, settings });
+    const first = openTestLog({ disk, settings });
     fill(first, 12);
     const largest = first.segments[0]?.largestTimestamp;
     first.close();
     for (const at of [0, 1, 5]) {
-      spoil(disk, `${path}.timeindex`, (bytes) => flipped(bytes.length - 12 + at, 0x20)(bytes));
-      const log = openKitLog({ disk, settings });
+      corrupt(disk, `${path}.timeindex`, (bytes) => flipped(bytes.length - 12 + at, 0x20)(bytes));
+      const log = openTestLog({ disk, settings });
       expect(log.segments[0]?.largestTimestamp).toBe(largest);
       log.close();
     }
@@ -526,32 +526,32 @@ describe('damaged files', () => {
       (bytes: Buffer) => Buffer.alloc(bytes.length),
     ]) {
       const disk = newDisk();
-      const first = openKitLog({ disk, settings });
+      const first = openTestLog({ disk, settings });
       fill(first, 12);
       first.close();
-      spoil(disk, `${path}.log`, change);
-      const log = openKitLog({ disk, settings, tailCacheBytesMax: 0 });
+      corrupt(disk, `${path}.log`, change);
+      const log = openTestLog({ disk, settings, tailCacheBytesMax: 0 });
       const kept = contents(log);
       const { firstOffset } = append(log, ['new']);
       expect(contents(log)).toEqual([...kept, `${firstOffset}:new`]);
       log.close();
-      expect(contents(openKitLog({ disk, settings, tailCacheBytesMax: 0 }))).toEqual([...kept, `${firstOffset}:new`]);
+      expect(contents(openTestLog({ disk, settings, tailCacheBytesMax: 0 }))).toEqual([...kept, `${firstOffset}:new`]);
     }
   });
 
   test('a read returns the batches before the damage, then fails with CORRUPT_MESSAGE naming the file and the fix', () => {
     const disk = newDisk();
-    const first = openKitLog({ disk, settings: smallSegments });
+    const first = openTestLog({ disk, settings: smallSegments });
     const expected = fill(first, 30);
     const second = first.segments[1]?.baseOffset ?? 0;
     first.close();
     // Corrupt the second batch's length, in a segment that is not recovered after a clean shutdown.
-    spoil(disk, `${path}.log`, (bytes) => {
+    corrupt(disk, `${path}.log`, (bytes) => {
       const size = bytes.readInt32BE(8) + 12;
       bytes.writeInt32BE(-5, size + 8);
       return bytes;
     });
-    const log = openKitLog({ disk, settings: smallSegments, tailCacheBytesMax: 0 });
+    const log = openTestLog({ disk, settings: smallSegments, tailCacheBytesMax: 0 });
     const [head] = log.read(0, 10_000, 'log-end', true).records.flatMap((chunk) => [...batchesIn(chunk)]);
     expect(head?.baseOffset).toBe(0);
     const next = head?.nextOffset ?? 0;

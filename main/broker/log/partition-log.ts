@@ -29,8 +29,8 @@ import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.
 import type { ValidatedAppend } from '../../wire/records/validation.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { appendInParts } from './append-parts.ts';
-import { duplicateResult, emptyResult, resultOf, validateAsFollower, validateAsLeader } from './appending.ts';
-import { clean, type CleanableLog, type Cleaning } from './cleaning.ts';
+import { duplicateResult, emptyResult, toAppendResult, validateAsFollower, validateAsLeader } from './appending.ts';
+import { clean, type CleanableLog, type CleaningPass } from './cleaning.ts';
 import { cleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { Durability } from './durability.ts';
 import type { LeaderEpochs } from './leader-epochs.ts';
@@ -51,20 +51,20 @@ import type {
   TimestampQuery,
   VerificationGuard,
 } from './log-types.ts';
-import { PartitionDirectory, type FailureNotes } from './partition-directory.ts';
+import { PartitionDirectory, type FailureListener } from './partition-directory.ts';
 import type { BatchMetadata, ProducerOrigin } from './producer-entry.ts';
 import { checkNotFenced, checkProducers, type ProducerChanges } from './producer-gate.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { loadLog, rebuildProducers, reportRecovery } from './recovery.ts';
 import { segmentsToDelete } from './retention.ts';
 import { SegmentList } from './segment-list.ts';
-import { SegmentTurnover } from './segment-turnover.ts';
+import { SegmentLifecycle } from './segment-turnover.ts';
 import type { LogTail } from './tail-cache.ts';
 import { findOffset } from './timestamp-search.ts';
 
 type ProducerOptions = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
-export class PartitionLog implements FailureNotes {
+export class PartitionLog implements FailureListener {
   static open(options: PartitionLogOptions): PartitionLog {
     return new PartitionLog(options);
   }
@@ -79,7 +79,7 @@ export class PartitionLog implements FailureNotes {
   readonly #epochs: LeaderEpochs;
   readonly #producers: ProducerSnapshots;
   readonly #segments: SegmentList;
-  readonly #turnover: SegmentTurnover;
+  readonly #lifecycle: SegmentLifecycle;
   #topicId: TopicId | null;
   readonly #onRecoveryPointLowered: () => void;
   #config: LogConfig;
@@ -120,7 +120,7 @@ export class PartitionLog implements FailureNotes {
       clock: environment.clock,
       recoveryPoint: loaded.recoveryPoint,
     });
-    this.#turnover = new SegmentTurnover({
+    this.#lifecycle = new SegmentLifecycle({
       environment,
       log: this,
       segments: this.#segments,
@@ -129,7 +129,7 @@ export class PartitionLog implements FailureNotes {
       durability: this.#durability,
       marks: loaded.marks,
     });
-    this.#turnover.removeLater(loaded.deletedPaths);
+    this.#lifecycle.removeLater(loaded.deletedPaths);
     if (this.#directory.isNew) this.#directory.completeLater(this.#segments);
     else if (isMissing && this.#epochs.entries.length === 0) this.#directory.createEpochFile();
     else this.#directory.correctEpochs(this.#epochs.entries);
@@ -213,7 +213,7 @@ export class PartitionLog implements FailureNotes {
     if (validated.recordCount === 0) return emptyResult(this.#logEndOffset, this.#logStartOffset);
     const duplicate = this.#append(validated, options.origin, options);
     if (duplicate !== null) return duplicateResult(duplicate, validated, this.#logStartOffset);
-    return resultOf(validated, this.#logStartOffset);
+    return toAppendResult(validated, this.#logStartOffset);
   }
 
   /**
@@ -244,7 +244,7 @@ export class PartitionLog implements FailureNotes {
       const validated = validateAsFollower(part, leaderEpoch, facts);
       if (validated.records.length === 0) return null;
       this.#append(validated, 'replication', { transactionVersion: -1 });
-      return resultOf(validated, this.#logStartOffset);
+      return toAppendResult(validated, this.#logStartOffset);
     });
   }
 
@@ -325,7 +325,7 @@ export class PartitionLog implements FailureNotes {
       return true;
     }
     this.#tail.truncateTo(offset);
-    this.#guarded(() => this.#turnover.cutAt(offset));
+    this.#guarded(() => this.#lifecycle.truncateTo(offset));
     this.#logEndOffset = toOffset(offset);
     const isBelowSafe = this.#durability.lowerTo(this.#logEndOffset);
     this.#logStartOffset = minOffset(this.#logStartOffset, this.#logEndOffset);
@@ -342,14 +342,14 @@ export class PartitionLog implements FailureNotes {
    */
   truncateFullyAndStartAt(offset: number, logStartOffset: number = offset): void {
     this.#tail.clear();
-    this.#turnover.dropAll();
+    this.#lifecycle.dropAll();
     this.#logEndOffset = toOffset(offset);
     this.#logStartOffset = toOffset(logStartOffset);
     this.#durability.lowerTo(this.#logEndOffset);
     this.#syncFirstFiles();
     this.#durability.raiseTo(this.#logEndOffset);
     this.#producers.truncateFullyAndStartAt(offset);
-    this.#turnover.begin(this.#logEndOffset).createFiles();
+    this.#lifecycle.begin(this.#logEndOffset).createFiles();
     if (this.#epochs.clear()) this.#directory.writeEpochs(this.#epochs.entries);
     this.#highWatermark = toOffset(Math.max(this.#logStartOffset, Math.min(this.#highWatermark, this.#logEndOffset)));
     this.#onRecoveryPointLowered();
@@ -424,7 +424,7 @@ export class PartitionLog implements FailureNotes {
 
   /** Starts a new segment at the log end and returns its base offset. */
   roll(): Offset {
-    return this.#turnover.roll(this.#logEndOffset).baseOffset;
+    return this.#lifecycle.roll(this.#logEndOffset).baseOffset;
   }
 
   /**
@@ -435,10 +435,10 @@ export class PartitionLog implements FailureNotes {
     const segments = this.#segments.all;
     const count = segmentsToDelete(segments, nowMs, this);
     if (count === 0) return 0;
-    if (count === segments.length) this.#turnover.roll(this.#logEndOffset);
+    if (count === segments.length) this.#lifecycle.roll(this.#logEndOffset);
     const first = present(segments[count], 'segment after the deleted ones');
     this.incrementLogStartOffset(Math.max(this.#logStartOffset, first.baseOffset));
-    this.#turnover.drop(this.#segments.removeFirst(count));
+    this.#lifecycle.drop(this.#segments.removeFirst(count));
     return count;
   }
 
@@ -475,7 +475,7 @@ export class PartitionLog implements FailureNotes {
    * Starts a compaction pass. The generator returns the next first dirty offset, or null if the log changed during the
    * pass.
    */
-  clean(range: CleaningRange, nowMs: number): Cleaning {
+  clean(range: CleaningRange, nowMs: number): CleaningPass {
     const removals = this.#durability.removalCount;
     const log: CleanableLog = {
       segments: [...this.#segments.all],
@@ -483,12 +483,12 @@ export class PartitionLog implements FailureNotes {
       nowMs,
       abortedTransactions: (from, to) => this.abortedTransactions(from, to),
       lastRecordOf: (producerId) => this.#producers.state.lastRecordOf(producerId),
-      createCleaned: (baseOffset) => this.#turnover.createCleaned(baseOffset),
+      createCleaned: (baseOffset) => this.#lifecycle.createCleaned(baseOffset),
       replace: (cleaned, sources) => {
         // Evict the compacted range from the tail cache. Its aborted transactions may no longer be indexed, so
         // consumers would treat their cached records as committed.
         this.#tail.dropBefore(this.#segments.active.baseOffset);
-        return this.#turnover.replace(cleaned, sources);
+        return this.#lifecycle.replace(cleaned, sources);
       },
       isStale: () => this.#isClosed || removals !== this.#durability.removalCount,
     };
@@ -500,7 +500,7 @@ export class PartitionLog implements FailureNotes {
     if (this.#isClosed || this.failure !== null) return;
     this.#segments.active.seal();
     this.#producers.take({ syncNow: false });
-    this.#directory.completeAtStop(this.#logEndOffset);
+    this.#directory.completeBeforeClose(this.#logEndOffset);
     await this.sync();
     if (!this.#isClosed) await this.#producers.sync(this.#logEndOffset);
   }
@@ -518,7 +518,7 @@ export class PartitionLog implements FailureNotes {
       if (segment.isUnsynced) segment.syncNow();
       segment.release();
     }
-    this.#directory.completeAtStop(this.#logEndOffset);
+    this.#directory.completeBeforeClose(this.#logEndOffset);
     if (this.#directory.isUnsynced && this.#logEndOffset > 0) this.#directory.syncNow();
     this.#directory.release();
     this.#durability.close(this.#logEndOffset);
@@ -554,10 +554,10 @@ export class PartitionLog implements FailureNotes {
    */
   #append(validated: ValidatedAppend, origin: ProducerOrigin, options: ProducerOptions): BatchMetadata | null {
     return this.#guarded(() => {
-      this.#durability.secureCut(this.#logEndOffset);
+      this.#durability.syncPendingTruncation(this.#logEndOffset);
       const changes = this.#prepare(validated, origin, options);
       if (changes.duplicate !== null) return changes.duplicate;
-      this.#directory.secureTopicId(this.name);
+      this.#directory.syncTopicId(this.name);
       this.#write(validated, changes, origin === 'replication');
       return null;
     });
@@ -594,7 +594,7 @@ export class PartitionLog implements FailureNotes {
     const { records, lastOffset } = validated;
     forEachBatch(records, (batch) => this.#noteEpoch(batch));
     if (this.#segments.active.shouldRoll(records.length, lastOffset, validated.maxTimestamp, this.#config)) {
-      this.#turnover.roll(toOffset(Math.max(this.#logEndOffset, validated.firstOffset)));
+      this.#lifecycle.roll(toOffset(Math.max(this.#logEndOffset, validated.firstOffset)));
     }
     return checkProducers(this.#producers.state, records, {
       origin,
@@ -639,7 +639,7 @@ export class PartitionLog implements FailureNotes {
    * recovery point from the batches.
    */
   #noteEpochs(): void {
-    this.#directory.noteLateEpochs(() => this.#epochs.entries);
+    this.#directory.deferEpochWrite(() => this.#epochs.entries);
   }
 
   #rebuildProducers(): void {

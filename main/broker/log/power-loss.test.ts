@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { present } from '../../core/assert.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { append, batchOf, contents, openKitLog, record, startMs } from './log.test-kit.ts';
+import { append, batchOf, contents, openTestLog, record, startMs } from './log.test-kit.ts';
 
 const pageBytes = 4096;
 const twoPagesPerSegment = { 'internal.segment.bytes': String(2 * pageBytes) };
@@ -20,7 +20,7 @@ function machine(seed: number, settings: Record<string, string> = {}) {
   world.runtimeFor(1).disk.makeDirectory('/data');
   world.runtimeFor(1).disk.syncDirectory('/');
   const open = (options = {}) =>
-    openKitLog({ disk: world.runtimeFor(1).disk, settings, hadCleanShutdown: false, ...options });
+    openTestLog({ disk: world.runtimeFor(1).disk, settings, hadCleanShutdown: false, ...options });
   return {
     world,
     open,

@@ -24,7 +24,7 @@ export type ProducerChanges = {
   readonly duplicate: BatchMetadata | null;
 };
 
-export type ProducerGateOptions = {
+export type CheckProducersOptions = {
   readonly origin: ProducerOrigin;
   readonly partitionName: string;
   readonly transactionVersion: number;
@@ -35,7 +35,7 @@ export type ProducerGateOptions = {
 const noChanges: ProducerChanges = { appends: [], completed: [], verified: [], duplicate: null };
 
 /** Returns the changes to the producer state. Throws LogError if a batch must be rejected. */
-export function checkProducers(state: ProducerState, records: Buffer, options: ProducerGateOptions): ProducerChanges {
+export function checkProducers(state: ProducerState, records: Buffer, options: CheckProducersOptions): ProducerChanges {
   let appends: Map<number, ProducerAppend> | null = null;
   const completed: CompletedTransaction[] = [];
   const verified: number[] = [];
@@ -78,7 +78,7 @@ export function checkNotFenced(state: ProducerState, producerId: number, produce
  * A transaction's first batch requires the coordinator's confirmation. Otherwise a late batch could open a transaction
  * that no marker ever ends, which would block the last stable offset (KIP-890).
  */
-function checkVerified(state: ProducerState, batch: RecordBatch, options: ProducerGateOptions): void {
+function checkVerified(state: ProducerState, batch: RecordBatch, options: CheckProducersOptions): void {
   const { producerId, producerEpoch } = batch;
   if (!batch.isTransactional || state.hasOngoingTransaction(producerId, producerEpoch)) return;
   checkNotFenced(state, producerId, producerEpoch);

@@ -17,7 +17,7 @@ import type { LogConfig } from './log-config.ts';
 import type { EpochEntry } from './log-types.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { ProducerSnapshots, snapshotOffsets } from './producer-snapshots.ts';
-import { endsAsCheckpointed, recoverSegment } from './segment-recovery.ts';
+import { endMatchesEpochCheckpoint, recoverSegment } from './segment-recovery.ts';
 import { Segment, type SegmentEnvironment } from './segment.ts';
 import {
   cleanedSuffix,
@@ -31,7 +31,7 @@ import {
   timeIndexSuffix,
   transactionIndexSuffix,
 } from './segment-names.ts';
-import { UnsyncedMarks } from './unsynced-marks.ts';
+import { UnsyncedMarkers } from './unsynced-marks.ts';
 
 export type RecoveryOptions = {
   readonly environment: SegmentEnvironment;
@@ -45,7 +45,7 @@ export type RecoveryOptions = {
 };
 
 /** The state read from the partition's small files before recovery starts. */
-export type FoundLog = {
+export type PreloadedLogState = {
   /** The partition's name, for error messages. */
   readonly name: string;
   readonly epochs: LeaderEpochs;
@@ -56,7 +56,7 @@ export type FoundLog = {
 export type LoadedLog = {
   readonly segments: Segment[];
   readonly producers: ProducerSnapshots;
-  readonly marks: UnsyncedMarks;
+  readonly marks: UnsyncedMarkers;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   readonly recoveryPoint: Offset;
@@ -67,7 +67,7 @@ export type LoadedLog = {
   readonly findings: string[];
 };
 
-export function loadLog(options: RecoveryOptions, found: FoundLog): LoadedLog {
+export function loadLog(options: RecoveryOptions, found: PreloadedLogState): LoadedLog {
   return new Recovery(options, found).load();
 }
 
@@ -83,10 +83,10 @@ export function reportRecovery(
 
 class Recovery {
   readonly #options: RecoveryOptions;
-  readonly #found: FoundLog;
+  readonly #found: PreloadedLogState;
   /** The directory listing, after any interrupted compaction was resolved. */
   readonly #names: readonly string[];
-  readonly #marks: UnsyncedMarks;
+  readonly #marks: UnsyncedMarkers;
   readonly #segments: Segment[] = [];
   readonly #deletedPaths: string[] = [];
   readonly #findings: string[] = [];
@@ -97,11 +97,11 @@ class Recovery {
   /** The producer state at the log end, if recovering the active segment produced it. */
   #producers: ProducerSnapshots | null = null;
 
-  constructor(options: RecoveryOptions, found: FoundLog) {
+  constructor(options: RecoveryOptions, found: PreloadedLogState) {
     this.#options = options;
     this.#found = found;
     this.#names = found.isNew ? [] : this.#finishInterrupted(this.#list());
-    this.#marks = new UnsyncedMarks(options.environment.pool.disk, options.directory, this.#names);
+    this.#marks = new UnsyncedMarkers(options.environment.pool.disk, options.directory, this.#names);
   }
 
   load(): LoadedLog {
@@ -149,8 +149,8 @@ class Recovery {
     if (this.#deletedPaths.length > 0) environment.pool.disk.syncDirectory(directory);
     this.#marks.removeEnds(0, recoveryPoint);
     this.#marks.removeEnds(active.baseOffset);
-    if (this.#truncatedBytes > 0) this.#marks.noteCut();
-    if (this.#marks.hasCut) active.noteUnsynced();
+    if (this.#truncatedBytes > 0) this.#marks.noteTruncation();
+    if (this.#marks.hasTruncation) active.noteUnsynced();
   }
 
   #list(): string[] {
@@ -265,7 +265,11 @@ class Recovery {
     const { recoveryPoint } = this.#options;
     this.#forgetUncertainEpochs();
     const floor = this.#segments.findLastIndex((segment) => segment.baseOffset <= recoveryPoint);
-    for (let index = this.#passRolled(Math.max(0, floor), checkpointed); index < this.#segments.length; index++) {
+    for (
+      let index = this.#skipRolledSegments(Math.max(0, floor), checkpointed);
+      index < this.#segments.length;
+      index++
+    ) {
       const segment = this.#segments[index];
       if (segment === undefined) continue;
       const isCut = this.#recoverSegment(segment) > 0;
@@ -292,14 +296,14 @@ class Recovery {
    * read. The producer snapshot at a segment's end proves that its indexes are complete: a roll writes the snapshot
    * after the indexes, and recovery deletes it before changing them.
    */
-  #passRolled(from: number, checkpointed: readonly EpochEntry[]): number {
+  #skipRolledSegments(from: number, checkpointed: readonly EpochEntry[]): number {
     const { hasKeptPower, recoveryPoint } = this.#options;
     const { epochs } = this.#found;
     for (let index = from; ; index++) {
       const segment = this.#segments[index];
       const end = this.#segments[index + 1]?.baseOffset;
       if (hasKeptPower !== true || segment === undefined || end === undefined) return index;
-      if (!this.#snapshots.includes(end) || !endsAsCheckpointed(segment, end, new LeaderEpochs(checkpointed)))
+      if (!this.#snapshots.includes(end) || !endMatchesEpochCheckpoint(segment, end, new LeaderEpochs(checkpointed)))
         return index;
       const start = Math.max(recoveryPoint, segment.baseOffset);
       for (const { epoch, startOffset } of checkpointed) {
@@ -312,7 +316,7 @@ class Recovery {
   /** Truncates a malformed tail even after a clean shutdown. Batches appended after it would be unreadable. */
   #recoverDamagedEnd(): void {
     const last = this.#segments.at(-1);
-    if (last === undefined || last.endsWhole) return;
+    if (last === undefined || last.endsWithCompleteBatch) return;
     this.#recoverSegment(last);
     this.#wasDamaged = true;
     this.#findings.push(

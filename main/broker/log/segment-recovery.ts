@@ -10,7 +10,7 @@ import type { TimestampOffset } from './time-index.ts';
 /** Checksums in this many bytes at the end of a segment are verified even if the machine has not lost power. */
 const checkedTailBytes = 64 * 1024;
 
-export type SegmentRecovery = {
+export type SegmentRecoveryOptions = {
   /** True if the machine has not lost power, so only the last write can be incomplete. */
   readonly hasKeptPower: boolean;
   /** True for the active segment, whose index files are not rewritten until they are next needed. */
@@ -23,7 +23,7 @@ export type SegmentRecovery = {
  * Whether a rolled segment ends with a complete batch whose epoch matches the checkpoint. Without a power loss the
  * checkpoint is always complete, so it then has all earlier epochs too.
  */
-export function endsAsCheckpointed(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
+export function endMatchesEpochCheckpoint(segment: Segment, nextBaseOffset: number, checkpoint: LeaderEpochs): boolean {
   let isNamed = false;
   const end = forEachHeader(segment.log, segment.positionBefore(nextBaseOffset), segment.sizeBytes, (header) => {
     const { lastOffset, partitionLeaderEpoch } = header;
@@ -33,7 +33,7 @@ export function endsAsCheckpointed(segment: Segment, nextBaseOffset: number, che
 }
 
 /** Recovers the segment and returns the number of bytes truncated. */
-export function recoverSegment(segment: Segment, recovery: SegmentRecovery): number {
+export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOptions): number {
   if (recovery.isActive) segment.forgetIndexes();
   else segment.resetIndexes();
   let validBytes = 0;
@@ -63,7 +63,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecovery): num
     validBytes = position + batch.sizeInBytes;
   };
   try {
-    const checkedFrom = recovery.hasKeptPower ? passWritten(segment, segment.sizeBytes - checkedTailBytes, visit) : 0;
+    const checkedFrom = recovery.hasKeptPower ? scanHeaders(segment, segment.sizeBytes - checkedTailBytes, visit) : 0;
     forEachStoredBatch(segment.log, checkedFrom, segment.sizeBytes, (batch, position) => {
       batch.ensureValid();
       visit(batch, position);
@@ -82,7 +82,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecovery): num
  * Visits the batches that start before position `end`, reading only their headers. Returns the position at which it
  * stopped.
  */
-function passWritten(segment: Segment, end: number, visit: (batch: RecordBatch, position: number) => void): number {
+function scanHeaders(segment: Segment, end: number, visit: (batch: RecordBatch, position: number) => void): number {
   if (end <= 0) return 0;
   const { log, sizeBytes } = segment;
   return forEachHeader(log, 0, sizeBytes, (header, position) => {

@@ -11,22 +11,22 @@ import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import { cleanedSuffix, swapSuffix } from './segment-names.ts';
-import type { UnsyncedMarks } from './unsynced-marks.ts';
+import type { UnsyncedMarkers } from './unsynced-marks.ts';
 
-type SegmentTurnoverOptions = {
+type SegmentLifecycleOptions = {
   readonly environment: LogEnvironment;
   readonly log: { readonly config: LogConfig };
   readonly segments: SegmentList;
   readonly directory: PartitionDirectory;
   readonly producers: ProducerSnapshots;
   readonly durability: Durability;
-  readonly marks: UnsyncedMarks;
+  readonly marks: UnsyncedMarkers;
 };
 
-export class SegmentTurnover {
-  readonly #options: SegmentTurnoverOptions;
+export class SegmentLifecycle {
+  readonly #options: SegmentLifecycleOptions;
 
-  constructor(options: SegmentTurnoverOptions) {
+  constructor(options: SegmentLifecycleOptions) {
     this.#options = options;
   }
 
@@ -61,7 +61,7 @@ export class SegmentTurnover {
   }
 
   /** Removes the batch that contains `offset` and all later batches. */
-  cutAt(offset: number): void {
+  truncateTo(offset: number): void {
     const { segments, directory, durability, marks } = this.#options;
     durability.noteRemoval();
     const behind = segments.removeFrom(segments.floorIndex(offset) + 1);
@@ -70,7 +70,7 @@ export class SegmentTurnover {
     // Sync the removal of the later segments first. Otherwise a power loss could keep the truncation but restore those
     // segments, leaving a hole.
     if (behind.length > 0) directory.syncNow();
-    marks.noteCut();
+    marks.noteTruncation();
     segments.active.truncateTo(offset);
   }
 

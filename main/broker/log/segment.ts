@@ -16,7 +16,7 @@ import {
 } from '../../wire/records/record-batch.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { PooledFile, type FilePool, type ReadableFile } from './file-pool.ts';
-import { forEachHeader, isHeaderSound, readRange } from './log-file.ts';
+import { forEachHeader, isHeaderPlausible, readRange } from './log-file.ts';
 import type { LogConfig } from './log-config.ts';
 import { LogError } from './log-error.ts';
 import type { AbortedTransaction } from './log-types.ts';
@@ -83,7 +83,7 @@ export class Segment {
   #firstBatchTimestamp: number | null = null;
   /** True if the indexes may have preallocated space or lack the final time entry, so `seal` has work to do. */
   #isUnsealed = false;
-  #hasRoom = false;
+  #isPreallocated = false;
   #lacksIndexFiles = false;
   /** The segment has unsynced changes while these two counters differ. */
   #changeCount = 0;
@@ -144,7 +144,7 @@ export class Segment {
     this.#isUnsealed = true;
     this.#changeCount++;
     let position = this.#sizeBytes;
-    this.log.getToChange().write(records, position);
+    this.log.getForWrite().write(records, position);
     this.#sizeBytes += records.length;
     let maxTimestamp = this.maxTimestamp;
     forEachBatch(records, (batch) => {
@@ -226,7 +226,7 @@ export class Segment {
       // The requested batch is not fully inside the chunk that was read, so locate it by its header.
       const found = this.findBatch(startOffset);
       if (found === null) {
-        this.#requireWhole(startOffset);
+        this.#throwIfDamaged(startOffset);
         return null;
       }
       const bytes = Math.min(this.#sizeBytes - found.position, Math.max(maxBytes, minOneBatch ? found.sizeBytes : 0));
@@ -248,7 +248,7 @@ export class Segment {
   }
 
   /** Whether the headers after the last index entry show complete batches up to the end of the file. */
-  get endsWhole(): boolean {
+  get endsWithCompleteBatch(): boolean {
     return this.#tail().endPosition === this.#sizeBytes;
   }
 
@@ -290,7 +290,7 @@ export class Segment {
    * Throws LogError CORRUPT_MESSAGE if the search for `offset` stopped at malformed bytes. Otherwise the read would
    * silently skip the rest of the segment.
    */
-  #requireWhole(offset: number): void {
+  #throwIfDamaged(offset: number): void {
     const { endPosition } = this.#tail();
     const position = endPosition === this.#sizeBytes ? this.#walk(offset, () => true) : endPosition;
     if (position === this.#sizeBytes) return;
@@ -354,7 +354,7 @@ export class Segment {
 
   truncateToPosition(position: number): void {
     if (position === this.#sizeBytes) return;
-    this.log.getToChange().truncate(position);
+    this.log.getForWrite().truncate(position);
     this.#sizeBytes = position;
     this.#changeCount++;
   }
@@ -379,7 +379,7 @@ export class Segment {
     this.offsetIndex.entries.trim();
     this.timeIndex.entries.trim();
     this.#isUnsealed = false;
-    this.#hasRoom = false;
+    this.#isPreallocated = false;
     this.#lacksIndexFiles = false;
     this.#changeCount++;
   }
@@ -419,7 +419,7 @@ export class Segment {
 
   /** True if the index files are not yet preallocated, so `completeFiles` must follow an append. */
   get isIncomplete(): boolean {
-    return !this.#hasRoom;
+    return !this.#isPreallocated;
   }
 
   /**
@@ -432,8 +432,8 @@ export class Segment {
       this.timeIndex.entries.file.get();
     }
     this.#lacksIndexFiles = false;
-    if (!this.#isUnsealed || this.#hasRoom) return;
-    this.#hasRoom = true;
+    if (!this.#isUnsealed || this.#isPreallocated) return;
+    this.#isPreallocated = true;
     if (!this.#environment.preallocateIndexes) return;
     this.offsetIndex.entries.preallocate();
     this.timeIndex.entries.preallocate();
@@ -556,7 +556,7 @@ function positionOf(chunk: Buffer, offset: number): number | null {
   let lastOffset = -1;
   while (at + 61 <= chunk.length) {
     header.moveTo(chunk, at);
-    if (!isHeaderSound(header) || header.lastOffset <= lastOffset) return null;
+    if (!isHeaderPlausible(header) || header.lastOffset <= lastOffset) return null;
     lastOffset = header.lastOffset;
     const size = header.sizeInBytes;
     if (lastOffset >= offset) return at + size <= chunk.length ? at : null;
@@ -580,7 +580,7 @@ function endOfBatches(
   let end = start;
   let previousOffset = -1;
   while (chunk.length - end >= headerUpToMagicBytes) {
-    const isWhole = isHeaderSound(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
+    const isWhole = isHeaderPlausible(batch.moveTo(chunk, end)) && batch.sizeInBytes <= chunk.length - end;
     if (!isWhole) return end;
     const { sizeInBytes, lastOffset } = batch;
     if (end + sizeInBytes - start > maxBytes && !(minOneBatch && end === start)) return end;
@@ -601,7 +601,7 @@ function isIndexedBatch(
 ): boolean {
   if (position < 0 || position >= sizeBytes) return false;
   const header = new RecordBatch(readRange(file, position, Math.min(recordBatchOverheadBytes, sizeBytes - position)));
-  if (header.buffer.length < headerUpToMagicBytes || !isHeaderSound(header)) return false;
+  if (header.buffer.length < headerUpToMagicBytes || !isHeaderPlausible(header)) return false;
   if (!header.isLegacy && header.buffer.length < recordBatchOverheadBytes) return false;
   const { lastOffset } = header;
   return lastOffset >= baseOffset && lastOffset <= offset && position + header.sizeInBytes <= sizeBytes;

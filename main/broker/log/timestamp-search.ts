@@ -24,7 +24,7 @@ export function findOffset(
     case 'latest':
       return { timestamp: -1, offset: logEndOffset, leaderEpoch: epochs.latestEpoch };
     case 'max-timestamp':
-      return searchYoungest(segments);
+      return searchMaxTimestamp(segments);
     default: {
       const segment = segments.find((candidate) => candidate.largestTimestamp >= query);
       return segment === undefined ? null : searchSegment(segment, query, logStartOffset);
@@ -44,13 +44,13 @@ function searchSegment(segment: Segment, timestamp: number, logStartOffset: Offs
   return found;
 }
 
-function searchYoungest(segments: readonly Segment[]): TimestampAndOffset | null {
-  let youngest: Segment | null = null;
+function searchMaxTimestamp(segments: readonly Segment[]): TimestampAndOffset | null {
+  let newest: Segment | null = null;
   for (const segment of segments) {
-    if (segment.maxTimestamp.timestamp > (youngest?.maxTimestamp.timestamp ?? -1)) youngest = segment;
+    if (segment.maxTimestamp.timestamp > (newest?.maxTimestamp.timestamp ?? -1)) newest = segment;
   }
-  if (youngest === null) return null;
-  const segment = youngest;
+  if (newest === null) return null;
+  const segment = newest;
   const { timestamp, offset } = segment.maxTimestamp;
   let found: TimestampAndOffset | null = null;
   forEachStoredBatch(segment.log, segment.positionBefore(offset), segment.sizeBytes, (batch) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toTopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { TopicIdNotes } from './topic-id-notes.ts';
+import { TopicIdFile } from './topic-id-notes.ts';
 
 const ids = ['A', 'B', 'C'].map((letter) => toTopicId(letter.repeat(22)));
 const [first, second, third] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];
@@ -16,20 +16,20 @@ function begin(): SimulatedWorld {
 
 test('only the ids added before a sync survive a power loss', () => {
   const world = begin();
-  const notes = new TopicIdNotes(world.runtimeFor(1).disk, '/node');
+  const notes = new TopicIdFile(world.runtimeFor(1).disk, '/node');
   notes.note('orders-0', first);
   notes.note('orders-1', first);
   notes.secure('orders-1');
   notes.note('payments-0', second);
   expect(notes.find('payments-0')).toBe(second);
   world.crash(1);
-  const after = new TopicIdNotes(world.runtimeFor(1).disk, '/node');
+  const after = new TopicIdFile(world.runtimeFor(1).disk, '/node');
   expect(['orders-0', 'orders-1', 'payments-0'].map((name) => after.find(name))).toEqual([first, first, null]);
 });
 
 test('the last id for a name wins, and a partially written line is ignored', () => {
   const { disk } = begin().runtimeFor(1);
-  const notes = new TopicIdNotes(disk, '/node');
+  const notes = new TopicIdFile(disk, '/node');
   for (const id of [first, second]) {
     notes.note('orders-0', id);
     notes.secure('orders-0');
@@ -37,16 +37,16 @@ test('the last id for a name wins, and a partially written line is ignored', () 
   const cut = disk.open(file, 'write');
   cut.write(Buffer.from(`orders-0 ${third.slice(0, 20)}`), cut.size());
   cut.close();
-  const after = new TopicIdNotes(disk, '/node');
+  const after = new TopicIdFile(disk, '/node');
   expect(after.find('orders-0')).toBe(second);
   after.note('orders-1', third);
   after.secure('orders-1');
-  expect(new TopicIdNotes(disk, '/node').find('orders-1')).toBe(third);
+  expect(new TopicIdFile(disk, '/node').find('orders-1')).toBe(third);
 });
 
 test('trim removes the lines of deleted logs once there are many', () => {
   const { disk } = begin().runtimeFor(1);
-  const notes = new TopicIdNotes(disk, '/node');
+  const notes = new TopicIdFile(disk, '/node');
   for (let index = 0; index < 10_002; index++) notes.note(`orders-${index}`, first);
   notes.secure('orders-0');
   notes.trim((name) => name === 'orders-7');
@@ -56,6 +56,6 @@ test('trim removes the lines of deleted logs once there are many', () => {
 test('trim also removes the lines of earlier topics with the same name', () => {
   const { disk } = begin().runtimeFor(1);
   disk.writeFileAtomic(file, Buffer.from(`orders-7 ${second}\n`.repeat(10_001) + `orders-7 ${first}\n`));
-  new TopicIdNotes(disk, '/node').trim(() => true);
+  new TopicIdFile(disk, '/node').trim(() => true);
   expect(Buffer.from(disk.readFile(file)).toString()).toBe(`orders-7 ${first}\n`);
 });

@@ -13,11 +13,11 @@ const fileName = '.highwater-topic-ids';
 /** The file is rewritten only when it has more obsolete lines than this. */
 const staleLinesMax = 10_000;
 
-export class TopicIdNotes {
+export class TopicIdFile {
   readonly #disk: Disk;
   readonly #directory: string;
   /** The synced ids, keyed by partition name. */
-  readonly #safe = new Map<string, TopicId>();
+  readonly #synced = new Map<string, TopicId>();
   readonly #waiting = new Map<string, TopicId>();
   /** The number of lines in the file. A name has one line for each topic that has used it. */
   #lineCount = 0;
@@ -28,18 +28,18 @@ export class TopicIdNotes {
     if (!disk.exists(this.#path)) return;
     // The pattern requires a newline, so a partially written last line is ignored.
     for (const [, name = '', id = ''] of Buffer.from(disk.readFile(this.#path)).toString('latin1').matchAll(line)) {
-      this.#safe.set(name, toTopicId(id));
+      this.#synced.set(name, toTopicId(id));
       this.#lineCount++;
     }
   }
 
   find(name: string): TopicId | null {
-    return this.#waiting.get(name) ?? this.#safe.get(name) ?? null;
+    return this.#waiting.get(name) ?? this.#synced.get(name) ?? null;
   }
 
   /** Queues an id, which the next `secure` writes. */
   note(name: string, id: TopicId): void {
-    if (this.#safe.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
+    if (this.#synced.get(name) !== id || this.#waiting.has(name)) this.#waiting.set(name, id);
   }
 
   /** If the id of `name` is queued, writes all queued ids and blocks until they are synced. */
@@ -56,7 +56,7 @@ export class TopicIdNotes {
     }
     if (isNew) this.#disk.syncDirectory(this.#directory);
     this.#lineCount += this.#waiting.size;
-    for (const [name, id] of this.#waiting) this.#safe.set(name, id);
+    for (const [name, id] of this.#waiting) this.#synced.set(name, id);
     this.#waiting.clear();
   }
 
@@ -66,12 +66,12 @@ export class TopicIdNotes {
    */
   trim(isThere: (name: string) => boolean): void {
     if (this.#lineCount <= staleLinesMax) return;
-    const gone = [...this.#safe.keys()].filter((name) => !isThere(name));
-    const liveCount = this.#safe.size - gone.length;
+    const gone = [...this.#synced.keys()].filter((name) => !isThere(name));
+    const liveCount = this.#synced.size - gone.length;
     if (this.#lineCount - liveCount <= staleLinesMax) return;
-    for (const name of gone) this.#safe.delete(name);
+    for (const name of gone) this.#synced.delete(name);
     this.#lineCount = liveCount;
-    this.#disk.writeFileAtomic(this.#path, Buffer.from(textOf(this.#safe)));
+    this.#disk.writeFileAtomic(this.#path, Buffer.from(textOf(this.#synced)));
   }
 
   get #path(): string {

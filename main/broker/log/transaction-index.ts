@@ -29,7 +29,7 @@ export class TransactionIndex {
     putInt64(buffer, 10, aborted.firstOffset);
     putInt64(buffer, 18, aborted.lastOffset);
     putInt64(buffer, 26, aborted.lastStableOffset);
-    this.file.getToChange().write(buffer, entries.length * entryBytes);
+    this.file.getForWrite().write(buffer, entries.length * entryBytes);
     this.#isMissing = false;
     entries.push(aborted);
   }
@@ -68,14 +68,14 @@ export class TransactionIndex {
     if (this.#isMissing) return;
     const kept = this.entries().filter((entry) => entry.lastOffset < offset);
     if (kept.length === this.entries().length) return;
-    this.file.getToChange().truncate(kept.length * entryBytes);
+    this.file.getForWrite().truncate(kept.length * entryBytes);
     this.#entries = kept;
   }
 
   /** Truncates the file, if it exists. */
   reset(): void {
     this.#entries = [];
-    if (!this.#isMissing && this.file.exists()) this.file.getToChange().truncate(0);
+    if (!this.#isMissing && this.file.exists()) this.file.getForWrite().truncate(0);
     else this.#isMissing = true;
   }
 

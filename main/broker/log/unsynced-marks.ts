@@ -14,17 +14,17 @@ const cutName = '.highwater-unsynced-cut';
 
 const none: readonly number[] = [];
 
-export class UnsyncedMarks {
+export class UnsyncedMarkers {
   readonly #disk: Disk;
   readonly #directory: string;
   #ends = none;
-  #hasCut: boolean;
+  #hasTruncation: boolean;
 
   /** `names` is the directory listing. */
   constructor(disk: Disk, directory: string, names: readonly string[]) {
     this.#disk = disk;
     this.#directory = directory;
-    this.#hasCut = names.includes(cutName);
+    this.#hasTruncation = names.includes(cutName);
     for (const name of names) {
       const digits = name.startsWith(rollPrefix) ? name.slice(rollPrefix.length) : '';
       if (/^[1-9]\d*$/.test(digits)) this.#ends = [...this.#ends, Number(digits)];
@@ -32,8 +32,8 @@ export class UnsyncedMarks {
   }
 
   /** True if the log has a truncation that is not yet synced. */
-  get hasCut(): boolean {
-    return this.#hasCut;
+  get hasTruncation(): boolean {
+    return this.#hasTruncation;
   }
 
   /** Whether an unsynced rolled segment has its end offset in (from, to]. */
@@ -47,9 +47,9 @@ export class UnsyncedMarks {
     this.#ends = [...this.#ends, endOffset];
   }
 
-  noteCut(): void {
-    if (!this.#hasCut) this.#create(cutName);
-    this.#hasCut = true;
+  noteTruncation(): void {
+    if (!this.#hasTruncation) this.#create(cutName);
+    this.#hasTruncation = true;
   }
 
   /** Removes the roll markers in (from, to], whose segments are now synced or deleted. */
@@ -67,8 +67,8 @@ export class UnsyncedMarks {
    */
   noteSynced(endOffset: number): void {
     this.removeEnds(0, endOffset);
-    if (this.#hasCut) this.#disk.remove(joinPath(this.#directory, cutName));
-    this.#hasCut = false;
+    if (this.#hasTruncation) this.#disk.remove(joinPath(this.#directory, cutName));
+    this.#hasTruncation = false;
   }
 
   clear(): void {

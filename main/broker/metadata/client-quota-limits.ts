@@ -10,7 +10,7 @@ export type QuotaLimit = { readonly bound: number; readonly sharedBy: string };
 const principalPrefix = 'User:';
 
 /** Returns the most specific quota for a key such as `producer_byte_rate`, or null if none applies. */
-export function closestQuota(image: ClientQuotasImage, key: string, client: QuotaClient): QuotaLimit | null {
+export function resolveQuota(image: ClientQuotasImage, key: string, client: QuotaClient): QuotaLimit | null {
   if (image.size === 0) return null;
   const { principal } = client;
   const user = principal.startsWith(principalPrefix) ? principal.slice(principalPrefix.length) : principal;

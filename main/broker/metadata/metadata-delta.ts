@@ -77,7 +77,7 @@ export type MetadataDeltaOptions = {
 
 export class MetadataDelta {
   /** The delta from the empty image to `image`. */
-  static ofWhole(image: MetadataImage): MetadataDelta {
+  static fromImage(image: MetadataImage): MetadataDelta {
     // Add the topics directly. Replaying their records would block the broker for 20 ms with ten thousand partitions.
     const others = imageToRecords({ ...image, topics: emptyMetadataImage.topics });
     const delta = new MetadataDelta(emptyMetadataImage).replayAll(others);

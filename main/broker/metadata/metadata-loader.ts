@@ -26,7 +26,7 @@ export type LoadedSnapshot = {
   batches(): Iterable<readonly MetadataRecord[]>;
 };
 
-export type PublishedAt = { readonly offset: number; readonly epoch: number };
+export type PublishPosition = { readonly offset: number; readonly epoch: number };
 
 export type MetadataPublisher = {
   readonly name: string;
@@ -34,7 +34,7 @@ export type MetadataPublisher = {
    * Receives each new image. `delta.image` is the previous one. A publisher must not throw: an exception stops the
    * process.
    */
-  onUpdate(delta: MetadataDelta, image: MetadataImage, at: PublishedAt): void;
+  onUpdate(delta: MetadataDelta, image: MetadataImage, at: PublishPosition): void;
 };
 
 export class MetadataLoader {
@@ -63,7 +63,7 @@ export class MetadataLoader {
   install(publisher: MetadataPublisher): void {
     this.#publishers.push(publisher);
     const { lastContainedOffset: offset, lastContainedEpoch: epoch } = this.#image.provenance;
-    publisher.onUpdate(MetadataDelta.ofWhole(this.#image), this.#image, { offset, epoch });
+    publisher.onUpdate(MetadataDelta.fromImage(this.#image), this.#image, { offset, epoch });
   }
 
   remove(publisher: MetadataPublisher): void {
@@ -109,7 +109,7 @@ export class MetadataLoader {
       lastContainedEpoch: snapshot.snapshotId.epoch,
       lastContainedLogTimeMs: snapshot.lastContainedLogTimestampMs,
     });
-    this.#show(delta);
+    this.#notifyPublishers(delta);
   }
 
   /** Images do not depend on which node is the leader. */
@@ -123,10 +123,10 @@ export class MetadataLoader {
       lastContainedEpoch: batch.epoch,
       lastContainedLogTimeMs: batch.appendTimeMs,
     });
-    this.#show(delta);
+    this.#notifyPublishers(delta);
   }
 
-  #show(delta: MetadataDelta): void {
+  #notifyPublishers(delta: MetadataDelta): void {
     const { lastContainedOffset: offset, lastContainedEpoch: epoch } = this.#image.provenance;
     for (const publisher of this.#publishers) publisher.onUpdate(delta, this.#image, { offset, epoch });
   }

@@ -54,12 +54,12 @@ export type TopicsImage = {
 
 export const emptyTopicsImage: TopicsImage = { byId: new Map(), byName: new Map() };
 
-const nobody: readonly number[] = [];
+const noBrokers: readonly number[] = [];
 const sharedBrokers = sharedLists<number>();
 const sharedDirectories = sharedLists<string>();
 
 function listOf(ids: readonly number[] | null | undefined): readonly number[] {
-  return ids === null || ids === undefined || ids.length === 0 ? nobody : sharedBrokers(ids);
+  return ids === null || ids === undefined || ids.length === 0 ? noBrokers : sharedBrokers(ids);
 }
 
 function toRecoveryState(value: number): LeaderRecoveryState {

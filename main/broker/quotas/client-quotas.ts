@@ -3,7 +3,7 @@
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
-import { closestQuota, type QuotaClient, type QuotaLimit } from '../metadata/client-quota-limits.ts';
+import { resolveQuota, type QuotaClient, type QuotaLimit } from '../metadata/client-quota-limits.ts';
 import type { ClientQuotasImage } from '../metadata/settings-image.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { QuotaRate } from '../../wire/net/quota-rate.ts';
@@ -96,7 +96,7 @@ export class ClientQuotas {
     const key = JSON.stringify([kind, principal, clientId]);
     const known = this.#limits.known.get(key);
     if (known !== undefined) return known;
-    const found = closestQuota(clientQuotas, kind, { principal, clientId });
+    const found = resolveQuota(clientQuotas, kind, { principal, clientId });
     if (this.#limits.known.size >= rateCountMax) this.#limits.known.clear();
     this.#limits.known.set(key, found);
     return found;

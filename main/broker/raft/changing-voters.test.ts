@@ -12,7 +12,7 @@ import { RaftGroup, type GroupOptions, type Member } from './raft-group.test-kit
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
 
-type Answer = Writable<AddRaftVoterResponse>;
+type ChangeResponse = Writable<AddRaftVoterResponse>;
 
 function request<Q, P>(api: Api<Q, P>, body: Writable<Q>): Q {
   const version = api.versions.max;
@@ -33,12 +33,22 @@ async function settled(options: Parameters<typeof dynamicGroup>[0]): Promise<{ g
 
 const listenersOf = (id: number, name = 'CONTROLLER') => [{ name, host: `node-${id}`, port: 9093 }];
 
-function add(group: RaftGroup, to: Member, voterId: number, more: object = {}): Answer | Promise<Answer> {
+function add(
+  group: RaftGroup,
+  to: Member,
+  voterId: number,
+  more: object = {},
+): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId), listeners: listenersOf(voterId) };
   return to.node.requests.addRaftVoter(request(addRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }));
 }
 
-function remove(group: RaftGroup, to: Member, voterId: number, more: object = {}): Answer | Promise<Answer> {
+function remove(
+  group: RaftGroup,
+  to: Member,
+  voterId: number,
+  more: object = {},
+): ChangeResponse | Promise<ChangeResponse> {
   const voter = { voterId, voterDirectoryId: group.directoryIdOf(voterId) };
   return to.node.requests.removeRaftVoter(
     request(removeRaftVoterApi, { clusterId: 'test-cluster', ...voter, ...more }),
@@ -46,8 +56,11 @@ function remove(group: RaftGroup, to: Member, voterId: number, more: object = {}
 }
 
 /** Runs the simulation until the response arrives. */
-async function answered(group: RaftGroup, answer: Answer | Promise<Answer>): Promise<Answer> {
-  let result: Answer | null = null;
+async function awaitResponse(
+  group: RaftGroup,
+  answer: ChangeResponse | Promise<ChangeResponse>,
+): Promise<ChangeResponse> {
+  let result: ChangeResponse | null = null;
   void Promise.resolve(answer).then((value) => (result = value));
   await group.world.runUntil(() => result !== null, 30_000);
   return result ?? {};
@@ -68,7 +81,7 @@ describe('a quorum at kraft.version 1', () => {
 
   it('adds a caught-up voter, which then counts towards the majority', async () => {
     const { group, leader } = await settled({ seed: 2 });
-    expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
     await group.appendAndCommit('b');
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 2, 3, 4]);
@@ -86,7 +99,7 @@ describe('a quorum at kraft.version 1', () => {
     const { group, leader } = await settled({ seed: 3 });
     const [first = 0, second = 0] = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     group.kill(first);
-    expect(await answered(group, remove(group, leader, first))).toMatchObject(done);
+    expect(await awaitResponse(group, remove(group, leader, first))).toMatchObject(done);
     await group.appendAndCommit('b');
     await group.converge();
     expect(votersOf(leader)).not.toContain(first);
@@ -99,7 +112,7 @@ describe('a quorum at kraft.version 1', () => {
   it('removes its leader, which resigns once the removal is committed', async () => {
     const { group, leader } = await settled({ seed: 4 });
     const { nodeId } = leader.node;
-    expect(await answered(group, remove(group, leader, nodeId))).toMatchObject(done);
+    expect(await awaitResponse(group, remove(group, leader, nodeId))).toMatchObject(done);
     expect(leader.node.isLeader).toBe(false);
     await group.appendAndCommit('b');
     await group.converge();
@@ -119,7 +132,7 @@ describe('a quorum at kraft.version 1', () => {
     await group.world.runFor(1000);
     for (const { witness } of group.members.values()) expect(witness.nextOffset).toBeLessThan(offset);
     group.start(away);
-    expect(await answered(group, removal)).toMatchObject(done);
+    expect(await awaitResponse(group, removal)).toMatchObject(done);
     await group.appendAndCommit('c');
     await group.converge();
     expect(votersOf(group.member(away))).not.toContain(nodeId);
@@ -129,9 +142,9 @@ describe('a quorum at kraft.version 1', () => {
     const { group, leader } = await settled({ seed: 20, observerCount: 0 });
     const { nodeId } = leader.node;
     const [gone = 0, stays = 0] = [1, 2, 3].filter((id) => id !== nodeId);
-    expect(await answered(group, remove(group, leader, gone))).toMatchObject(done);
+    expect(await awaitResponse(group, remove(group, leader, gone))).toMatchObject(done);
     group.kill(stays);
-    expect((await answered(group, remove(group, leader, nodeId))).errorCode).not.toBe(ErrorCode.NONE);
+    expect((await awaitResponse(group, remove(group, leader, nodeId))).errorCode).not.toBe(ErrorCode.NONE);
     group.crash(nodeId);
     group.start(nodeId);
     group.start(stays);
@@ -145,13 +158,13 @@ describe('a quorum at kraft.version 1', () => {
     const { group } = await settled({ seed: 5 });
     for (const id of [1, 2]) {
       const leader = await group.waitForLeader();
-      expect(await answered(group, remove(group, leader, id))).toMatchObject(done);
+      expect(await awaitResponse(group, remove(group, leader, id))).toMatchObject(done);
     }
     const last = await group.waitForLeader();
     expect(votersOf(last)).toEqual([3]);
-    expect(await answered(group, remove(group, last, 3))).toMatchObject({ errorCode: ErrorCode.VOTER_NOT_FOUND });
+    expect(await awaitResponse(group, remove(group, last, 3))).toMatchObject({ errorCode: ErrorCode.VOTER_NOT_FOUND });
     await group.converge();
-    expect(await answered(group, add(group, last, 1))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, last, 1))).toMatchObject(done);
     await group.appendAndCommit('b');
     await group.converge();
     for (const member of group.members.values()) expect(votersOf(member)).toEqual([1, 3]);
@@ -159,7 +172,7 @@ describe('a quorum at kraft.version 1', () => {
 
   it('keeps its voters across a restart from snapshots', async () => {
     const { group, leader } = await settled({ seed: 6 });
-    expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
     await group.converge();
     for (const { node, witness } of group.members.values()) {
       const id = { offset: witness.nextOffset, epoch: witness.lastEpoch };
@@ -182,12 +195,14 @@ describe('a quorum at kraft.version 1', () => {
     await group.appendAndCommit('b');
     await group.converge();
     expect(group.member(lost).node.report().role).toBe('observer');
-    const taken = await answered(group, add(group, leader, lost));
+    const taken = await awaitResponse(group, add(group, leader, lost));
     expect(taken.errorCode).toBe(ErrorCode.DUPLICATE_VOTER);
-    expect(await answered(group, remove(group, leader, lost))).toMatchObject({ errorCode: ErrorCode.VOTER_NOT_FOUND });
+    expect(await awaitResponse(group, remove(group, leader, lost))).toMatchObject({
+      errorCode: ErrorCode.VOTER_NOT_FOUND,
+    });
     const old = { voterDirectoryId: oldDirectoryId };
-    expect(await answered(group, remove(group, leader, lost, old))).toMatchObject(done);
-    expect(await answered(group, add(group, leader, lost))).toMatchObject(done);
+    expect(await awaitResponse(group, remove(group, leader, lost, old))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, leader, lost))).toMatchObject(done);
     await group.converge();
     expect(group.member(lost).node.report().role).toBe('follower');
   });
@@ -262,17 +277,17 @@ describe('a voter change is rejected', () => {
         errorMessage: 'Request timed out waiting for leader to handle previous voter change request',
       });
     }
-    expect(await answered(group, first)).toMatchObject(done);
+    expect(await awaitResponse(group, first)).toMatchObject(done);
   });
 
   it('when the new voter has never fetched or is unreachable', async () => {
     const { group, leader } = await settled({ seed: 13 });
     const stranger = { voterDirectoryId: 'mBqxs8cdQJCZ9Yk5Gq6f2w' };
-    const behind = await answered(group, add(group, leader, 4, stranger));
+    const behind = await awaitResponse(group, add(group, leader, 4, stranger));
     expect(behind.errorCode).toBe(ErrorCode.REQUEST_TIMED_OUT);
     expect(behind.errorMessage).toContain('since it is lagging behind');
     group.kill(4);
-    const gone = await answered(group, add(group, leader, 4));
+    const gone = await awaitResponse(group, add(group, leader, 4));
     expect(gone.errorCode).toBe(ErrorCode.REQUEST_TIMED_OUT);
     expect(gone.errorMessage).toContain('API_VERSIONS returned an error');
     expect(votersOf(leader)).toEqual([1, 2, 3]);
@@ -282,7 +297,7 @@ describe('a voter change is rejected', () => {
     const { group, leader } = await settled({ seed: 14 });
     const others = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     for (const id of others) group.kill(id);
-    const answer = await answered(group, remove(group, leader, others[0] ?? 0));
+    const answer = await awaitResponse(group, remove(group, leader, others[0] ?? 0));
     expect([ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_LEADER_OR_FOLLOWER]).toContain(answer.errorCode);
     for (const id of others) group.start(id);
     await group.appendAndCommit('b');
@@ -295,7 +310,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
   const raised = async (seed: number) => {
     const { group } = await settled({ seed, ...atZero });
     await group.world.runUntil(() => {
-      if (group.leader !== null) raise(group.leader);
+      if (group.leader !== null) upgradeIfAllowed(group.leader);
       return group.leader?.node.kraftVersion === 1;
     }, 30_000);
     await group.appendAndCommit('raised');
@@ -321,9 +336,9 @@ describe('upgrading kraft.version from 0 to 1', () => {
       expect(node.voters.map(({ directoryId }) => directoryId)).toEqual([1, 2, 3].map((id) => group.directoryIdOf(id)));
     }
     const leader = await group.waitForLeader();
-    expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
     const { nodeId } = leader.node;
-    expect(await answered(group, remove(group, leader, nodeId))).toMatchObject(done);
+    expect(await awaitResponse(group, remove(group, leader, nodeId))).toMatchObject(done);
     await group.appendAndCommit('after');
     await group.converge();
     for (const member of group.members.values())
@@ -343,7 +358,7 @@ describe('upgrading kraft.version from 0 to 1', () => {
     expect(leader.node.kraftUpgradeRefusal(epoch, 0)).toBe(
       'Invalid upgrade of kraft.version from version KRAFT_VERSION_1 to KRAFT_VERSION_0 because the new version is a downgrade',
     );
-    expect(await answered(group, add(group, leader, 4))).toMatchObject(done);
+    expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
   });
 });
 
@@ -368,13 +383,13 @@ describe('UpdateRaftVoter', () => {
     const follower = group.member([1, 2, 3].find((each) => each !== id && each !== leader.node.nodeId) ?? 0);
     expect(follower.node.voters.find((voter) => Number(voter.id) === id)?.port).toBe(9099);
     // The voter notices that its entry is wrong and sends an UpdateRaftVoter request of its own.
-    const isMended = () => follower.node.voters.find((voter) => Number(voter.id) === id)?.port === 9093;
-    await group.world.runUntil(isMended, 30_000);
+    const isCorrected = () => follower.node.voters.find((voter) => Number(voter.id) === id)?.port === 9093;
+    await group.world.runUntil(isCorrected, 30_000);
   });
 });
 
 /** Adds and removes voters at random under message loss, network partitions and crashes. */
-async function trouble(seed: number, autoJoins: boolean, startsStatic = false): Promise<RaftGroup> {
+async function runWithFaults(seed: number, autoJoins: boolean, startsStatic = false): Promise<RaftGroup> {
   const group = dynamicGroup({ seed: `voters-${seed}`, observerCount: 2, dynamic: { autoJoins, startsStatic } });
   const { random } = group.world;
   group.startAll();
@@ -387,7 +402,7 @@ async function trouble(seed: number, autoJoins: boolean, startsStatic = false): 
       await group.world.runFor(random.below(800));
       for (const member of group.members.values()) {
         if (member.node.isLeader) {
-          if (random.below(4) === 0) raise(member);
+          if (random.below(4) === 0) upgradeIfAllowed(member);
           group.append(member, `${seed}-${appended++}`);
           const id = 1 + random.below(group.nodeIds.length);
           const key = member.node.voters.find((voter) => Number(voter.id) === id);
@@ -412,7 +427,7 @@ async function trouble(seed: number, autoJoins: boolean, startsStatic = false): 
 }
 
 /** Upgrades kraft.version to 1 if the leader allows it. */
-function raise({ node }: Member): void {
+function upgradeIfAllowed({ node }: Member): void {
   const { epoch } = node.leaderAndEpoch();
   if (node.kraftUpgradeRefusal(epoch, 1) === null) node.upgradeKraftVersion(epoch, 1);
 }
@@ -447,7 +462,7 @@ describe('committed records survive voter changes under random faults', () => {
   const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);
 
   it.each(seeds)('with voters added and removed, seed %i', async (seed) => {
-    const group = await trouble(seed, false);
+    const group = await runWithFaults(seed, false);
     // Another change must still be possible once any pending change has finished or timed out.
     await group.world.runFor(group.config.requestTimeoutMs);
     const leader = await group.waitForLeader();
@@ -455,7 +470,7 @@ describe('committed records survive voter changes under random faults', () => {
     // The last voter cannot be removed.
     const added = voters.includes(5) ? 1 : 5;
     const change = voters.length > 1 && added === 1 ? remove(group, leader, 5) : add(group, leader, added);
-    expect(await answered(group, change)).toEqual({ ...done, errorMessage: null });
+    expect(await awaitResponse(group, change)).toEqual({ ...done, errorMessage: null });
     await group.appendAndCommit('after the change');
     await group.converge();
     const [first, ...others] = [...group.members.values()].map((member) => votersOf(member));
@@ -463,10 +478,10 @@ describe('committed records survive voter changes under random faults', () => {
   });
 
   it.each(seeds)('with kraft.version upgraded during the run, seed %i', async (seed) => {
-    const group = await trouble(seed, false, true);
+    const group = await runWithFaults(seed, false, true);
     await group.world.runUntil(() => {
       const leader = group.leader;
-      if (leader !== null) raise(leader);
+      if (leader !== null) upgradeIfAllowed(leader);
       return leader?.node.kraftVersion === 1;
     }, 60_000);
     await group.appendAndCommit('raised');
@@ -475,7 +490,7 @@ describe('committed records survive voter changes under random faults', () => {
   });
 
   it.each(seeds)('with auto-join enabled, seed %i', async (seed) => {
-    const group = await trouble(seed, true);
+    const group = await runWithFaults(seed, true);
     await group.world.runUntil(() => [...group.members.values()].every((each) => votersOf(each).length === 5), 60_000);
     await group.converge();
   });

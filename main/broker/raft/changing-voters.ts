@@ -11,13 +11,13 @@
 
 import type { QuorumCore } from './quorum-core.ts';
 import type {
-  AddVoterAsk,
-  ChangeVotersAnswer,
+  AddVoterRequest,
+  VoterChangeResponse,
   RaftError,
-  RemoveVoterAsk,
+  RemoveVoterRequest,
   ReplyToken,
-  UpdateVoterAsk,
-  VersionsAnswer,
+  UpdateVoterRequest,
+  VersionsResponse,
 } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 import { isSameVoter, replicaKeyText, type VoterSet } from './voter-set.ts';
@@ -27,14 +27,14 @@ const caughtUpWithinMs = 60 * 60 * 1000;
 
 type Refusal = { readonly error: RaftError; readonly message: string | null };
 
-export class ChangingVoters {
+export class VoterChanges {
   readonly #core: QuorumCore;
 
   constructor(core: QuorumCore) {
     this.#core = core;
   }
 
-  onAddVoter(token: ReplyToken, ask: AddVoterAsk): void {
+  onAddVoter(token: ReplyToken, ask: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
     if ('error' in ready) return this.#refuse(token, 'addVoter', ready);
     const { role, voters } = ready;
@@ -49,20 +49,20 @@ export class ChangingVoters {
       voter,
       ackWhenCommitted: ask.ackWhenCommitted,
       deadlineMs: this.#core.nowMs + this.#core.timeouts.requestTimeoutMs,
-      isAsked: false,
+      isVersionsRequestSent: false,
       lastOffset: null,
     };
-    this.askForVersions(role);
+    this.requestVersions(role);
   }
 
   /**
    * Sends one ApiVersions request to the node that is being added. If another request to that node is in flight, a
    * later step tries again.
    */
-  askForVersions(role: Leader): void {
+  requestVersions(role: Leader): void {
     const { pendingChange: pending } = role;
-    if (pending === null || pending.voter === null || pending.isAsked) return;
-    pending.isAsked = this.#core.send(pending.voter.id, { api: 'apiVersions', voter: pending.voter });
+    if (pending === null || pending.voter === null || pending.isVersionsRequestSent) return;
+    pending.isVersionsRequestSent = this.#core.send(pending.voter.id, { api: 'apiVersions', voter: pending.voter });
   }
 
   /**
@@ -70,7 +70,7 @@ export class ChangingVoters {
    * then appends the voters record. A lagging voter would raise the majority without helping to reach it, which could
    * stall commits. The response is null if the new voter was unreachable.
    */
-  onVersions(from: number, answer: VersionsAnswer | null): void {
+  onVersions(from: number, answer: VersionsResponse | null): void {
     const { role, nowMs } = this.#core;
     if (role.name !== 'leader') return;
     const { pendingChange: pending } = role;
@@ -109,7 +109,7 @@ export class ChangingVoters {
     pending.token = null;
   }
 
-  onRemoveVoter(token: ReplyToken, ask: RemoveVoterAsk): void {
+  onRemoveVoter(token: ReplyToken, ask: RemoveVoterRequest): void {
     const ready = this.#readyToChange('removing');
     if ('error' in ready) return this.#refuse(token, 'removeVoter', ready);
     const { role, voters } = ready;
@@ -124,12 +124,12 @@ export class ChangingVoters {
       voter: null,
       ackWhenCommitted: true,
       deadlineMs: this.#core.nowMs + this.#core.timeouts.requestTimeoutMs,
-      isAsked: true,
+      isVersionsRequestSent: true,
       lastOffset: this.#append(role, without),
     };
   }
 
-  onUpdateVoter(token: ReplyToken, ask: UpdateVoterAsk): void {
+  onUpdateVoter(token: ReplyToken, ask: UpdateVoterRequest): void {
     const { role, epoch } = this.#core;
     const refuse = (error: RaftError): void => this.#refuse(token, 'updateVoter', { error, message: null });
     if (ask.epoch < epoch) return refuse('FENCED_LEADER_EPOCH');
@@ -148,10 +148,12 @@ export class ChangingVoters {
     const key = { id: voter.id, directoryId: voter.directoryId ?? null };
     // At kraft.version 0 the voters come from the configuration, so the update is kept in memory for a later upgrade to
     // write.
-    const updated = isReconfigurable ? voterSet.withUpdatedVoter(voter) : role.toldVoters.withUpdatedVoterOfId(voter);
+    const updated = isReconfigurable
+      ? voterSet.withUpdatedVoter(voter)
+      : role.reportedVoters.withUpdatedVoterOfId(voter);
     if (updated === null) return refuse('VOTER_NOT_FOUND');
     if (isReconfigurable) this.#append(role, updated);
-    else role.toldVoters = updated;
+    else role.reportedVoters = updated;
     role.noteAlive(key, this.#core.nowMs);
     this.#refuse(token, 'updateVoter', { error: 'NONE', message: null });
   }
@@ -179,13 +181,13 @@ export class ChangingVoters {
   /**
    * The request that this follower should send to add, remove or update its own voter entry, or null if none is needed.
    */
-  ownChange(): AddVoterAsk | RemoveVoterAsk | UpdateVoterAsk | null {
+  ownChange(): AddVoterRequest | RemoveVoterRequest | UpdateVoterRequest | null {
     const { role, voterSet, isVoter, self, epoch, options } = this.#core;
     const { ownVoter, autoJoins, voters } = options;
     if (ownVoter === null) return null;
     if (voters.kraftVersion === 0) {
-      const mustTell = isVoter && role.name === 'follower' && !role.hasUpdatedLeader;
-      return mustTell ? { api: 'updateVoter', epoch, voter: ownVoter } : null;
+      const mustUpdate = isVoter && role.name === 'follower' && !role.hasUpdatedLeader;
+      return mustUpdate ? { api: 'updateVoter', epoch, voter: ownVoter } : null;
     }
     const listed = voterSet.get(self);
     if (isVoter) {
@@ -229,7 +231,7 @@ export class ChangingVoters {
     return offset;
   }
 
-  #refuse(token: ReplyToken, api: ChangeVotersAnswer['api'], { error, message }: Refusal): void {
+  #refuse(token: ReplyToken, api: VoterChangeResponse['api'], { error, message }: Refusal): void {
     this.#core.replyChange(token, api, error, message);
   }
 }

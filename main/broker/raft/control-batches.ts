@@ -15,7 +15,7 @@ import { buildBatch, type NewRecord } from '../../wire/records/batch-builder.ts'
 import type { RecordBatch } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 
-export type BatchPlace = { readonly baseOffset: number; readonly epoch: number; readonly timestampMs: number };
+export type BatchPosition = { readonly baseOffset: number; readonly epoch: number; readonly timestampMs: number };
 
 /** A kraft.version and its voter set, as recorded in the log from kraft.version 1 on. */
 export type DynamicVoters = { readonly kraftVersion: number; readonly voters: VotersRecord };
@@ -25,7 +25,7 @@ function keyOf(type: ControlRecordType): Buffer {
   return Buffer.concat([version, controlRecordTypeSchema.encodeToBuffer(0, { type })]);
 }
 
-function controlBatch(place: BatchPlace, records: readonly ControlRow[]): Buffer {
+function controlBatch(place: BatchPosition, records: readonly ControlRow[]): Buffer {
   const { baseOffset, epoch: partitionLeaderEpoch, timestampMs: timestamp } = place;
   const rows: NewRecord[] = records.map(({ type, value }) => ({ key: keyOf(type), value, timestamp }));
   return buildBatch({ baseOffset, partitionLeaderEpoch, isControl: true }, rows);
@@ -44,7 +44,7 @@ export type LeaderChange = {
  * voters.
  */
 export function leaderChangeBatch(
-  place: BatchPlace,
+  place: BatchPosition,
   change: LeaderChange,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
@@ -59,12 +59,12 @@ export function leaderChangeBatch(
 }
 
 /** Builds the batch that records a new voter set. */
-export function votersBatch(place: BatchPlace, voters: VotersRecord): Buffer {
+export function votersBatch(place: BatchPosition, voters: VotersRecord): Buffer {
   return controlBatch(place, [votersRow(voters)]);
 }
 
 /** Builds the batch that records a kraft.version upgrade together with the voter set. */
-export function kraftUpgradeBatch(place: BatchPlace, dynamicVoters: DynamicVoters): Buffer {
+export function kraftUpgradeBatch(place: BatchPosition, dynamicVoters: DynamicVoters): Buffer {
   return controlBatch(place, voterRows(dynamicVoters));
 }
 
@@ -80,7 +80,7 @@ function votersRow(voters: VotersRecord): ControlRow {
 }
 
 export function snapshotHeaderBatch(
-  place: BatchPlace,
+  place: BatchPosition,
   lastContainedLogTimestamp: number,
   dynamicVoters: DynamicVoters | null,
 ): Buffer {
@@ -88,7 +88,7 @@ export function snapshotHeaderBatch(
   return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_HEADER, value: header }, ...voterRows(dynamicVoters)]);
 }
 
-export function snapshotFooterBatch(place: BatchPlace): Buffer {
+export function snapshotFooterBatch(place: BatchPosition): Buffer {
   const value = snapshotFooterRecord.encodeToBuffer(0, { version: 0 });
   return controlBatch(place, [{ type: ControlRecordType.SNAPSHOT_FOOTER, value }]);
 }

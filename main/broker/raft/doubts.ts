@@ -5,18 +5,18 @@
 // in a row, it is not random corruption: the response is accepted, and the quorum's assertions stop the node if an
 // invariant really is violated. An out-of-range epoch is never accepted.
 
-import { commonEnd } from './following.ts';
+import { divergenceOffset } from './following.ts';
 import type { QuorumCore } from './quorum-core.ts';
-import type { RaftAnswer } from './quorum-types.ts';
+import type { QuorumResponse } from './quorum-types.ts';
 
 /**
  * Epochs at or above this limit are rejected. It is far above any realistic number of elections and well below the
  * int32 maximum, where the epoch could no longer be incremented.
  */
-export const epochEnd = 2 ** 30;
-const believedFrom = 10;
+export const epochLimit = 2 ** 30;
+const repeatsUntilAccepted = 10;
 
-export class Doubts {
+export class ResponseValidator {
   readonly #core: QuorumCore;
   readonly #claims = new Map<number, { readonly claim: string; readonly times: number }>();
 
@@ -25,8 +25,8 @@ export class Doubts {
   }
 
   /** Returns true if the response must be ignored. */
-  has(from: number, answer: Exclude<RaftAnswer, { readonly api: 'apiVersions' }>): boolean {
-    if (answer.epoch >= epochEnd) return true;
+  has(from: number, answer: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
+    if (answer.epoch >= epochLimit) return true;
     const claim = this.#otherLeader(from, answer.epoch, answer.leader) ?? this.#misplacedRecords(answer);
     if (claim === null) {
       this.#claims.delete(from);
@@ -35,7 +35,7 @@ export class Doubts {
     const before = this.#claims.get(from);
     const times = before?.claim === claim ? before.times + 1 : 1;
     this.#claims.set(from, { claim, times });
-    return times < believedFrom;
+    return times < repeatsUntilAccepted;
   }
 
   /**
@@ -48,8 +48,8 @@ export class Doubts {
     }
     // A leader that this node has never fetched from may have come from a corrupted response. Accept a correction from
     // either of the two nodes in question.
-    const isHearsay = role.name === 'follower' && !role.hasFetchedFromLeader;
-    if (isHearsay && (from === leader || from === role.leader)) {
+    const isLeaderUnconfirmed = role.name === 'follower' && !role.hasFetchedFromLeader;
+    if (isLeaderUnconfirmed && (from === leader || from === role.leader)) {
       this.#core.becomeFollower(epoch, leader);
       return null;
     }
@@ -60,11 +60,12 @@ export class Doubts {
    * Returns the claim if a fetch response would discard committed records, or if its records do not start at the local
    * log end offset.
    */
-  #misplacedRecords(answer: RaftAnswer): string | null {
+  #misplacedRecords(answer: QuorumResponse): string | null {
     if (answer.api !== 'fetch' || answer.epoch !== this.#core.epoch) return null;
     const { highWatermark, log } = this.#core;
     const { divergingEpoch, snapshotId } = answer;
-    const endOffset = divergingEpoch === null ? (snapshotId?.offset ?? Infinity) : commonEnd(log, divergingEpoch);
+    const endOffset =
+      divergingEpoch === null ? (snapshotId?.offset ?? Infinity) : divergenceOffset(log, divergingEpoch);
     if (endOffset < (highWatermark ?? 0)) return `end ${endOffset}`;
     const { baseOffset } = answer.records ?? { baseOffset: log.endOffset };
     return baseOffset === log.endOffset ? null : `records from ${baseOffset}`;

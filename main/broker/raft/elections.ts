@@ -9,17 +9,17 @@
 // increments the epoch and forces a working leader to step down.
 
 import { assert } from '../../core/assert.ts';
-import { epochEnd } from './doubts.ts';
+import { epochLimit } from './doubts.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type {
-  BeginEpochAsk,
-  EndEpochAsk,
-  EpochAnswer,
-  RaftAsk,
+  BeginEpochRequest,
+  EndEpochRequest,
+  QuorumEpochResponse,
+  QuorumRequest,
   RaftError,
   ReplyToken,
-  VoteAnswer,
-  VoteAsk,
+  QuorumVoteResponse,
+  QuorumVoteRequest,
 } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 import { Prospective, type Candidate } from './roles/nominee.ts';
@@ -27,20 +27,20 @@ import type { Resigned } from './roles/resigned.ts';
 import { Unattached } from './roles/unattached.ts';
 
 /** An identical vote response within this interval is not journaled again. */
-const oldNewsMs = 1000;
+const journalRepeatMs = 1000;
 
 export class Elections {
   readonly #core: QuorumCore;
   /** The voters for which a vote request has been journaled in the current role. */
-  #toldAsks: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
+  #journaledRequests: { readonly role: Prospective | Candidate; readonly voters: Set<number> } | null = null;
   /** The last vote response journaled for each candidate. */
-  readonly #toldAnswers = new Map<number, { readonly text: string; readonly atMs: number }>();
+  readonly #journaledResponses = new Map<number, { readonly text: string; readonly atMs: number }>();
 
   constructor(core: QuorumCore) {
     this.#core = core;
   }
 
-  onVote(token: ReplyToken, ask: VoteAsk): void {
+  onVote(token: ReplyToken, ask: QuorumVoteRequest): void {
     const error = this.#voterRequestError(ask.epoch, ask.candidate, ask);
     if (error !== null) {
       const reason = error === 'FENCED_LEADER_EPOCH' ? 'its epoch is outdated' : `the request is invalid: ${error}`;
@@ -57,13 +57,13 @@ export class Elections {
   /**
    * The same id with a different directory id is a different candidate. Granting both would be two votes in one epoch.
    */
-  #otherDiskRefusal({ candidate, candidateDirectory, preVote }: VoteAsk): string | null {
+  #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
     if (preVote || role.votedFor !== candidate || candidateDirectory === null || votedDirectory === null) return null;
     return candidateDirectory === votedDirectory ? null : `voted for ${candidate} with another disk in this epoch`;
   }
 
-  #noteVote({ candidate, candidateDirectory }: VoteAsk): void {
+  #noteVote({ candidate, candidateDirectory }: QuorumVoteRequest): void {
     const role = this.#core.role;
     if (role.votedFor === candidate) return;
     this.#core.vote = { epoch: role.epoch, directory: candidateDirectory };
@@ -78,26 +78,26 @@ export class Elections {
     // twice.
   }
 
-  #replyVote(token: ReplyToken, ask: VoteAsk, error: RaftError, refusal: string | null): void {
+  #replyVote(token: ReplyToken, ask: QuorumVoteRequest, error: RaftError, refusal: string | null): void {
     const { epoch, leader, self } = this.#core;
     const { candidate, preVote } = ask;
     const granted = refusal === null;
     const reason = refusal ?? (preVote ? 'would vote for it' : 'voted for it');
-    if (this.#isNews(candidate, `${epoch} ${preVote} ${granted} ${reason}`))
+    if (this.#shouldJournal(candidate, `${epoch} ${preVote} ${granted} ${reason}`))
       this.#core.record({ kind: 'quorum.voteAnswered', epoch, candidate, voter: self, preVote, granted, reason });
     this.#core.emit({ type: 'reply', token, answer: { api: 'vote', error, epoch, leader, granted } });
   }
 
   /** A rejected node repeats its pre-vote request frequently. Suppress the repeats to keep the journal readable. */
-  #isNews(candidate: number, text: string): boolean {
-    const told = this.#toldAnswers.get(candidate);
+  #shouldJournal(candidate: number, text: string): boolean {
+    const previous = this.#journaledResponses.get(candidate);
     const atMs = this.#core.nowMs;
-    if (told?.text === text && atMs - told.atMs < oldNewsMs) return false;
-    this.#toldAnswers.set(candidate, { text, atMs });
+    if (previous?.text === text && atMs - previous.atMs < journalRepeatMs) return false;
+    this.#journaledResponses.set(candidate, { text, atMs });
     return true;
   }
 
-  onBeginEpoch(token: ReplyToken, ask: BeginEpochAsk): void {
+  onBeginEpoch(token: ReplyToken, ask: BeginEpochRequest): void {
     const error = this.#voterRequestError(ask.epoch, ask.leader, ask);
     if (error === null) {
       const isBack =
@@ -108,13 +108,13 @@ export class Elections {
     this.#replyEpoch(token, 'beginQuorumEpoch', error ?? 'NONE');
   }
 
-  onEndEpoch(token: ReplyToken, ask: EndEpochAsk): void {
+  onEndEpoch(token: ReplyToken, ask: EndEpochRequest): void {
     const error = this.#voterRequestError(ask.epoch, ask.leader, { voter: -1, voterDirectory: null });
     if (error === null) {
       this.#core.observe(ask.epoch, ask.leader);
       const role = this.#core.role;
       if (role.name === 'follower' && role.leader === ask.leader) {
-        role.leaderResigned(this.#core.nowMs + this.#succeedingDelayMs(ask.preferredCandidates));
+        role.leaderResigned(this.#core.nowMs + this.#successorDelayMs(ask.preferredCandidates));
       }
     }
     this.#replyEpoch(token, 'endQuorumEpoch', error ?? 'NONE');
@@ -124,7 +124,7 @@ export class Elections {
    * How long to wait before starting an election after the leader resigns. The first preferred candidate starts at
    * once, and the others follow with exponentially growing delays to avoid a split vote.
    */
-  #succeedingDelayMs(preferred: readonly number[]): number {
+  #successorDelayMs(preferred: readonly number[]): number {
     const position = preferred.indexOf(this.#core.self);
     if (position === 0) return 0;
     const { electionBackoffMaxMs } = this.#core.timeouts;
@@ -133,7 +133,7 @@ export class Elections {
     return Math.min(electionBackoffMaxMs, leastMs * 2 ** (position - 1));
   }
 
-  #replyEpoch(token: ReplyToken, api: EpochAnswer['api'], error: RaftError): void {
+  #replyEpoch(token: ReplyToken, api: QuorumEpochResponse['api'], error: RaftError): void {
     this.#core.emit({
       type: 'reply',
       token,
@@ -148,22 +148,22 @@ export class Elections {
   #voterRequestError(
     epoch: number,
     sender: number,
-    { voter, voterDirectory }: Pick<VoteAsk, 'voter' | 'voterDirectory'>,
+    { voter, voterDirectory }: Pick<QuorumVoteRequest, 'voter' | 'voterDirectory'>,
   ): RaftError | null {
     if (epoch < this.#core.epoch) return 'FENCED_LEADER_EPOCH';
-    if (sender < 0 || sender === this.#core.self || epoch >= epochEnd) return 'INVALID_REQUEST';
+    if (sender < 0 || sender === this.#core.self || epoch >= epochLimit) return 'INVALID_REQUEST';
     const { id, directoryId } = this.#core.selfKey;
     if (voter >= 0 && voter !== id) return 'INVALID_VOTER_KEY';
     if (voter >= 0 && voterDirectory !== null && voterDirectory !== directoryId) return 'INVALID_VOTER_KEY';
     return null;
   }
 
-  onVoteAnswer(from: number, ask: RaftAsk, answer: VoteAnswer): void {
+  onVoteResponse(from: number, ask: QuorumRequest, answer: QuorumVoteResponse): void {
     const role = this.#core.role;
     if (ask.api !== 'vote' || ask.epoch !== role.epoch) return;
     if (role.name === 'prospective' && ask.preVote) {
       role.tally.record(from, answer.granted);
-      if (!answer.granted) role.askAgainAtMs.set(from, this.#core.nowMs + this.#core.askAgainMs);
+      if (!answer.granted) role.retryAtMs.set(from, this.#core.nowMs + this.#core.electionRetryMs);
       if (role.tally.isWon) this.#core.becomeCandidate();
     } else if (role.name === 'candidate' && !ask.preVote) {
       role.tally.record(from, answer.granted);
@@ -174,16 +174,16 @@ export class Elections {
     }
   }
 
-  askForVotes(role: Prospective | Candidate): void {
+  requestVotes(role: Prospective | Candidate): void {
     // Wait for the flush: the request advertises the log end offset, and the records before it must survive a crash.
     if (this.#core.isFlushing) return;
     const preVote = role.name === 'prospective';
     const { epoch, self } = this.#core;
     for (const voter of this.#core.others()) {
       if (role.tally.granted.has(voter) || (!preVote && role.tally.refused.has(voter))) continue;
-      if (role.name === 'prospective' && !this.#core.isDue(role.askAgainAtMs.get(voter) ?? 0)) continue;
+      if (role.name === 'prospective' && !this.#core.isDue(role.retryAtMs.get(voter) ?? 0)) continue;
       const { lastEpoch, endOffset: lastOffset } = this.#core.log;
-      const ask: VoteAsk = {
+      const ask: QuorumVoteRequest = {
         api: 'vote',
         epoch,
         candidate: self,
@@ -194,19 +194,19 @@ export class Elections {
         lastOffset,
         preVote,
       };
-      if (!this.#core.send(voter, ask) || !this.#isFirstAsk(role, voter)) continue;
+      if (!this.#core.send(voter, ask) || !this.#isFirstRequest(role, voter)) continue;
       this.#core.record({ kind: 'quorum.voteAsked', epoch, from: self, to: voter, preVote });
     }
   }
 
-  #isFirstAsk(role: Prospective | Candidate, voter: number): boolean {
-    if (this.#toldAsks?.role !== role) this.#toldAsks = { role, voters: new Set() };
-    if (this.#toldAsks.voters.has(voter)) return false;
-    this.#toldAsks.voters.add(voter);
+  #isFirstRequest(role: Prospective | Candidate, voter: number): boolean {
+    if (this.#journaledRequests?.role !== role) this.#journaledRequests = { role, voters: new Set() };
+    if (this.#journaledRequests.voters.has(voter)) return false;
+    this.#journaledRequests.voters.add(voter);
     return true;
   }
 
-  announceEpochTo(role: Leader, voter: number, atMs: number): void {
+  sendBeginEpoch(role: Leader, voter: number, atMs: number): void {
     if (!this.#core.isDue(atMs)) return;
     const isSent = this.#core.send(voter, {
       api: 'beginQuorumEpoch',
@@ -220,7 +220,7 @@ export class Elections {
     this.#core.wakeAt(this.#core.nowMs + this.#core.timeouts.fetchTimeoutMs / 2);
   }
 
-  endEpochAt(role: Resigned, voter: number): void {
+  sendEndEpoch(role: Resigned, voter: number): void {
     const { epoch, preferredCandidates } = role;
     this.#core.send(voter, { api: 'endQuorumEpoch', epoch, leader: this.#core.self, preferredCandidates });
   }

@@ -34,9 +34,9 @@ const waitMsMax = 2000;
 /** A change of the fetch timeout by less than this factor is not reported. */
 const announcedChange = 1.25;
 
-export type FittedLimits = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
+export type TimeoutChange = { readonly syncMs: number; readonly waitMs: number; readonly fetchTimeoutMs: number };
 
-export class FittedTimeouts implements QuorumTimeouts {
+export class AdaptiveTimeouts implements QuorumTimeouts {
   readonly firstElectionTimeoutMs?: number;
   readonly #configured: QuorumTimeouts;
   readonly #recent: number[] = [];
@@ -54,16 +54,16 @@ export class FittedTimeouts implements QuorumTimeouts {
   }
 
   get electionTimeoutMs(): number {
-    return this.#fitted(this.#configured.electionTimeoutMs, syncsPerElection, 0);
+    return this.#adapt(this.#configured.electionTimeoutMs, syncsPerElection, 0);
   }
 
   get fetchTimeoutMs(): number {
     // An idle leader holds a fetch for up to half the fetch timeout, so delays are added on top of that.
-    return this.#fitted(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
+    return this.#adapt(this.#configured.fetchTimeoutMs, syncsPerFetch, this.#configured.fetchTimeoutMs / 2);
   }
 
   get requestTimeoutMs(): number {
-    return this.#fitted(this.#configured.requestTimeoutMs, syncsPerRequest, this.#configured.fetchTimeoutMs / 2);
+    return this.#adapt(this.#configured.requestTimeoutMs, syncsPerRequest, this.#configured.fetchTimeoutMs / 2);
   }
 
   get electionBackoffMaxMs(): number {
@@ -74,30 +74,30 @@ export class FittedTimeouts implements QuorumTimeouts {
     return this.#configured.retryBackoffMs;
   }
 
-  #fitted(configuredMs: number, syncs: number, quietMs: number): number {
+  #adapt(configuredMs: number, syncs: number, quietMs: number): number {
     const waitsMs = this.#waitMs === 0 ? 0 : quietMs + this.#waitMs * waitsPerLimit;
     return Math.ceil(Math.max(configuredMs, this.#syncMs * syncs, waitsMs));
   }
 
   /** Records the duration of a sync. Returns the new timeouts if the change should be reported. */
-  noteSync(tookMs: number): FittedLimits | null {
+  noteSync(tookMs: number): TimeoutChange | null {
     this.#recent.push(Math.min(tookMs, syncMsMax));
     if (this.#recent.length > syncsRemembered) this.#recent.shift();
     this.#syncMs = Math.max(...this.#recent);
-    return this.#news();
+    return this.#changeToReport();
   }
 
   /** Records that a message or timer was `ms` late. Returns the new timeouts if the change should be reported. */
-  noteWait(ms: number, nowMs: number): FittedLimits | null {
+  noteWait(ms: number, nowMs: number): TimeoutChange | null {
     if (ms >= waitMsMin) this.#waits.push({ ms: Math.min(ms, waitMsMax), atMs: nowMs });
     else if (this.#waits.length === 0) return null;
     this.#waits = this.#waits.filter(({ atMs }) => atMs > nowMs - waitsRememberedMs);
     this.#waits = this.#waits.sort((a, b) => b.ms - a.ms).slice(0, waitsKept);
     this.#waitMs = this.#waits[waitsThatCount - 1]?.ms ?? 0;
-    return this.#news();
+    return this.#changeToReport();
   }
 
-  #news(): FittedLimits | null {
+  #changeToReport(): TimeoutChange | null {
     const { fetchTimeoutMs } = this;
     const change = fetchTimeoutMs / this.#announcedMs;
     const isBack = fetchTimeoutMs === this.#configured.fetchTimeoutMs && change !== 1;

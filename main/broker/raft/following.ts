@@ -10,29 +10,30 @@
 // is the leader's, capped at the locally synced offset.
 
 import { assert, present } from '../../core/assert.ts';
-import type { ChangingVoters } from './changing-voters.ts';
+import type { VoterChanges } from './changing-voters.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { QuorumCore } from './quorum-core.ts';
-import type { FetchAnswer, FetchAsk, FetchSnapshotAnswer } from './quorum-types.ts';
+import type { QuorumFetchResponse, QuorumFetchRequest, QuorumSnapshotResponse } from './quorum-types.ts';
 import type { Follower } from './roles/follower.ts';
 
 /** Kafka's MAX_FETCH_WAIT_MS. */
 const fetchWaitMaxMs = 500;
 
-export class Following {
+export class FollowerReplication {
   readonly #core: QuorumCore;
-  readonly #changes: ChangingVoters;
+  readonly #changes: VoterChanges;
 
-  constructor(core: QuorumCore, changes: ChangingVoters) {
+  constructor(core: QuorumCore, changes: VoterChanges) {
     this.#core = core;
     this.#changes = changes;
   }
 
-  onFetchAnswer(from: number, answer: FetchAnswer): void {
+  onFetchResponse(from: number, answer: QuorumFetchResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || answer.epoch !== role.epoch) return;
     role.heardFromLeader(this.#core.nowMs);
-    if (answer.divergingEpoch !== null) return this.#truncateTo(commonEnd(this.#core.log, answer.divergingEpoch));
+    if (answer.divergingEpoch !== null)
+      return this.#truncateTo(divergenceOffset(this.#core.log, answer.divergingEpoch));
     if (answer.snapshotId !== null) {
       this.#requireCommitted(answer.snapshotId.offset);
       role.fetchingSnapshot = { id: answer.snapshotId, position: 0 };
@@ -69,7 +70,7 @@ export class Following {
     this.#core.restartFlush(endOffset);
   }
 
-  onFetchSnapshotAnswer(from: number, answer: FetchSnapshotAnswer): void {
+  onFetchSnapshotResponse(from: number, answer: QuorumSnapshotResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || answer.epoch !== role.epoch) return;
     const fetching = role.fetchingSnapshot;
@@ -94,12 +95,12 @@ export class Following {
   fetchFromLeader(role: Follower): void {
     // The fetch offset acknowledges all earlier records, so they must be synced first.
     if (this.#core.isFlushing) return;
-    if (role.isLeaderSilent) return this.lookForLeader();
+    if (role.isLeaderSilent) return this.discoverLeader();
     const { fetchingSnapshot: fetching, epoch, leader } = role;
-    if (this.#askedForOwnChange(role)) return;
+    if (this.#sendOwnVoterChange(role)) return;
     const { id: replica, directoryId: replicaDirectory } = this.#core.selfKey;
     const head = { epoch, replica, replicaDirectory };
-    if (fetching === null) this.#core.send(leader, this.#fetchAsk());
+    if (fetching === null) this.#core.send(leader, this.#fetchRequest());
     else
       this.#core.send(leader, { api: 'fetchSnapshot', ...head, snapshotId: fetching.id, position: fetching.position });
   }
@@ -108,7 +109,7 @@ export class Following {
    * Sends a request about this node's own voter entry in place of a fetch, at most once per fetch timeout (KIP-853).
    * Returns true if a request was sent.
    */
-  #askedForOwnChange(role: Follower): boolean {
+  #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
     const ask = this.#changes.ownChange();
     if (ask === null || !this.#core.isDue(role.updateVoterAtMs) || !this.#core.send(role.leader, ask)) return false;
@@ -116,7 +117,7 @@ export class Following {
     return true;
   }
 
-  #fetchAsk(): FetchAsk {
+  #fetchRequest(): QuorumFetchRequest {
     const { epoch } = this.#core;
     const { id: replica, directoryId: replicaDirectory } = this.#core.selfKey;
     const { endOffset: fetchOffset, lastEpoch: lastFetchedEpoch } = this.#core.log;
@@ -131,7 +132,7 @@ export class Following {
    * Discovers the leader by fetching from a random voter or bootstrap server, one at a time. Every fetch response names
    * the leader known to the responder.
    */
-  lookForLeader(): void {
+  discoverLeader(): void {
     const { role } = this.#core;
     const known = this.#core.others();
     // The leader may be missing from the local voter set: it is being removed, or this node has not yet replicated its
@@ -142,7 +143,7 @@ export class Following {
     if (others.some((id) => this.#core.peers.readyAtMs(id) === Infinity)) return;
     const ready = others.filter((id) => this.#core.peers.readyAtMs(id) <= this.#core.nowMs);
     if (ready.length > 0) {
-      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a voter to ask'), this.#fetchAsk());
+      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a voter to ask'), this.#fetchRequest());
       return;
     }
     for (const id of others) this.#core.wakeAt(this.#core.peers.readyAtMs(id));
@@ -153,7 +154,7 @@ export class Following {
  * The offset to which a follower truncates, given the diverging epoch and its end offset from the leader. If the local
  * log does not contain that epoch, this is the end of the preceding local epoch, and the next fetch checks again.
  */
-export function commonEnd(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
+export function divergenceOffset(log: QuorumCore['log'], diverging: OffsetAndEpoch): number {
   const own = log.endOffsetForEpoch(diverging.epoch);
   return own.epoch === diverging.epoch ? Math.min(own.offset, diverging.offset) : own.offset;
 }

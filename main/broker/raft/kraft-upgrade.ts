@@ -23,7 +23,7 @@ export function kraftUpgrade(role: Role & { name: 'leader' }, view: VotersView, 
         'because the new version is a downgrade',
     );
   }
-  const { toldVoters } = role;
+  const { reportedVoters: toldVoters } = role;
   const isSupported = toldVoters.voters.every(
     ({ kraftVersions }) => kraftVersions !== undefined && kraftVersions.min <= version && kraftVersions.max >= version,
   );

@@ -11,19 +11,19 @@
 import { present } from '../../core/assert.ts';
 import { nextBeat } from '../../core/beat.ts';
 import type { OffsetAndEpoch } from './contract.ts';
-import type { ChangingVoters } from './changing-voters.ts';
+import type { VoterChanges } from './changing-voters.ts';
 import type { QuorumCore } from './quorum-core.ts';
-import type { FetchAsk, FetchSnapshotAsk, RaftError, ReplyToken } from './quorum-types.ts';
+import type { QuorumFetchRequest, QuorumSnapshotRequest, RaftError, ReplyToken } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';
 
 /** The maximum number of parked fetches. Further fetches get an immediate response. */
 const parkedFetchesMax = 1000;
 
-export class Leading {
+export class LeaderReplication {
   readonly #core: QuorumCore;
-  readonly #changes: ChangingVoters;
+  readonly #changes: VoterChanges;
 
-  constructor(core: QuorumCore, changes: ChangingVoters) {
+  constructor(core: QuorumCore, changes: VoterChanges) {
     this.#core = core;
     this.#changes = changes;
   }
@@ -36,29 +36,29 @@ export class Leading {
     return null;
   }
 
-  onFetch(token: ReplyToken, ask: FetchAsk): void {
+  onFetch(token: ReplyToken, ask: QuorumFetchRequest): void {
     const role = this.#core.role;
     let error = this.#leaderRequestError(ask.epoch, ask.replica);
     if (error === null && (ask.fetchOffset < 0 || ask.lastFetchedEpoch < 0)) error = 'INVALID_REQUEST';
     if (error !== null || role.name !== 'leader')
       return this.#core.replyFetchError(token, error ?? 'NOT_LEADER_OR_FOLLOWER');
-    const place = this.#placeOf(ask.fetchOffset, ask.lastFetchedEpoch);
+    const place = this.#compareLogs(ask.fetchOffset, ask.lastFetchedEpoch);
     const replica = { id: ask.replica, directoryId: ask.replicaDirectory };
     role.noteFetch(replica, place === 'valid' ? ask.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
     // A replica has only one fetch in flight, so it has abandoned any earlier fetch that is still parked. Complete that
     // one now.
     const replaced = role.takeDue((parked) => parked.ask.replica === ask.replica && ask.replica >= 0);
     for (const fetch of replaced) this.#replyRecords(role, fetch);
-    if (place !== 'valid') return this.#replyElsewhere(token, role, place);
-    this.commitWhatAMajorityHas(role);
+    if (place !== 'valid') return this.#replyMismatch(token, role, place);
+    this.advanceCommitOffset(role);
     // This fetch may have committed the leader's own removal, in which case it has just resigned.
     if (this.#core.role !== role) return this.#core.replyFetchError(token, 'NOT_LEADER_OR_FOLLOWER');
     const mustWait = ask.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
-    if (!mustWait || this.#hasNewsFor(role, ask)) return this.#replyRecords(role, { token, ask });
+    if (!mustWait || this.#hasUpdateFor(role, ask)) return this.#replyRecords(role, { token, ask });
     role.park({ token, ask, deadlineMs: nextBeat(this.#core.nowMs, ask.maxWaitMs) });
   }
 
-  #hasNewsFor(role: Leader, ask: FetchAsk): boolean {
+  #hasUpdateFor(role: Leader, ask: QuorumFetchRequest): boolean {
     return ask.fetchOffset < this.#core.log.endOffset || (role.highWatermark ?? -1) > ask.highWatermark;
   }
 
@@ -66,7 +66,7 @@ export class Leading {
    * Compares a replica's end offset and last epoch with the leader's log. The replica either matches, has diverged, or
    * is behind the log start and needs a snapshot.
    */
-  #placeOf(offset: number, epoch: number): 'valid' | { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch } {
+  #compareLogs(offset: number, epoch: number): 'valid' | { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch } {
     const log = this.#core.log;
     if (offset === 0 && epoch === 0 && log.startOffset === 0) return 'valid';
     const earliest = log.earliestSnapshotId;
@@ -78,23 +78,23 @@ export class Leading {
     return end.epoch !== epoch || end.offset < offset ? { diverging: end } : 'valid';
   }
 
-  commitWhatAMajorityHas(role: Leader): void {
+  advanceCommitOffset(role: Leader): void {
     if (!role.advanceHighWatermark()) return;
     this.#core.commit(present(role.highWatermark, 'high watermark'));
-    this.answerFetchesWithNews(role);
+    this.completeReadyFetches(role);
     this.#changes.onHighWatermark(role);
   }
 
-  answerFetchesWithNews(role: Leader): void {
-    for (const fetch of role.takeDue(({ ask }) => this.#hasNewsFor(role, ask))) this.#replyRecords(role, fetch);
+  completeReadyFetches(role: Leader): void {
+    for (const fetch of role.takeDue(({ ask }) => this.#hasUpdateFor(role, ask))) this.#replyRecords(role, fetch);
   }
 
-  answerExpiredFetches(role: Leader): void {
+  completeExpiredFetches(role: Leader): void {
     for (const fetch of role.takeDue(({ deadlineMs }) => this.#core.nowMs >= deadlineMs))
       this.#replyRecords(role, fetch);
   }
 
-  onFetchSnapshot(token: ReplyToken, ask: FetchSnapshotAsk): void {
+  onFetchSnapshot(token: ReplyToken, ask: QuorumSnapshotRequest): void {
     const error = this.#leaderRequestError(ask.epoch, ask.replica);
     const { epoch, leader } = this.#core;
     const { snapshotId, position } = ask;
@@ -107,13 +107,13 @@ export class Leading {
     this.#core.emit({ type: 'replySnapshot', token, snapshotId, position, epoch, leader: this.#core.self });
   }
 
-  #replyRecords(role: Leader, { token, ask }: { token: ReplyToken; ask: FetchAsk }): void {
+  #replyRecords(role: Leader, { token, ask }: { token: ReplyToken; ask: QuorumFetchRequest }): void {
     const { epoch, leader } = role;
     const highWatermark = role.highWatermark ?? -1;
     this.#core.emit({ type: 'replyRecords', token, fetchOffset: ask.fetchOffset, epoch, leader, highWatermark });
   }
 
-  #replyElsewhere(
+  #replyMismatch(
     token: ReplyToken,
     role: Leader,
     place: { diverging: OffsetAndEpoch } | { snapshot: OffsetAndEpoch },

@@ -12,7 +12,7 @@ import type { MetadataLog } from './metadata-log.ts';
  * The bytes read per listener in one delivery round. A long log takes several rounds, which keeps the event loop
  * responsive.
  */
-const turnBytesMax = 64 * 1024;
+const roundBytesMax = 64 * 1024;
 
 type Subscription<R> = {
   readonly listener: RaftListener<R>;
@@ -20,7 +20,7 @@ type Subscription<R> = {
   announced: LeaderAndEpoch | null;
 };
 
-export type LeaderNews = {
+export type LeaderStatus = {
   readonly leaderId: number | null;
   readonly epoch: number;
   /** Offset of this node's leader-change record, or null if it is not the leader. */
@@ -50,7 +50,7 @@ export class Listeners<R> {
   }
 
   /** Runs one delivery round. Returns true if another round is needed. */
-  deliver(highWatermark: number | null, news: LeaderNews): boolean {
+  deliver(highWatermark: number | null, news: LeaderStatus): boolean {
     let hasMore = false;
     for (const subscription of this.#subscriptions) {
       if (highWatermark !== null && subscription.nextOffset < highWatermark) {
@@ -95,7 +95,7 @@ export class Listeners<R> {
   }
 
   #readFrom(offset: number): Buffer {
-    if (this.#lastRead?.offset !== offset) this.#lastRead = { offset, bytes: this.#log.read(offset, turnBytesMax) };
+    if (this.#lastRead?.offset !== offset) this.#lastRead = { offset, bytes: this.#log.read(offset, roundBytesMax) };
     return this.#lastRead.bytes;
   }
 
@@ -121,7 +121,7 @@ export class Listeners<R> {
     };
   }
 
-  #announce(subscription: Subscription<R>, news: LeaderNews): void {
+  #announce(subscription: Subscription<R>, news: LeaderStatus): void {
     const { announced } = subscription;
     if (announced !== null && announced.leaderId === news.leaderId && announced.epoch === news.epoch) return;
     // Announce this node's leadership only after the listener has received the leader-change record, and with it every

@@ -9,7 +9,7 @@ export function majorityOf(voterCount: number): number {
 }
 
 /** Whether too many voters have rejected the candidate for it to reach a majority. */
-export function isLost(voterCount: number, refusals: number): boolean {
+export function isElectionLost(voterCount: number, refusals: number): boolean {
   return voterCount - refusals < majorityOf(voterCount);
 }
 

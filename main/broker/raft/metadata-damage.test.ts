@@ -60,11 +60,11 @@ test('a flipped bit in a snapshot is either rejected with the file name or harml
   const files = await written();
   const [name, bytes] = snapshotOf(files);
   for (let at = 17; at < bytes.length; at += 7) {
-    const spoilt = Buffer.from(bytes);
-    spoilt[at] = (spoilt[at] ?? 0) ^ 1;
+    const corrupted = Buffer.from(bytes);
+    corrupted[at] = (corrupted[at] ?? 0) ^ 1;
     let error: unknown = null;
     try {
-      const group = startOn(new Map(files).set(name, spoilt));
+      const group = startOn(new Map(files).set(name, corrupted));
       const { witness } = await group.waitForLeader();
       // Kafka's batch checksum does not cover the base offset or the leader epoch, but a snapshot reader ignores both.
       expect([...witness.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);

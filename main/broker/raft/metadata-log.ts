@@ -67,9 +67,9 @@ export class MetadataLog implements LogView {
       isReadWhileFollowing: true,
     });
     const opened = new MetadataLog(log, new Snapshots(environment.pool.disk, directory), options);
-    opened.#cutAtGap(environment);
-    opened.#startAtSnapshotIfAtOdds();
-    opened.#ensureBeginning(directory);
+    opened.#truncateAtGap(environment);
+    opened.#restartAtSnapshotIfInconsistent();
+    opened.#requireSnapshotBeforeStart(directory);
     opened.flush();
     // A snapshot contains only committed records, whether it was taken locally or fetched from the leader.
     log.updateHighWatermark(opened.latestSnapshotId?.offset ?? 0);
@@ -180,12 +180,12 @@ export class MetadataLog implements LogView {
     const latest = this.latestSnapshotId;
     if (latest !== null) {
       // Register the snapshot's voters at its last offset. For the bootstrap checkpoint, which ends at 0, that is -1.
-      noteVotersIn(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
+      replayVoterRecords(this.snapshots.readAll(latest), history, listenerName, latest.offset - 1);
     }
     let offset = Math.max(this.startOffset, latest?.offset ?? 0);
     while (offset < this.endOffset) {
       const bytes = this.read(offset, recoveryReadBytes);
-      offset = Math.max(offset + 1, noteVotersIn(bytes, history, listenerName));
+      offset = Math.max(offset + 1, replayVoterRecords(bytes, history, listenerName));
     }
   }
 
@@ -205,12 +205,12 @@ export class MetadataLog implements LogView {
    * can bring back all or part of the previous log, which then ends before the snapshot or holds records that were
    * never committed. The snapshot is committed, so it takes precedence.
    */
-  #startAtSnapshotIfAtOdds(): void {
+  #restartAtSnapshotIfInconsistent(): void {
     const latest = this.latestSnapshotId;
-    if (latest !== null && this.#isAtOddsWith(latest)) this.#startAt(latest);
+    if (latest !== null && this.#isInconsistentWith(latest)) this.#startAt(latest);
   }
 
-  #isAtOddsWith({ offset, epoch }: OffsetAndEpoch): boolean {
+  #isInconsistentWith({ offset, epoch }: OffsetAndEpoch): boolean {
     if (this.endOffset < offset) return true;
     const { latestEpoch } = this.#log;
     if (latestEpoch === null) return this.startOffset !== offset;
@@ -221,7 +221,7 @@ export class MetadataLog implements LogView {
   }
 
   /** A snapshot must cover every deleted segment. Otherwise the cluster state cannot be rebuilt. */
-  #ensureBeginning(directory: string): void {
+  #requireSnapshotBeforeStart(directory: string): void {
     const snapshotEnd = this.latestSnapshotId?.offset ?? 0;
     if (this.startOffset <= snapshotEnd) return;
     const what = snapshotEnd === 0 ? 'there is no snapshot' : `the newest snapshot ends at ${snapshotEnd}`;
@@ -236,7 +236,7 @@ export class MetadataLog implements LogView {
    * segment is missing or belongs to another log. Later records depend on the missing ones and are discarded, as they
    * are after a corrupted batch. The node fetches them again from the leader.
    */
-  #cutAtGap({ journal }: LogEnvironment): void {
+  #truncateAtGap({ journal }: LogEnvironment): void {
     const { sizeBytes, endOffset } = this;
     let offset = this.startOffset;
     while (offset < this.endOffset) {
@@ -270,7 +270,12 @@ export class MetadataLog implements LogView {
  * Adds the kraft.version and voters records in `bytes` to `history`, each at its own offset unless `offset` is given.
  * Returns the end offset of the last batch.
  */
-export function noteVotersIn(bytes: Buffer, history: VoterHistory, listenerName: string, offset?: number): number {
+export function replayVoterRecords(
+  bytes: Buffer,
+  history: VoterHistory,
+  listenerName: string,
+  offset?: number,
+): number {
   let nextOffset = 0;
   for (const batch of batchesIn(bytes)) {
     nextOffset = batch.nextOffset;

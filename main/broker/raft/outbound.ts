@@ -2,7 +2,7 @@
 
 import { unreachable } from '../../core/assert.ts';
 import type { RaftTransport, Voter } from './contract.ts';
-import type { RaftAnswer, RaftAsk } from './quorum-types.ts';
+import type { QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import {
   addVoterRequest,
   parseChangeResponse,
@@ -30,12 +30,12 @@ import {
  * Resolves to null if the response has a top-level error or no partition. Rejects if no response arrives or it is
  * malformed.
  */
-export async function sendAsk(
+export async function sendRequest(
   transport: RaftTransport,
   wire: WireContext,
   to: Voter,
-  ask: RaftAsk,
-): Promise<RaftAnswer | null> {
+  ask: QuorumRequest,
+): Promise<QuorumResponse | null> {
   const timeoutMs = wire.config.requestTimeoutMs;
   const noted = <W extends { readonly nodeEndpoints: readonly NodeAddress[] }>(response: W): W => {
     wire.noteAddresses(response.nodeEndpoints);

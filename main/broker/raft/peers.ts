@@ -2,13 +2,13 @@
 // response is accepted only if its correlation id matches the request in flight, so a late response to an abandoned
 // request has no effect. No I/O.
 
-import type { QuorumTimeouts, RaftAsk } from './quorum-types.ts';
+import type { QuorumTimeouts, QuorumRequest } from './quorum-types.ts';
 
 type PeerTimeouts = Pick<QuorumTimeouts, 'requestTimeoutMs' | 'retryBackoffMs'>;
 
 type Peer = {
   correlation: number;
-  inFlight: { readonly ask: RaftAsk; readonly deadlineMs: number } | null;
+  inFlight: { readonly ask: QuorumRequest; readonly deadlineMs: number } | null;
   notBeforeMs: number;
 };
 
@@ -29,7 +29,7 @@ export class Peers {
   }
 
   /** Registers an outbound request and returns its correlation id. */
-  begin(id: number, ask: RaftAsk, nowMs: number): number {
+  begin(id: number, ask: QuorumRequest, nowMs: number): number {
     const correlation = ++this.#lastCorrelation;
     const inFlight = { ask, deadlineMs: nowMs + this.#timeouts.requestTimeoutMs };
     this.#peers.set(id, { correlation, inFlight, notBeforeMs: 0 });
@@ -37,7 +37,7 @@ export class Peers {
   }
 
   /** Completes the request with this correlation id and returns it. Returns null if the request was abandoned. */
-  finish(id: number, correlation: number): RaftAsk | null {
+  finish(id: number, correlation: number): QuorumRequest | null {
     const peer = this.#peers.get(id);
     if (peer === undefined || peer.inFlight === null || peer.correlation !== correlation) return null;
     const { ask } = peer.inFlight;

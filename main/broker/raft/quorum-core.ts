@@ -11,12 +11,12 @@ import type { JournalEntry } from '../../core/journal.ts';
 import type { Voter } from './contract.ts';
 import { Peers } from './peers.ts';
 import type {
-  ChangeVotersAnswer,
+  VoterChangeResponse,
   Effect,
   ElectionState,
   LogView,
   QuorumTimeouts,
-  RaftAsk,
+  QuorumRequest,
   RaftError,
   ReplyToken,
   VotersView,
@@ -128,16 +128,16 @@ export class QuorumCore {
    * committed. That node may be the only one with the removal record. Its longer log makes it reject every other
    * candidate, so the quorum could stay leaderless unless it runs itself (Raft dissertation, §4.2.2).
    */
-  get mayStand(): boolean {
+  get mayStartElection(): boolean {
     if (this.isVoter) return true;
-    return this.options.voters.votersBeforeOpenChange(this.highWatermark)?.isVoter(this.selfKey) ?? false;
+    return this.options.voters.votersBeforeUncommittedChange(this.highWatermark)?.isVoter(this.selfKey) ?? false;
   }
 
   get isSoleVoter(): boolean {
     return this.voterSet.voters.length === 1 && this.isVoter;
   }
 
-  get askAgainMs(): number {
+  get electionRetryMs(): number {
     return Math.max(this.timeouts.retryBackoffMs, this.timeouts.electionTimeoutMs / 10);
   }
 
@@ -241,7 +241,7 @@ export class QuorumCore {
     if (pending !== null && pending.token !== null) this.replyChange(pending.token, pending.api, error, message);
   }
 
-  replyChange(token: ReplyToken, api: ChangeVotersAnswer['api'], error: RaftError, message: string | null): void {
+  replyChange(token: ReplyToken, api: VoterChangeResponse['api'], error: RaftError, message: string | null): void {
     const { epoch, leader } = this;
     this.emit({ type: 'reply', token, answer: { api, error, message, epoch, leader } });
   }
@@ -250,7 +250,7 @@ export class QuorumCore {
    * Adopts a voter set that changed through an append, a truncation or a snapshot. Runs at the start of each step,
    * before any votes or offsets are counted.
    */
-  noticeVoters(): void {
+  refreshVoters(): void {
     const { last } = this.options.voters;
     if (last === this.voterSet) return;
     const wasVoter = this.isVoter;
@@ -265,7 +265,7 @@ export class QuorumCore {
       this.role = new Unattached(epoch, leader, votedFor, this.newElectionDeadline());
     }
     // Restart the fetch timeout, which an observer disables when its leader is silent.
-    if (role.name === 'follower') role.beginToWait(this.nowMs);
+    if (role.name === 'follower') role.restartFetchTimeout(this.nowMs);
   }
 
   /** Journals added and removed voter ids. A change of only a directory id or endpoint is not journaled. */
@@ -315,7 +315,7 @@ export class QuorumCore {
    * Sends the request and returns true, unless the node has a request in flight or is backing off. After a backoff, a
    * tick is scheduled so that the caller can try again.
    */
-  send(to: number, ask: RaftAsk): boolean {
+  send(to: number, ask: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
     const correlation = this.peers.begin(to, ask, this.nowMs);
     this.emit({ type: 'send', to, correlation, ask });
@@ -372,7 +372,7 @@ export class QuorumCore {
   }
 
   newElectionDeadline(): number {
-    if (!this.mayStand) return Infinity;
+    if (!this.mayStartElection) return Infinity;
     const { electionTimeoutMs } = this.timeouts;
     return this.nowMs + electionTimeoutMs + this.randomBelow(electionTimeoutMs);
   }
@@ -446,7 +446,7 @@ export class QuorumCore {
 
   onFailed(id: number): void {
     // Back off longer while searching for a leader, to give the other node time to learn of one.
-    const pauseMs = this.role.name === 'unattached' ? this.askAgainMs : this.timeouts.retryBackoffMs;
+    const pauseMs = this.role.name === 'unattached' ? this.electionRetryMs : this.timeouts.retryBackoffMs;
     this.peers.pause(id, this.nowMs + pauseMs);
     this.noteUnreachable(id);
   }

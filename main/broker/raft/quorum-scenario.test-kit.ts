@@ -4,7 +4,7 @@
 import { assert, present } from '../../core/assert.ts';
 import { toBrokerId } from '../../core/ids.ts';
 import type { OffsetAndEpoch } from './contract.ts';
-import type { Effect, ElectionState, LogView, QuorumInput, RaftAnswer, RaftAsk } from './quorum-types.ts';
+import type { Effect, ElectionState, LogView, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import { Quorum } from './quorum.ts';
 import { VoterHistory } from './voter-history.ts';
 import { VoterSet } from './voter-set.ts';
@@ -153,14 +153,14 @@ export class Scenario {
     const lines: string[] = [];
     const again: QuorumInput[] = [];
     for (const effect of this.#node.step(input, this.#nowMs)) {
-      const line = this.#carryOut(effect, again);
+      const line = this.#perform(effect, again);
       if (line !== null) lines.push(line);
     }
     for (const next of again) lines.push(...this.#step(next));
     return lines;
   }
 
-  #carryOut(effect: Effect, again: QuorumInput[]): string | null {
+  #perform(effect: Effect, again: QuorumInput[]): string | null {
     switch (effect.type) {
       case 'persist':
         this.#persisted = effect.election;
@@ -215,7 +215,7 @@ export class Scenario {
     return present(this.#correlations.get(`${peer} ${api}`.trim()), `a request to ${peer}`);
   }
 
-  #ask(api: string, args: Arguments): RaftAsk {
+  #ask(api: string, args: Arguments): QuorumRequest {
     const epoch = num(args, 'epoch');
     switch (api) {
       case 'vote':
@@ -263,9 +263,9 @@ export class Scenario {
   }
 
   #answer(from: number, api: string, args: Arguments): string[] {
-    const error = (args.get('error') ?? 'NONE') as RaftAnswer['error'];
+    const error = (args.get('error') ?? 'NONE') as QuorumResponse['error'];
     const head = { error, epoch: num(args, 'epoch'), leader: id(args, 'leader') };
-    const build = (): RaftAnswer => {
+    const build = (): QuorumResponse => {
       switch (api) {
         case 'vote':
           return { api, ...head, granted: args.has('granted') };
@@ -318,7 +318,7 @@ function text({ offset, epoch }: OffsetAndEpoch): string {
   return `${offset}@${epoch}`;
 }
 
-function askText(ask: RaftAsk): string {
+function askText(ask: QuorumRequest): string {
   switch (ask.api) {
     case 'vote':
       return `${ask.preVote ? 'pre-vote' : 'vote'} epoch=${ask.epoch} last=${ask.lastOffset}@${ask.lastEpoch}`;
@@ -335,7 +335,7 @@ function askText(ask: RaftAsk): string {
   }
 }
 
-function answerText(answer: RaftAnswer): string {
+function answerText(answer: QuorumResponse): string {
   const head = `${answer.error} epoch=${answer.epoch} leader=${answer.leader}`;
   switch (answer.api) {
     case 'vote':

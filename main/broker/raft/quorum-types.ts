@@ -24,7 +24,7 @@ export type RaftError =
   /** Any other error code from a peer. The quorum treats it as a failed request. */
   | 'OTHER';
 
-export type VoteAsk = {
+export type QuorumVoteRequest = {
   readonly api: 'vote';
   readonly epoch: number;
   readonly candidate: number;
@@ -38,7 +38,7 @@ export type VoteAsk = {
   readonly preVote: boolean;
 };
 
-export type BeginEpochAsk = {
+export type BeginEpochRequest = {
   readonly api: 'beginQuorumEpoch';
   readonly epoch: number;
   readonly leader: number;
@@ -46,7 +46,7 @@ export type BeginEpochAsk = {
   readonly voterDirectory: string | null;
 };
 
-export type EndEpochAsk = {
+export type EndEpochRequest = {
   readonly api: 'endQuorumEpoch';
   readonly epoch: number;
   readonly leader: number;
@@ -54,7 +54,7 @@ export type EndEpochAsk = {
   readonly preferredCandidates: readonly number[];
 };
 
-export type FetchAsk = {
+export type QuorumFetchRequest = {
   readonly api: 'fetch';
   readonly epoch: number;
   /** -1 if the fetcher is not a replica. */
@@ -70,7 +70,7 @@ export type FetchAsk = {
   readonly maxWaitMs: number;
 };
 
-export type FetchSnapshotAsk = {
+export type QuorumSnapshotRequest = {
   readonly api: 'fetchSnapshot';
   readonly epoch: number;
   readonly replica: number;
@@ -80,36 +80,36 @@ export type FetchSnapshotAsk = {
 };
 
 /** A request to add a voter (KIP-853), from an admin client or from the joining replica itself. */
-export type AddVoterAsk = {
+export type AddVoterRequest = {
   readonly api: 'addVoter';
   /** Includes the directory id and endpoints. The leader queries the supported kraft.version range separately. */
   readonly voter: Voter;
   /** Whether to delay the response until the new voter set is committed. */
   readonly ackWhenCommitted: boolean;
 };
-export type RemoveVoterAsk = { readonly api: 'removeVoter'; readonly voter: ReplicaKey };
+export type RemoveVoterRequest = { readonly api: 'removeVoter'; readonly voter: ReplicaKey };
 /** A voter reports its endpoints and its supported kraft.version range to the leader. */
-export type UpdateVoterAsk = { readonly api: 'updateVoter'; readonly epoch: number; readonly voter: Voter };
+export type UpdateVoterRequest = { readonly api: 'updateVoter'; readonly epoch: number; readonly voter: Voter };
 /** The leader queries the supported kraft.version range of a node that is being added as a voter. */
-export type VersionsAsk = { readonly api: 'apiVersions'; readonly voter: Voter };
+export type VersionsRequest = { readonly api: 'apiVersions'; readonly voter: Voter };
 
-export type RaftAsk =
-  | VoteAsk
-  | BeginEpochAsk
-  | EndEpochAsk
-  | FetchAsk
-  | FetchSnapshotAsk
-  | AddVoterAsk
-  | RemoveVoterAsk
-  | UpdateVoterAsk
-  | VersionsAsk;
+export type QuorumRequest =
+  | QuorumVoteRequest
+  | BeginEpochRequest
+  | EndEpochRequest
+  | QuorumFetchRequest
+  | QuorumSnapshotRequest
+  | AddVoterRequest
+  | RemoveVoterRequest
+  | UpdateVoterRequest
+  | VersionsRequest;
 
 /** Responses carry the responder's epoch and leader, which is how election results spread through the quorum. */
-type AnswerHead = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
+type ResponseHeader = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
-export type VoteAnswer = AnswerHead & { readonly api: 'vote'; readonly granted: boolean };
-export type EpochAnswer = AnswerHead & { readonly api: 'beginQuorumEpoch' | 'endQuorumEpoch' };
-export type FetchAnswer = AnswerHead & {
+export type QuorumVoteResponse = ResponseHeader & { readonly api: 'vote'; readonly granted: boolean };
+export type QuorumEpochResponse = ResponseHeader & { readonly api: 'beginQuorumEpoch' | 'endQuorumEpoch' };
+export type QuorumFetchResponse = ResponseHeader & {
   readonly api: 'fetch';
   readonly highWatermark: number;
   /** Whole batches from the fetch offset on, with the base offset of the first batch. Null if there are none. */
@@ -117,7 +117,7 @@ export type FetchAnswer = AnswerHead & {
   readonly divergingEpoch: OffsetAndEpoch | null;
   readonly snapshotId: OffsetAndEpoch | null;
 };
-export type FetchSnapshotAnswer = AnswerHead & {
+export type QuorumSnapshotResponse = ResponseHeader & {
   readonly api: 'fetchSnapshot';
   readonly snapshotId: OffsetAndEpoch;
   readonly sizeBytes: number;
@@ -125,17 +125,22 @@ export type FetchSnapshotAnswer = AnswerHead & {
   readonly chunk: Buffer;
 };
 /** `message` is Kafka's error message, or null to use the error code's default text. */
-export type ChangeVotersAnswer = AnswerHead & {
+export type VoterChangeResponse = ResponseHeader & {
   readonly api: 'addVoter' | 'removeVoter' | 'updateVoter';
   readonly message: string | null;
 };
-export type VersionsAnswer = AnswerHead & {
+export type VersionsResponse = ResponseHeader & {
   readonly api: 'apiVersions';
   /** Null if the node does not list the kraft.version feature. */
   readonly kraftVersions: { readonly min: number; readonly max: number } | null;
 };
-export type RaftAnswer =
-  VoteAnswer | EpochAnswer | FetchAnswer | FetchSnapshotAnswer | ChangeVotersAnswer | VersionsAnswer;
+export type QuorumResponse =
+  | QuorumVoteResponse
+  | QuorumEpochResponse
+  | QuorumFetchResponse
+  | QuorumSnapshotResponse
+  | VoterChangeResponse
+  | VersionsResponse;
 
 /** Identifies an inbound request until its reply is sent. */
 export type ReplyToken = number;
@@ -143,9 +148,9 @@ export type ReplyToken = number;
 export type QuorumInput =
   /** A deadline has passed, or work may have become due for another reason. */
   | { readonly type: 'tick' }
-  | { readonly type: 'ask'; readonly token: ReplyToken; readonly ask: RaftAsk }
+  | { readonly type: 'ask'; readonly token: ReplyToken; readonly ask: QuorumRequest }
   /** `correlation` comes from the `send` effect. A response to an abandoned request is ignored. */
-  | { readonly type: 'answer'; readonly from: number; readonly correlation: number; readonly answer: RaftAnswer }
+  | { readonly type: 'answer'; readonly from: number; readonly correlation: number; readonly answer: QuorumResponse }
   | { readonly type: 'failed'; readonly to: number; readonly correlation: number }
   /** The leader appended to its log. The records are written but not yet synced. */
   | { readonly type: 'appended' }
@@ -206,8 +211,8 @@ export type Effect =
   | { readonly type: 'installSnapshot'; readonly snapshotId: OffsetAndEpoch }
   /** Everything before `offset` is committed. */
   | { readonly type: 'commit'; readonly offset: number }
-  | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly ask: RaftAsk }
-  | { readonly type: 'reply'; readonly token: ReplyToken; readonly answer: RaftAnswer }
+  | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly ask: QuorumRequest }
+  | { readonly type: 'reply'; readonly token: ReplyToken; readonly answer: QuorumResponse }
   /** Responds to a fetch with the records from `fetchOffset` on, if there are any. */
   | {
       readonly type: 'replyRecords';

@@ -11,31 +11,31 @@
 // state and the transitions.
 
 import { unreachable } from '../../core/assert.ts';
-import { ChangingVoters } from './changing-voters.ts';
-import { Doubts } from './doubts.ts';
+import { VoterChanges } from './changing-voters.ts';
+import { ResponseValidator } from './doubts.ts';
 import { Elections } from './elections.ts';
-import { Following } from './following.ts';
-import { Leading } from './leading.ts';
+import { FollowerReplication } from './following.ts';
+import { LeaderReplication } from './leading.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
-import type { Effect, QuorumInput, RaftAnswer, RaftAsk, ReplyToken } from './quorum-types.ts';
+import type { Effect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
 import type { Prospective } from './roles/nominee.ts';
 import type { Role } from './roles/role.ts';
 
 export class Quorum {
   readonly #core: QuorumCore;
   readonly #elections: Elections;
-  readonly #changes: ChangingVoters;
-  readonly #leading: Leading;
-  readonly #following: Following;
-  readonly #doubts: Doubts;
+  readonly #changes: VoterChanges;
+  readonly #leading: LeaderReplication;
+  readonly #following: FollowerReplication;
+  readonly #validator: ResponseValidator;
 
   constructor(options: QuorumOptions) {
     this.#core = new QuorumCore(options);
     this.#elections = new Elections(this.#core);
-    this.#changes = new ChangingVoters(this.#core);
-    this.#leading = new Leading(this.#core, this.#changes);
-    this.#following = new Following(this.#core, this.#changes);
-    this.#doubts = new Doubts(this.#core);
+    this.#changes = new VoterChanges(this.#core);
+    this.#leading = new LeaderReplication(this.#core, this.#changes);
+    this.#following = new FollowerReplication(this.#core, this.#changes);
+    this.#validator = new ResponseValidator(this.#core);
   }
 
   get self(): number {
@@ -87,10 +87,10 @@ export class Quorum {
     core.nowMs = Math.max(nowMs, core.nowMs);
     core.effects = [];
     core.wakeMs = Infinity;
-    core.noticeVoters();
-    this.#take(input);
+    core.refreshVoters();
+    this.#handleInput(input);
     this.#expire();
-    this.#sendWhatIsDue();
+    this.#sendDueRequests();
     core.persist();
     core.announce();
     const { effects } = core;
@@ -98,16 +98,16 @@ export class Quorum {
     return effects;
   }
 
-  #take(input: QuorumInput): void {
+  #handleInput(input: QuorumInput): void {
     const core = this.#core;
     switch (input.type) {
       case 'tick':
       case 'logStartChanged':
         return;
       case 'ask':
-        return this.#onAsk(input.token, input.ask);
+        return this.#onRequest(input.token, input.ask);
       case 'answer':
-        return this.#onAnswer(input.from, input.correlation, input.answer);
+        return this.#onResponse(input.from, input.correlation, input.answer);
       case 'failed':
         return this.#onFailed(input.to, input.correlation);
       case 'appended':
@@ -134,19 +134,19 @@ export class Quorum {
     const role = core.role;
     switch (role.name) {
       case 'unattached':
-        if (core.isSoleVoter || core.nowMs >= role.electionDeadlineMs) this.#stand('no leader was found');
+        if (core.isSoleVoter || core.nowMs >= role.electionDeadlineMs) this.#startElection('no leader was found');
         return;
       case 'prospective':
-        if (core.nowMs >= role.electionDeadlineMs) this.#giveUpStanding(role);
+        if (core.nowMs >= role.electionDeadlineMs) this.#abandonPreVote(role);
         return;
       case 'candidate':
-        if (core.nowMs >= role.deadlineMs) this.#stand(`the election of epoch ${role.epoch} gave no leader`);
+        if (core.nowMs >= role.deadlineMs) this.#startElection(`the election of epoch ${role.epoch} gave no leader`);
         return;
       case 'follower':
         if (core.nowMs < role.fetchDeadlineMs || core.isFlushing) return;
         // An observer cannot start an election, so it queries the other nodes for the leader.
-        if (!core.mayStand) return role.leaderFellSilent();
-        return this.#stand(
+        if (!core.mayStartElection) return role.markLeaderSilent();
+        return this.#startElection(
           role.hasLeaderResigned
             ? `leader ${role.leader} ended its epoch`
             : `leader ${role.leader} answered no fetch for ${core.timeouts.fetchTimeoutMs} ms`,
@@ -157,33 +157,33 @@ export class Quorum {
           core.becomeResigned(`no majority fetched for ${core.timeouts.fetchTimeoutMs * 1.5} ms`);
         } else {
           this.#changes.expire(role);
-          this.#leading.answerExpiredFetches(role);
+          this.#leading.completeExpiredFetches(role);
         }
         return;
       case 'resigned':
         if (core.isShuttingDown || (core.nowMs < role.electionDeadlineMs && !core.isSoleVoter)) return;
         // Move to the next epoch, as Kafka does. This node cannot vote in the epoch that it led.
         core.becomeUnattached(role.epoch + 1, null);
-        if (core.isSoleVoter) this.#stand('it is the only voter');
+        if (core.isSoleVoter) this.#startElection('it is the only voter');
         return;
       default:
         unreachable(role);
     }
   }
 
-  #stand(reason: string): void {
+  #startElection(reason: string): void {
     const core = this.#core;
-    if (core.isShuttingDown || !core.mayStand) return;
+    if (core.isShuttingDown || !core.mayStartElection) return;
     core.becomeProspective(reason);
   }
 
-  #giveUpStanding(role: Prospective): void {
+  #abandonPreVote(role: Prospective): void {
     const core = this.#core;
     if (core.canFollow(role.leader)) core.becomeFollower(role.epoch, role.leader);
     else core.becomeUnattached(role.epoch, role.leader);
   }
 
-  #onAsk(token: ReplyToken, ask: RaftAsk): void {
+  #onRequest(token: ReplyToken, ask: QuorumRequest): void {
     switch (ask.api) {
       case 'vote':
         return this.#elections.onVote(token, ask);
@@ -212,7 +212,7 @@ export class Quorum {
   #onAppended(): void {
     const core = this.#core;
     core.beginFlush();
-    if (core.role.name === 'leader') this.#leading.answerFetchesWithNews(core.role);
+    if (core.role.name === 'leader') this.#leading.completeReadyFetches(core.role);
   }
 
   #onFlushed(flush: number, endOffset: number): void {
@@ -221,10 +221,10 @@ export class Quorum {
     core.isFlushing = false;
     core.syncedEndOffset = Math.max(core.syncedEndOffset, endOffset);
     const role = core.role;
-    if (role.name === 'follower') role.couldNotAsk(core.nowMs - core.flushingSinceMs);
+    if (role.name === 'follower') role.extendFetchDeadline(core.nowMs - core.flushingSinceMs);
     if (role.name === 'leader') {
       role.noteOwnEnd(core.syncedEndOffset);
-      this.#leading.commitWhatAMajorityHas(role);
+      this.#leading.advanceCommitOffset(role);
     } else if (role.name === 'follower' && role.pendingHighWatermark !== null) {
       core.commit(Math.min(role.pendingHighWatermark, core.syncedEndOffset));
       role.pendingHighWatermark = null;
@@ -235,27 +235,27 @@ export class Quorum {
   // Handles a response. Stale and implausible responses are dropped first. If the response's epoch or leader changes
   // this node's role, the rest of it belongs to the old role and is ignored.
 
-  #onAnswer(from: number, correlation: number, answer: RaftAnswer): void {
+  #onResponse(from: number, correlation: number, answer: QuorumResponse): void {
     const core = this.#core;
     const ask = core.peers.finish(from, correlation);
     if (ask === null || ask.api !== answer.api) return;
     if (answer.api === 'apiVersions') return this.#changes.onVersions(from, answer);
-    if (this.#doubts.has(from, answer)) return core.onFailed(from);
+    if (this.#validator.has(from, answer)) return core.onFailed(from);
     if (answer.error !== 'OTHER' && core.observe(answer.epoch, answer.leader)) return;
     const isUsable = answer.error === 'NONE' || answer.api === 'fetchSnapshot';
     if (!isUsable) return core.onFailed(from);
     switch (answer.api) {
       case 'vote':
-        return this.#elections.onVoteAnswer(from, ask, answer);
+        return this.#elections.onVoteResponse(from, ask, answer);
       case 'beginQuorumEpoch':
         return;
       case 'endQuorumEpoch':
         if (core.role.name === 'resigned') core.role.unconfirmed.delete(from);
         return;
       case 'fetch':
-        return this.#following.onFetchAnswer(from, answer);
+        return this.#following.onFetchResponse(from, answer);
       case 'fetchSnapshot':
-        return this.#following.onFetchSnapshotAnswer(from, answer);
+        return this.#following.onFetchSnapshotResponse(from, answer);
       case 'updateVoter':
         // As in Kafka, this response resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
@@ -281,23 +281,23 @@ export class Quorum {
 
   // Sends the requests that the current role needs. It runs after every input, so retries need no separate path.
 
-  #sendWhatIsDue(): void {
+  #sendDueRequests(): void {
     const { role } = this.#core;
     switch (role.name) {
       case 'prospective':
       case 'candidate':
-        return this.#elections.askForVotes(role);
+        return this.#elections.requestVotes(role);
       case 'leader':
-        this.#changes.askForVersions(role);
-        for (const voter of role.otherVoters) this.#elections.announceEpochTo(role, voter.id, voter.beginEpochAtMs);
+        this.#changes.requestVersions(role);
+        for (const voter of role.otherVoters) this.#elections.sendBeginEpoch(role, voter.id, voter.beginEpochAtMs);
         return;
       case 'resigned':
-        for (const voter of [...role.unconfirmed]) this.#elections.endEpochAt(role, voter);
+        for (const voter of [...role.unconfirmed]) this.#elections.sendEndEpoch(role, voter);
         return;
       case 'follower':
         return this.#following.fetchFromLeader(role);
       case 'unattached':
-        return this.#following.lookForLeader();
+        return this.#following.discoverLeader();
       default:
         unreachable(role);
     }

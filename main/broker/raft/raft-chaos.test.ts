@@ -8,16 +8,16 @@ import { RaftGroup, type GroupOptions, type Member } from './raft-group.test-kit
 const seedCount = Number(process.env['RAFT_SEEDS'] ?? 12);
 const firstSeed = Number(process.env['RAFT_FIRST_SEED'] ?? 1);
 
-async function trouble(options: GroupOptions, rounds: number): Promise<RaftGroup> {
+async function runWithFaults(options: GroupOptions, rounds: number): Promise<RaftGroup> {
   const group = new RaftGroup(options);
   const { random } = group.world;
   group.startAll();
   let appended = 0;
-  let sparkRate = 0;
+  let crashOnSendRate = 0;
   // Crashes a node just after a message is sent and restarts it at once, to check that votes and acknowledgements are
   // durable.
   group.beforeSend = (from, to) => {
-    if (random.next() >= sparkRate) return;
+    if (random.next() >= crashOnSendRate) return;
     const victim = random.below(2) === 0 ? from : to;
     group.world.at(group.world.nowMs + random.next() * 3 * group.delayMaxMs, () => {
       if (!group.members.has(victim)) return;
@@ -30,7 +30,7 @@ async function trouble(options: GroupOptions, rounds: number): Promise<RaftGroup
   for (let round = 0; round < rounds; round++) {
     group.lossRate = random.below(3) === 0 ? random.next() * 0.3 : 0;
     group.delayMaxMs = random.below(4) === 0 ? 50 + random.below(400) : 1 + random.below(20);
-    sparkRate = random.below(3) === 0 ? 0.02 + random.next() * 0.1 : 0;
+    crashOnSendRate = random.below(3) === 0 ? 0.02 + random.next() * 0.1 : 0;
     for (const id of group.nodeIds) act(group, id, random);
     const steps = 1 + random.below(8);
     for (let step = 0; step < steps; step++) {
@@ -97,25 +97,25 @@ const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index)
 
 describe('committed records survive random faults', () => {
   it.each(seeds)('three nodes, seed %i', async (seed) => {
-    const group = await trouble({ seed: `three-${seed}`, voterCount: 3 }, 30);
+    const group = await runWithFaults({ seed: `three-${seed}`, voterCount: 3 }, 30);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
   it.each(seeds)('five nodes, an observer and small retention, seed %i', async (seed) => {
     const config = { retentionBytes: 2000, fetchSnapshotBytesMax: 300, fetchBytesMax: 500 };
-    const group = await trouble({ seed: `five-${seed}`, voterCount: 5, observerCount: 1, config }, 20);
+    const group = await runWithFaults({ seed: `five-${seed}`, voterCount: 5, observerCount: 1, config }, 20);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
   // Timeouts close to the message delay cause constant elections, with several candidates in the same epoch.
   it.each(seeds)('very short timeouts, seed %i', async (seed) => {
     const config = { electionTimeoutMs: 30, fetchTimeoutMs: 90, electionBackoffMaxMs: 20, requestTimeoutMs: 200 };
-    const group = await trouble({ seed: `hasty-${seed}`, voterCount: seed % 2 === 0 ? 3 : 5, config }, 30);
+    const group = await runWithFaults({ seed: `hasty-${seed}`, voterCount: seed % 2 === 0 ? 3 : 5, config }, 30);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 
   it.each(seeds)('two nodes, seed %i', async (seed) => {
-    const group = await trouble({ seed: `two-${seed}`, voterCount: 2 }, 20);
+    const group = await runWithFaults({ seed: `two-${seed}`, voterCount: 2 }, 20);
     expect(group.committed.size).toBeGreaterThan(0);
   });
 });

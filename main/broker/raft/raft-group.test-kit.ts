@@ -6,7 +6,7 @@ import { assert } from '../../core/assert.ts';
 import { toBrokerId, type BrokerId } from '../../core/ids.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import { FilePool } from '../log/file-pool.ts';
-import { LaterWrites } from '../log/later-writes.ts';
+import { DeferredWrites } from '../log/later-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { latestStableVersion } from '../../wire/protocol/api-keys.ts';
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';
@@ -83,7 +83,7 @@ export const latinCodec: RecordCodec<string> = {
 };
 
 /** A listener whose state is the list of all committed records that it has received. */
-export class Witness implements RaftListener<string> {
+export class RecordingListener implements RaftListener<string> {
   readonly records = new Map<number, string>();
   /** End offset of the last snapshot that was loaded. */
   startOffset = 0;
@@ -142,7 +142,7 @@ export class Witness implements RaftListener<string> {
   }
 }
 
-export type Member = { readonly node: RaftNode<string>; readonly witness: Witness };
+export type Member = { readonly node: RaftNode<string>; readonly witness: RecordingListener };
 
 export class RaftGroup {
   readonly world: SimulatedWorld;
@@ -204,7 +204,7 @@ export class RaftGroup {
     const { dynamic } = this.#options;
     const isFormatted = dynamic !== undefined && dynamic.startsStatic !== true;
     if (isFormatted) this.#format(runtime.disk, nodeId);
-    const witness = new Witness(this, nodeId);
+    const witness = new RecordingListener(this, nodeId);
     const node = RaftNode.open<string>({
       runtime,
       logEnvironment: {
@@ -213,7 +213,7 @@ export class RaftGroup {
         jitter: () => 0,
         preallocateIndexes: false,
         tailCache: new TailCache(),
-        laterWrites: new LaterWrites(runtime.clock),
+        deferredWrites: new DeferredWrites(runtime.clock),
       },
       nodeId: toBrokerId(nodeId),
       clusterId: 'test-cluster',
@@ -371,7 +371,7 @@ export class RaftGroup {
   }
 
   /** Asserts that the listener holds every committed record before its position. */
-  checkState(nodeId: number, witness: Witness): void {
+  checkState(nodeId: number, witness: RecordingListener): void {
     for (const [baseOffset, text] of this.committed) {
       if (baseOffset >= witness.nextOffset) continue;
       if (this.#options.isContinued === true && baseOffset < witness.startOffset) continue;
@@ -391,12 +391,12 @@ export class RaftGroup {
     const { leader } = this;
     if (leader === null) return null;
     const { leaderId, epoch } = leader.node.leaderAndEpoch();
-    const hasOffice = leader.witness.leader?.leaderId === leaderId && leader.witness.leader.epoch === epoch;
+    const isListenerNotified = leader.witness.leader?.leaderId === leaderId && leader.witness.leader.epoch === epoch;
     const isFollowed = [...this.members.values()].every(({ node }) => {
       const known = node.leaderAndEpoch();
       return known.leaderId === leaderId && known.epoch === epoch;
     });
-    return hasOffice && isFollowed ? leader : null;
+    return isListenerNotified && isFollowed ? leader : null;
   }
 
   #checkLeaders(): void {

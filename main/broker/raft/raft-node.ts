@@ -17,17 +17,17 @@ import {
   kraftUpgradeBatch,
   leaderChangeBatch,
   votersBatch,
-  type BatchPlace,
+  type BatchPosition,
   type DynamicVoters,
 } from './control-batches.ts';
 import { readElectionFile, writeElectionFile } from './election-state-file.ts';
-import { FittedTimeouts, type FittedLimits } from './fitted-timeouts.ts';
+import { AdaptiveTimeouts, type TimeoutChange } from './fitted-timeouts.ts';
 import { kraftUpgrade } from './kraft-upgrade.ts';
-import { Listeners, type LeaderNews } from './listeners.ts';
-import { MetadataLog, noteVotersIn } from './metadata-log.ts';
+import { Listeners, type LeaderStatus } from './listeners.ts';
+import { MetadataLog, replayVoterRecords } from './metadata-log.ts';
 import { NodeAddresses } from './node-addresses.ts';
-import { sendAsk } from './outbound.ts';
-import type { Effect, ElectionState, QuorumInput, RaftAnswer, RaftAsk } from './quorum-types.ts';
+import { sendRequest } from './outbound.ts';
+import type { Effect, ElectionState, QuorumInput, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import { Quorum } from './quorum.ts';
 import { RaftRequests, type RequestsHost } from './requests.ts';
 import type { Role } from './roles/role.ts';
@@ -49,14 +49,14 @@ export class RaftNode<R> {
   readonly #log: MetadataLog;
   readonly #quorum: Quorum;
   readonly #voterHistory: VoterHistory;
-  readonly #timeouts: FittedTimeouts;
+  readonly #timeouts: AdaptiveTimeouts;
   readonly #addresses: NodeAddresses;
   readonly #wire: WireContext;
   readonly #listeners: Listeners<R>;
   readonly #snapshotPolicy: SnapshotPolicy;
   readonly #inputs: QuorumInput[] = [];
   #isStepping = false;
-  readonly #waiting = new Map<number, (answer: RaftAnswer | null) => void>();
+  readonly #waiting = new Map<number, (answer: QuorumResponse | null) => void>();
   #lastToken = 0;
   #timer: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isDeliveryDue = false;
@@ -64,7 +64,7 @@ export class RaftNode<R> {
   #isClosed = false;
   #hasFailed = false;
   /** Set during shutdown. Called once the leadership handover is complete. */
-  #onHandedOn: (() => void) | null = null;
+  #onHandoverComplete: (() => void) | null = null;
 
   /**
    * Opens the log, the snapshots and the election state. The node joins the quorum in the next event-loop iteration.
@@ -82,7 +82,7 @@ export class RaftNode<R> {
     this.#log = MetadataLog.open({ environment, directory, config });
     this.#voterHistory = new VoterHistory(new VoterSet(options.voters));
     this.#log.loadVoters(this.#voterHistory, options.listenerName);
-    const timeouts = new FittedTimeouts(config);
+    const timeouts = new AdaptiveTimeouts(config);
     this.#timeouts = timeouts;
     this.#addresses = new NodeAddresses(options, this.#voterHistory);
     this.#quorum = new Quorum({
@@ -116,7 +116,7 @@ export class RaftNode<R> {
     this.#snapshotPolicy = new SnapshotPolicy(config, clock.wallMs());
     this.#listeners = new Listeners(this.#log, codec, (bytes) => this.#snapshotPolicy.committed(bytes));
     this.requests = new RaftRequests(this.#wire, this.#requestsHost());
-    clock.soon(() => this.#take({ type: 'tick' }));
+    clock.soon(() => this.#handleInput({ type: 'tick' }));
   }
 
   /** The current voters, from the configuration or the latest voters record. */
@@ -183,7 +183,7 @@ export class RaftNode<R> {
    * do not fit into one batch.
    */
   append(epoch: LeaderEpoch, records: readonly R[]): Offset {
-    this.#leading(epoch);
+    this.#requireLeader(epoch);
     assert(records.length > 0, 'an append without records');
     const { codec, config, runtime } = this.#options;
     const timestamp = runtime.clock.wallMs();
@@ -204,7 +204,7 @@ export class RaftNode<R> {
    * already has that value.
    */
   kraftUpgradeRefusal(epoch: LeaderEpoch, version: number): string | null {
-    const upgrade = kraftUpgrade(this.#leading(epoch), this.#voterHistory, version);
+    const upgrade = kraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, version);
     return upgrade.kind === 'refused' ? upgrade.message : null;
   }
 
@@ -213,14 +213,14 @@ export class RaftNode<R> {
    * `kraftUpgradeRefusal` first, because a rejected upgrade fails an assertion. Throws NotLeaderError.
    */
   upgradeKraftVersion(epoch: LeaderEpoch, kraftVersion: number): void {
-    const upgrade = kraftUpgrade(this.#leading(epoch), this.#voterHistory, kraftVersion);
+    const upgrade = kraftUpgrade(this.#requireLeader(epoch), this.#voterHistory, kraftVersion);
     assert(upgrade.kind !== 'refused', 'an upgrade of kraft.version that was refused');
     if (upgrade.kind === 'unchanged') return;
     const voters = toVotersRecord(upgrade.voters);
     this.#guard(() => this.#appendControl(epoch, (place) => kraftUpgradeBatch(place, { kraftVersion, voters })));
   }
 
-  #leading(epoch: LeaderEpoch): Role & { name: 'leader' } {
+  #requireLeader(epoch: LeaderEpoch): Role & { name: 'leader' } {
     const { role } = this.#quorum;
     if (!this.#isClosed && role.name === 'leader' && role.epoch === epoch) return role;
     throw new NotLeaderError(this.leaderAndEpoch(), `node ${this.nodeId} does not lead the quorum in epoch ${epoch}`);
@@ -255,23 +255,23 @@ export class RaftNode<R> {
       this.#voterHistory.forgetBefore(this.#log.earliestSnapshotId?.offset ?? 0);
     });
     this.#snapshotPolicy.snapshotMade(timestampMs);
-    this.#take({ type: 'logStartChanged' });
+    this.#handleInput({ type: 'logStartChanged' });
   }
 
   /** Resigns if this node is the leader in `epoch`, and asks the most up-to-date follower to start an election. */
   resign(epoch: LeaderEpoch, reason: string): void {
-    this.#take({ type: 'resign', epoch, reason });
+    this.#handleInput({ type: 'resign', epoch, reason });
   }
 
   /** Hands over leadership, waiting at most `timeoutMs`, then fails the pending requests and closes the log. */
   async shutdown(timeoutMs: number): Promise<void> {
     if (this.#isClosed) return;
     const { clock } = this.#options.runtime;
-    this.#take({ type: 'shutdown' });
+    this.#handleInput({ type: 'shutdown' });
     if (!this.#quorum.isShutdownComplete) {
       await new Promise<void>((resolve) => {
         const timer = clock.at(clock.monotonicMs() + timeoutMs, resolve);
-        this.#onHandedOn = () => {
+        this.#onHandoverComplete = () => {
           timer.cancel();
           resolve();
         };
@@ -293,19 +293,19 @@ export class RaftNode<R> {
   // Queues an input and, unless a step is already running, processes the queue. Effects may produce further inputs,
   // which must wait until the current step's effects are done.
 
-  #take(input: QuorumInput): void {
+  #handleInput(input: QuorumInput): void {
     this.#inputs.push(input);
     if (this.#isStepping) return;
     this.#isStepping = true;
     this.#guard(() => {
       for (let next = this.#inputs.shift(); next !== undefined; next = this.#inputs.shift()) {
         if (this.#isClosed) continue;
-        for (const effect of this.#quorum.step(next, this.#options.runtime.clock.monotonicMs())) this.#carryOut(effect);
+        for (const effect of this.#quorum.step(next, this.#options.runtime.clock.monotonicMs())) this.#perform(effect);
       }
     });
     this.#isStepping = false;
     if (this.#isClosed) return;
-    if (this.#onHandedOn !== null && this.#quorum.isShutdownComplete) this.#onHandedOn();
+    if (this.#onHandoverComplete !== null && this.#quorum.isShutdownComplete) this.#onHandoverComplete();
     this.#armTimer();
   }
 
@@ -345,7 +345,7 @@ export class RaftNode<R> {
         this.#timer = null;
         if (this.#isClosed) return;
         this.#noteWait(clock.monotonicMs() - deadlineMs);
-        this.#take({ type: 'tick' });
+        this.#handleInput({ type: 'tick' });
       });
     });
     this.#timer = { timer, atMs: deadlineMs };
@@ -360,7 +360,7 @@ export class RaftNode<R> {
     this.#isAppendedDue = true;
     this.#options.runtime.clock.soon(() => {
       this.#isAppendedDue = false;
-      if (!this.#isClosed) this.#take({ type: 'appended' });
+      if (!this.#isClosed) this.#handleInput({ type: 'appended' });
     });
   }
 
@@ -370,18 +370,18 @@ export class RaftNode<R> {
     this.#options.runtime.clock.soon(() => {
       this.#isDeliveryDue = false;
       if (this.#isClosed) return;
-      const hasMore = this.#guard(() => this.#listeners.deliver(this.#quorum.highWatermark, this.#leaderNews()));
+      const hasMore = this.#guard(() => this.#listeners.deliver(this.#quorum.highWatermark, this.#leaderStatus()));
       if (hasMore) this.#deliverSoon();
     });
   }
 
-  #leaderNews(): LeaderNews {
+  #leaderStatus(): LeaderStatus {
     const { role } = this.#quorum;
     const epochStartOffset = role.name === 'leader' ? role.epochStartOffset : null;
     return { leaderId: role.leader, epoch: role.epoch, epochStartOffset };
   }
 
-  #carryOut(effect: Effect): void {
+  #perform(effect: Effect): void {
     const log = this.#log;
     switch (effect.type) {
       case 'persist':
@@ -395,7 +395,7 @@ export class RaftNode<R> {
         return this.#appendVoters(effect);
       case 'appendAsFollower':
         log.appendAsFollower(effect.records);
-        noteVotersIn(effect.records, this.#voterHistory, this.#options.listenerName);
+        replayVoterRecords(effect.records, this.#voterHistory, this.#options.listenerName);
         return;
       case 'flush':
         return this.#flush(effect.flush);
@@ -456,12 +456,12 @@ export class RaftNode<R> {
     this.#appendControl(epoch, (place) => votersBatch(place, toVotersRecord(voters)));
   }
 
-  #appendControl(epoch: number, build: (place: BatchPlace) => Buffer): void {
+  #appendControl(epoch: number, build: (place: BatchPosition) => Buffer): void {
     const timestampMs = this.#options.runtime.clock.wallMs();
     const batch = build({ baseOffset: this.#log.endOffset, epoch, timestampMs });
     this.#log.appendAsLeader(batch, epoch);
-    noteVotersIn(batch, this.#voterHistory, this.#options.listenerName);
-    this.#take({ type: 'appended' });
+    replayVoterRecords(batch, this.#voterHistory, this.#options.listenerName);
+    this.#handleInput({ type: 'appended' });
   }
 
   #flush(flush: number): void {
@@ -474,7 +474,7 @@ export class RaftNode<R> {
         () => {
           if (this.#isClosed) return;
           this.#noteSync(clock.monotonicMs() - startedMs);
-          this.#take({ type: 'flushed', flush, endOffset });
+          this.#handleInput({ type: 'flushed', flush, endOffset });
         },
         (error: unknown) => {
           if (!this.#isClosed) this.#fail(error);
@@ -484,14 +484,14 @@ export class RaftNode<R> {
   }
 
   #noteSync(tookMs: number): void {
-    this.#tell(this.#timeouts.noteSync(tookMs));
+    this.#journalTimeoutChange(this.#timeouts.noteSync(tookMs));
   }
 
   #noteWait(ms: number): void {
-    this.#tell(this.#timeouts.noteWait(ms, this.#options.runtime.clock.monotonicMs()));
+    this.#journalTimeoutChange(this.#timeouts.noteWait(ms, this.#options.runtime.clock.monotonicMs()));
   }
 
-  #tell(fitted: FittedLimits | null): void {
+  #journalTimeoutChange(fitted: TimeoutChange | null): void {
     if (fitted !== null) this.#options.journal.record({ kind: 'quorum.timeoutsFitted', ...fitted });
   }
 
@@ -500,18 +500,18 @@ export class RaftNode<R> {
     this.#deliverSoon();
   }
 
-  #send(to: number, correlation: number, ask: RaftAsk): void {
+  #send(to: number, correlation: number, ask: QuorumRequest): void {
     const voter = ask.api === 'apiVersions' ? ask.voter : present(this.#addresses.of(to), `node ${to}`);
     const { clock } = this.#options.runtime;
     const dueMs = clock.monotonicMs() + (ask.api === 'fetch' ? ask.maxWaitMs : 0);
-    sendAsk(this.#options.transport, this.#wire, voter, ask)
+    sendRequest(this.#options.transport, this.#wire, voter, ask)
       // Connection failures, timeouts and malformed responses all become a `failed` input, and the quorum retries.
       .catch(() => null)
       .then((answer) => {
         if (this.#isClosed) return;
-        if (answer === null) return this.#take({ type: 'failed', to, correlation });
+        if (answer === null) return this.#handleInput({ type: 'failed', to, correlation });
         if (ask.api === 'fetch') this.#noteWait(clock.monotonicMs() - dueMs);
-        this.#take({ type: 'answer', from: to, correlation, answer });
+        this.#handleInput({ type: 'answer', from: to, correlation, answer });
       })
       .catch(this.#ignoreAfterFailure);
   }
@@ -522,7 +522,7 @@ export class RaftNode<R> {
       log: this.#log,
       clock: this.#options.runtime.clock,
       isClosed: () => this.#isClosed,
-      ask: (ask) => this.#ask(ask),
+      ask: (ask) => this.#submitRequest(ask),
     };
   }
 
@@ -530,19 +530,19 @@ export class RaftNode<R> {
    * Passes a request to the quorum. Returns a promise only if the reply is deferred. The result is null if the node is
    * closed or has too many pending requests.
    */
-  #ask(ask: RaftAsk): RaftAnswer | null | Promise<RaftAnswer | null> {
+  #submitRequest(ask: QuorumRequest): QuorumResponse | null | Promise<QuorumResponse | null> {
     if (this.#isClosed || this.#waiting.size >= waitingRepliesMax) return null;
     const token = ++this.#lastToken;
-    let early: RaftAnswer | null = null;
+    let early: QuorumResponse | null = null;
     this.#waiting.set(token, (answer) => {
       early = answer;
     });
-    this.#take({ type: 'ask', token, ask });
+    this.#handleInput({ type: 'ask', token, ask });
     if (!this.#waiting.has(token)) return early;
     return new Promise((resolve) => this.#waiting.set(token, resolve));
   }
 
-  #reply(token: number, answer: RaftAnswer): void {
+  #reply(token: number, answer: QuorumResponse): void {
     const resolve = this.#waiting.get(token);
     this.#waiting.delete(token);
     resolve?.(answer);

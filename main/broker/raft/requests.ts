@@ -26,7 +26,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { MetadataLog } from './metadata-log.ts';
-import type { ChangeVotersAnswer, RaftAnswer, RaftAsk } from './quorum-types.ts';
+import type { VoterChangeResponse, QuorumResponse, QuorumRequest } from './quorum-types.ts';
 import type { Quorum } from './quorum.ts';
 import type { Leader, ReplicaProgress } from './roles/leader.ts';
 import { parseAddVoter, parseRemoveVoter, parseUpdateVoter, type ChangeContext } from './voter-messages.ts';
@@ -39,13 +39,13 @@ import {
   parseFetch,
   parseFetchSnapshot,
   parseVote,
-  toCode,
+  toErrorCode,
   voteResponse,
-  type Parsed,
+  type ParsedRequest,
   type WireContext,
 } from './wire-messages.ts';
 
-export type Answer<T> = Writable<T> | Promise<Writable<T>>;
+export type HandlerResult<T> = Writable<T> | Promise<Writable<T>>;
 
 /** The parts of the RaftNode that the handlers use. */
 export type RequestsHost = {
@@ -54,12 +54,12 @@ export type RequestsHost = {
   readonly clock: Clock;
   readonly isClosed: () => boolean;
   /** Passes a request to the quorum. The result is null if the node is closed or has too many pending requests. */
-  readonly ask: (ask: RaftAsk) => RaftAnswer | null | Promise<RaftAnswer | null>;
+  readonly ask: (ask: QuorumRequest) => QuorumResponse | null | Promise<QuorumResponse | null>;
 };
 
-type PartitionParsed<A> = Exclude<Parsed<A>, { readonly topLevelError: number }>;
+type PartitionParsed<A> = Exclude<ParsedRequest<A>, { readonly topLevelError: number }>;
 type EpochResponse = ReturnType<typeof epochResponse>;
-type Knowledge = { readonly epoch: number; readonly leader: number | null };
+type EpochAndLeader = { readonly epoch: number; readonly leader: number | null };
 
 type ReplicaState = {
   readonly replicaId: number;
@@ -70,7 +70,7 @@ type ReplicaState = {
 };
 
 /** The first DescribeQuorum version with directory ids and node endpoints. */
-const directoriesFrom = 2;
+const directoryIdsVersionMin = 2;
 
 export class RaftRequests {
   readonly #wire: WireContext;
@@ -81,29 +81,29 @@ export class RaftRequests {
     this.#host = host;
   }
 
-  vote(request: VoteRequest): Answer<VoteResponse> {
+  vote(request: VoteRequest): HandlerResult<VoteResponse> {
     const wire = this.#wire;
     const parsed = parseVote(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const refused = (code: number): Writable<VoteResponse> =>
       voteResponse(wire, { ...this.#refused(code), granted: false });
-    return this.#answer(parsed, refused, (answer) => (answer.api === 'vote' ? voteResponse(wire, answer) : null));
+    return this.#handle(parsed, refused, (answer) => (answer.api === 'vote' ? voteResponse(wire, answer) : null));
   }
 
-  beginQuorumEpoch(request: BeginQuorumEpochRequest): Answer<BeginQuorumEpochResponse> {
+  beginQuorumEpoch(request: BeginQuorumEpochRequest): HandlerResult<BeginQuorumEpochResponse> {
     this.#noteLeader(request);
     const parsed = parseBeginQuorumEpoch(this.#wire, request);
-    return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#answerEpoch(parsed);
+    return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
-  endQuorumEpoch(request: EndQuorumEpochRequest): Answer<EndQuorumEpochResponse> {
+  endQuorumEpoch(request: EndQuorumEpochRequest): HandlerResult<EndQuorumEpochResponse> {
     this.#noteLeader(request);
     const parsed = parseEndQuorumEpoch(this.#wire, request);
-    return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#answerEpoch(parsed);
+    return 'topLevelError' in parsed ? { errorCode: parsed.topLevelError } : this.#handleEpochRequest(parsed);
   }
 
   /** May wait up to the request's maxWaitMs. */
-  fetch(request: FetchRequest): Answer<FetchResponse> {
+  fetch(request: FetchRequest): HandlerResult<FetchResponse> {
     const wire = this.#wire;
     const parsed = parseFetch(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
@@ -111,13 +111,13 @@ export class RaftRequests {
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
     const refused = (code: number): Writable<FetchResponse> =>
       fetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
-    return this.#answer(parsed, refused, (answer) => {
+    return this.#handle(parsed, refused, (answer) => {
       if (answer.api !== 'fetch') return null;
       return fetchResponse(wire, log.startOffset, { ...answer, bytes: answer.records?.bytes ?? null });
     });
   }
 
-  fetchSnapshot(request: FetchSnapshotRequest): Answer<FetchSnapshotResponse> {
+  fetchSnapshot(request: FetchSnapshotRequest): HandlerResult<FetchSnapshotResponse> {
     const wire = this.#wire;
     const parsed = parseFetchSnapshot(wire, request);
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
@@ -126,7 +126,7 @@ export class RaftRequests {
       const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
       return fetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
     };
-    return this.#answer(parsed, refused, (answer) => {
+    return this.#handle(parsed, refused, (answer) => {
       if (answer.api !== 'fetchSnapshot') return null;
       return fetchSnapshotResponse(wire, { ...answer, chunk: answer.chunk.subarray(0, bytesMax) });
     });
@@ -146,13 +146,15 @@ export class RaftRequests {
       return { errorCode: ErrorCode.NONE, topics };
     }
     const { role } = this.#host.quorum;
-    const told = (states: readonly ReplicaState[]): readonly object[] =>
-      apiVersion >= directoriesFrom ? states : states.map((state) => ({ ...state, replicaDirectoryId: zeroUuid }));
+    const forVersion = (states: readonly ReplicaState[]): readonly object[] =>
+      apiVersion >= directoryIdsVersionMin
+        ? states
+        : states.map((state) => ({ ...state, replicaDirectoryId: zeroUuid }));
     const head = { partitionIndex: 0, leaderId: role.leader ?? -1, leaderEpoch: role.epoch };
     const describe = (partitionData: object): Writable<DescribeQuorumResponse> => ({
       errorCode: ErrorCode.NONE,
       topics: [{ topicName: metadataTopicName, partitions: [{ ...head, ...partitionData }] }],
-      ...(apiVersion >= directoriesFrom && role.name === 'leader' ? { nodes: this.#nodes() } : {}),
+      ...(apiVersion >= directoryIdsVersionMin && role.name === 'leader' ? { nodes: this.#nodes() } : {}),
     });
     if (role.name !== 'leader' || this.#host.isClosed()) {
       const errorCode = ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -165,8 +167,8 @@ export class RaftRequests {
     return describe({
       errorCode: ErrorCode.NONE,
       highWatermark: role.highWatermark ?? -1,
-      currentVoters: told(this.#voterStates(role)),
-      observers: told(
+      currentVoters: forVersion(this.#voterStates(role)),
+      observers: forVersion(
         [...role.observers].map((progress) => this.#replicaState(progress, progress.directoryId ?? zeroUuid)),
       ),
     });
@@ -176,7 +178,7 @@ export class RaftRequests {
    * Handles a voter's report of its endpoints and supported versions. Voters also send it at kraft.version 0, to
    * prepare for an upgrade.
    */
-  updateRaftVoter(request: UpdateRaftVoterRequest): Answer<UpdateRaftVoterResponse> {
+  updateRaftVoter(request: UpdateRaftVoterRequest): HandlerResult<UpdateRaftVoterResponse> {
     const answer = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
       errorCode,
       currentLeader: this.#currentLeader(),
@@ -185,18 +187,18 @@ export class RaftRequests {
     if ('errorCode' in parsed) return answer(this.#leaderErrorCode(request) ?? parsed.errorCode);
     return this.#change(
       parsed.ask,
-      ({ error }) => answer(toCode(error)),
+      ({ error }) => answer(toErrorCode(error)),
       () => answer(ErrorCode.BROKER_NOT_AVAILABLE),
     );
   }
 
   /** Adds a voter (KIP-853). The response may be delayed until the new voter set is committed. */
-  addRaftVoter(request: AddRaftVoterRequest): Answer<AddRaftVoterResponse> {
+  addRaftVoter(request: AddRaftVoterRequest): HandlerResult<AddRaftVoterResponse> {
     const parsed = parseAddVoter(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.ask);
   }
 
-  removeRaftVoter(request: RemoveRaftVoterRequest): Answer<RemoveRaftVoterResponse> {
+  removeRaftVoter(request: RemoveRaftVoterRequest): HandlerResult<RemoveRaftVoterResponse> {
     const parsed = parseRemoveVoter(this.#changeContext(), request);
     return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.ask);
   }
@@ -205,17 +207,17 @@ export class RaftRequests {
     return { wire: this.#wire, isLeader: this.#host.quorum.role.name === 'leader' && !this.#host.isClosed() };
   }
 
-  #changeVoters(ask: RaftAsk): Answer<{ errorCode: number; errorMessage: string | null }> {
+  #changeVoters(ask: QuorumRequest): HandlerResult<{ errorCode: number; errorMessage: string | null }> {
     const unavailable = { errorCode: ErrorCode.BROKER_NOT_AVAILABLE, errorMessage: null };
     return this.#change(
       ask,
-      ({ error, message }) => ({ errorCode: toCode(error), errorMessage: message }),
+      ({ error, message }) => ({ errorCode: toErrorCode(error), errorMessage: message }),
       () => unavailable,
     );
   }
 
-  #change<W>(ask: RaftAsk, toResponse: (answer: ChangeVotersAnswer) => W, unavailable: () => W): W | Promise<W> {
-    const finish = (answer: RaftAnswer | null): W =>
+  #change<W>(ask: QuorumRequest, toResponse: (answer: VoterChangeResponse) => W, unavailable: () => W): W | Promise<W> {
+    const finish = (answer: QuorumResponse | null): W =>
       answer !== null && 'message' in answer ? toResponse(answer) : unavailable();
     const answer = this.#host.ask(ask);
     return answer instanceof Promise ? answer.then(finish) : finish(answer);
@@ -239,27 +241,27 @@ export class RaftRequests {
     wire.noteAddresses([{ nodeId, host: endpoint.host, port: endpoint.port }]);
   }
 
-  #answerEpoch(parsed: PartitionParsed<RaftAsk>): EpochResponse | Promise<EpochResponse> {
+  #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
     const refused = (code: number): EpochResponse => epochResponse(wire, this.#refused(code));
-    return this.#answer(parsed, refused, (answer) =>
+    return this.#handle(parsed, refused, (answer) =>
       answer.api === 'beginQuorumEpoch' || answer.api === 'endQuorumEpoch' ? epochResponse(wire, answer) : null,
     );
   }
 
-  #answer<W>(
-    parsed: PartitionParsed<RaftAsk>,
+  #handle<W>(
+    parsed: PartitionParsed<QuorumRequest>,
     refused: (code: number) => W,
-    toResponse: (answer: RaftAnswer) => W | null,
+    toResponse: (answer: QuorumResponse) => W | null,
   ): W | Promise<W> {
     if ('partitionError' in parsed) return refused(parsed.partitionError);
-    const finish = (answer: RaftAnswer | null): W =>
+    const finish = (answer: QuorumResponse | null): W =>
       (answer === null ? null : toResponse(answer)) ?? refused(ErrorCode.BROKER_NOT_AVAILABLE);
     const answer = this.#host.ask(parsed.ask);
     return answer instanceof Promise ? answer.then(finish) : finish(answer);
   }
 
-  #refused(code: number): Knowledge & { readonly error: 'OTHER'; readonly code: number } {
+  #refused(code: number): EpochAndLeader & { readonly error: 'OTHER'; readonly code: number } {
     const { epoch, leader } = this.#host.quorum;
     return { error: 'OTHER', code, epoch, leader };
   }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { formatElection, parseElection, readElectionFile } from './election-state-file.ts';
-import { isLost, majorityEndOffset, majorityOf } from './majority.ts';
+import { isElectionLost, majorityEndOffset, majorityOf } from './majority.ts';
 import { SnapshotPolicy } from './snapshot-policy.ts';
 import { parseQuorumVoters, VoterSet } from './voter-set.ts';
 
@@ -16,7 +16,7 @@ describe('majority', () => {
   it('an election is lost exactly when the remaining voters cannot form a majority', () => {
     for (let voters = 1; voters <= 9; voters++) {
       for (let refusals = 0; refusals <= voters; refusals++) {
-        expect(isLost(voters, refusals)).toBe(voters - refusals < majorityOf(voters));
+        expect(isElectionLost(voters, refusals)).toBe(voters - refusals < majorityOf(voters));
       }
     }
   });

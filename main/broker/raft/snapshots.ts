@@ -133,7 +133,7 @@ export class Snapshots {
    */
   finishFetched(id: OffsetAndEpoch): void {
     const part = this.#partPath(id);
-    ensureWhole(Buffer.from(this.#disk.readFile(part)), part);
+    validateSnapshot(Buffer.from(this.#disk.readFile(part)), part);
     const file = this.#disk.open(part, 'write');
     try {
       file.syncNow();
@@ -179,7 +179,7 @@ export class Snapshots {
   readAll(id: OffsetAndEpoch): Buffer {
     const path = this.#path(id);
     const bytes = Buffer.from(this.#disk.readFile(path));
-    ensureWhole(bytes, path);
+    validateSnapshot(bytes, path);
     return bytes;
   }
 
@@ -202,7 +202,7 @@ export class Snapshots {
  */
 export function readCheckpoint<R>(disk: Disk, path: string, codec: Pick<RecordCodec<R>, 'decode'>): R[] {
   const bytes = Buffer.from(disk.readFile(path));
-  ensureWhole(bytes, path);
+  validateSnapshot(bytes, path);
   return [...decodedBatches(bytes, codec)].flat();
 }
 
@@ -215,8 +215,8 @@ export function snapshotTimestampMs(bytes: Buffer): number {
 }
 
 /** Throws unless every checksum matches, the first batch is the header and the file ends exactly after the footer. */
-function ensureWhole(bytes: Buffer, path: string): void {
-  const way =
+function validateSnapshot(bytes: Buffer, path: string): void {
+  const advice =
     'With other controllers running, delete this node\u2019s log directory of the metadata: it is fetched anew.';
   let footerEnd = 0;
   let isFirst = true;
@@ -231,7 +231,7 @@ function ensureWhole(bytes: Buffer, path: string): void {
     if (footerEnd !== bytes.length) throw new Error(`it goes on behind its end at ${footerEnd} bytes`);
   } catch (error) {
     const reason = errorMessage(error);
-    throw new LogDirectoryError(`the metadata snapshot ${path} is damaged: ${reason}. ${way}`, { cause: error });
+    throw new LogDirectoryError(`the metadata snapshot ${path} is damaged: ${reason}. ${advice}`, { cause: error });
   }
 }
 

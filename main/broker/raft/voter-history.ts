@@ -35,7 +35,7 @@ export class VoterHistory {
   }
 
   /** The voter set before the latest change, while that change is not known to be committed. Null otherwise. */
-  votersBeforeOpenChange(highWatermark: number | null): VoterSet | null {
+  votersBeforeUncommittedChange(highWatermark: number | null): VoterSet | null {
     const isOpen = (this.#voters.at(-1)?.offset ?? -1) >= (highWatermark ?? 0);
     return isOpen ? (this.#voters.at(-2)?.value ?? null) : null;
   }

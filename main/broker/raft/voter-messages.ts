@@ -16,13 +16,13 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { Endpoint, Voter } from './contract.ts';
 import type {
-  AddVoterAsk,
-  ChangeVotersAnswer,
-  RemoveVoterAsk,
-  UpdateVoterAsk,
-  VersionsAnswer,
+  AddVoterRequest,
+  VoterChangeResponse,
+  RemoveVoterRequest,
+  UpdateVoterRequest,
+  VersionsResponse,
 } from './quorum-types.ts';
-import { directoryOrNull, fromCode, leaderOf, type WireContext } from './wire-messages.ts';
+import { directoryOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from './wire-messages.ts';
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedChange<A> =
@@ -44,7 +44,7 @@ function refusal(
 
 const invalid = (errorMessage: string | null) => ({ errorCode: ErrorCode.INVALID_REQUEST, errorMessage });
 
-export function parseAddVoter(context: ChangeContext, request: AddRaftVoterRequest): ParsedChange<AddVoterAsk> {
+export function parseAddVoter(context: ChangeContext, request: AddRaftVoterRequest): ParsedChange<AddVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, ackWhenCommitted, listeners } = request;
@@ -63,7 +63,7 @@ export function parseAddVoter(context: ChangeContext, request: AddRaftVoterReque
 export function parseRemoveVoter(
   context: ChangeContext,
   request: RemoveRaftVoterRequest,
-): ParsedChange<RemoveVoterAsk> {
+): ParsedChange<RemoveVoterRequest> {
   const refused = refusal(context, request.clusterId);
   if (refused !== null) return refused;
   const directoryId = directoryOrNull(request.voterDirectoryId);
@@ -73,7 +73,7 @@ export function parseRemoveVoter(
   return { ask: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
 }
 
-export function parseUpdateVoter(wire: WireContext, request: UpdateRaftVoterRequest): ParsedChange<UpdateVoterAsk> {
+export function parseUpdateVoter(wire: WireContext, request: UpdateRaftVoterRequest): ParsedChange<UpdateVoterRequest> {
   const refused = refusal({ wire, isLeader: true }, request.clusterId);
   if (refused !== null) return refused;
   const { voterId, voterDirectoryId, listeners, currentLeaderEpoch: epoch, kRaftVersionFeature } = request;
@@ -96,16 +96,20 @@ function endpointsText(listeners: readonly Endpoint[]): string {
   return `Endpoints(endpoints={${texts.join(', ')}})`;
 }
 
-export function addVoterRequest(wire: WireContext, ask: AddVoterAsk, timeoutMs: number): Writable<AddRaftVoterRequest> {
+export function addVoterRequest(
+  wire: WireContext,
+  ask: AddVoterRequest,
+  timeoutMs: number,
+): Writable<AddRaftVoterRequest> {
   const { clusterId } = wire;
   return { clusterId, timeoutMs, ...voterFields(ask.voter), ackWhenCommitted: ask.ackWhenCommitted };
 }
 
-export function removeVoterRequest(wire: WireContext, { voter }: RemoveVoterAsk): Writable<RemoveRaftVoterRequest> {
+export function removeVoterRequest(wire: WireContext, { voter }: RemoveVoterRequest): Writable<RemoveRaftVoterRequest> {
   return { clusterId: wire.clusterId, voterId: voter.id, voterDirectoryId: voter.directoryId ?? zeroUuid };
 }
 
-export function updateVoterRequest(wire: WireContext, ask: UpdateVoterAsk): Writable<UpdateRaftVoterRequest> {
+export function updateVoterRequest(wire: WireContext, ask: UpdateVoterRequest): Writable<UpdateRaftVoterRequest> {
   const { min = 0, max = 0 } = ask.voter.kraftVersions ?? {};
   return {
     clusterId: wire.clusterId,
@@ -128,18 +132,24 @@ export function versionsRequest(): Writable<ApiVersionsRequest> {
 export function parseChangeResponse(
   api: 'addVoter' | 'removeVoter',
   response: AddRaftVoterResponse | RemoveRaftVoterResponse,
-): ChangeVotersAnswer {
+): VoterChangeResponse {
   const { errorCode, errorMessage: message } = response;
-  return { api, error: fromCode(errorCode), message, epoch: -1, leader: null };
+  return { api, error: fromErrorCode(errorCode), message, epoch: -1, leader: null };
 }
 
-export function parseUpdateResponse(response: UpdateRaftVoterResponse): ChangeVotersAnswer {
+export function parseUpdateResponse(response: UpdateRaftVoterResponse): VoterChangeResponse {
   const { leaderEpoch: epoch, leaderId } = response.currentLeader;
-  return { api: 'updateVoter', error: fromCode(response.errorCode), message: null, epoch, leader: leaderOf(leaderId) };
+  return {
+    api: 'updateVoter',
+    error: fromErrorCode(response.errorCode),
+    message: null,
+    epoch,
+    leader: leaderIdOrNull(leaderId),
+  };
 }
 
-export function parseVersionsResponse(response: ApiVersionsResponse): VersionsAnswer {
+export function parseVersionsResponse(response: ApiVersionsResponse): VersionsResponse {
   const feature = response.supportedFeatures.find(({ name }) => name === 'kraft.version');
   const kraftVersions = feature === undefined ? null : { min: feature.minVersion, max: feature.maxVersion };
-  return { api: 'apiVersions', error: fromCode(response.errorCode), kraftVersions, epoch: -1, leader: null };
+  return { api: 'apiVersions', error: fromErrorCode(response.errorCode), kraftVersions, epoch: -1, leader: null };
 }

@@ -18,16 +18,16 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import type { RaftConfig, Voter } from './contract.ts';
 import { replicaKeyOf } from './voter-set.ts';
 import type {
-  BeginEpochAsk,
-  EndEpochAsk,
-  EpochAnswer,
-  FetchAnswer,
-  FetchAsk,
-  FetchSnapshotAnswer,
-  FetchSnapshotAsk,
+  BeginEpochRequest,
+  EndEpochRequest,
+  QuorumEpochResponse,
+  QuorumFetchResponse,
+  QuorumFetchRequest,
+  QuorumSnapshotResponse,
+  QuorumSnapshotRequest,
   RaftError,
-  VoteAnswer,
-  VoteAsk,
+  QuorumVoteResponse,
+  QuorumVoteRequest,
 } from './quorum-types.ts';
 
 export type NodeAddress = { readonly nodeId: number; readonly host: string; readonly port: number };
@@ -46,7 +46,8 @@ export type WireContext = {
 };
 
 /** A parsed request, or the top-level or partition-level error code that rejects it. */
-export type Parsed<A> = { readonly ask: A } | { readonly topLevelError: number } | { readonly partitionError: number };
+export type ParsedRequest<A> =
+  { readonly ask: A } | { readonly topLevelError: number } | { readonly partitionError: number };
 
 const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
   NONE: ErrorCode.NONE,
@@ -65,15 +66,15 @@ const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
 };
 const errorOfCode = new Map(Object.entries(codeOf).map(([name, code]) => [code, name as RaftError]));
 
-export function toCode(error: RaftError): number {
+export function toErrorCode(error: RaftError): number {
   return error === 'OTHER' ? ErrorCode.UNKNOWN_SERVER_ERROR : codeOf[error];
 }
 
-export function fromCode(code: number): RaftError {
+export function fromErrorCode(code: number): RaftError {
   return errorOfCode.get(code) ?? 'OTHER';
 }
 
-export function leaderOf(id: number): number | null {
+export function leaderIdOrNull(id: number): number | null {
   return id < 0 ? null : id;
 }
 
@@ -104,7 +105,7 @@ function onlyPartition<P extends Indexed>(
   return { partition };
 }
 
-export function parseVote(context: WireContext, request: VoteRequest): Parsed<VoteAsk> {
+export function parseVote(context: WireContext, request: VoteRequest): ParsedRequest<QuorumVoteRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { replicaEpoch: epoch, replicaId: candidate, lastOffsetEpoch, lastOffset, preVote } = found.partition;
@@ -120,7 +121,10 @@ export function parseVote(context: WireContext, request: VoteRequest): Parsed<Vo
   return { ask: { api: 'vote', epoch, ...keys, lastEpoch: lastOffsetEpoch, lastOffset, preVote } };
 }
 
-export function parseBeginQuorumEpoch(context: WireContext, request: BeginQuorumEpochRequest): Parsed<BeginEpochAsk> {
+export function parseBeginQuorumEpoch(
+  context: WireContext,
+  request: BeginQuorumEpochRequest,
+): ParsedRequest<BeginEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader } = found.partition;
@@ -128,7 +132,10 @@ export function parseBeginQuorumEpoch(context: WireContext, request: BeginQuorum
   return { ask: { api: 'beginQuorumEpoch', epoch, leader, voter: request.voterId, voterDirectory } };
 }
 
-export function parseEndQuorumEpoch(context: WireContext, request: EndQuorumEpochRequest): Parsed<EndEpochAsk> {
+export function parseEndQuorumEpoch(
+  context: WireContext,
+  request: EndQuorumEpochRequest,
+): ParsedRequest<EndEpochRequest> {
   const found = onlyPartition(context, request.clusterId, request.topics);
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader, preferredCandidates, preferredSuccessors } = found.partition;
@@ -137,7 +144,7 @@ export function parseEndQuorumEpoch(context: WireContext, request: EndQuorumEpoc
   return { ask: { api: 'endQuorumEpoch', epoch, leader, preferredCandidates: preferred } };
 }
 
-export function parseFetch(context: WireContext, request: FetchRequest): Parsed<FetchAsk> {
+export function parseFetch(context: WireContext, request: FetchRequest): ParsedRequest<QuorumFetchRequest> {
   const byName = request.topics.map(({ topic, topicId, partitions }) => ({
     topicName: topic === '' && topicId === metadataTopicId ? metadataTopicName : topic,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -156,7 +163,10 @@ export function parseFetch(context: WireContext, request: FetchRequest): Parsed<
   return { ask: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
 }
 
-export function parseFetchSnapshot(context: WireContext, request: FetchSnapshotRequest): Parsed<FetchSnapshotAsk> {
+export function parseFetchSnapshot(
+  context: WireContext,
+  request: FetchSnapshotRequest,
+): ParsedRequest<QuorumSnapshotRequest> {
   const topics = request.topics.map(({ name, partitions }) => ({
     topicName: name,
     partitions: partitions.map((partition) => ({ ...partition, partitionIndex: partition.partition })),
@@ -181,7 +191,7 @@ type Head = { readonly error: RaftError; readonly epoch: number; readonly leader
 
 export function voteResponse(context: WireContext, answer: Head & { granted: boolean; code?: number }) {
   const { epoch: leaderEpoch, leader, granted: voteGranted } = answer;
-  const errorCode = answer.code ?? toCode(answer.error);
+  const errorCode = answer.code ?? toErrorCode(answer.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch, voteGranted };
   return {
     errorCode: ErrorCode.NONE,
@@ -192,7 +202,7 @@ export function voteResponse(context: WireContext, answer: Head & { granted: boo
 
 export function epochResponse(context: WireContext, answer: Head & { code?: number }) {
   const { epoch: leaderEpoch, leader } = answer;
-  const errorCode = answer.code ?? toCode(answer.error);
+  const errorCode = answer.code ?? toErrorCode(answer.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };
   return {
     errorCode: ErrorCode.NONE,
@@ -204,12 +214,12 @@ export function epochResponse(context: WireContext, answer: Head & { code?: numb
 export function fetchResponse(
   context: WireContext,
   logStartOffset: number,
-  answer: Omit<FetchAnswer, 'api' | 'records'> & { readonly bytes: Buffer | null; readonly code?: number },
+  answer: Omit<QuorumFetchResponse, 'api' | 'records'> & { readonly bytes: Buffer | null; readonly code?: number },
 ) {
   const { epoch: leaderEpoch, leader, divergingEpoch, snapshotId } = answer;
   const partition = {
     partitionIndex: 0,
-    errorCode: answer.code ?? toCode(answer.error),
+    errorCode: answer.code ?? toErrorCode(answer.error),
     highWatermark: answer.highWatermark,
     logStartOffset,
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
@@ -230,12 +240,12 @@ export function fetchResponse(
 
 export function fetchSnapshotResponse(
   context: WireContext,
-  answer: Omit<FetchSnapshotAnswer, 'api'> & { readonly code?: number },
+  answer: Omit<QuorumSnapshotResponse, 'api'> & { readonly code?: number },
 ) {
   const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = answer;
   const partition = {
     index: 0,
-    errorCode: answer.code ?? toCode(answer.error),
+    errorCode: answer.code ?? toErrorCode(answer.error),
     snapshotId: { endOffset: snapshotId.offset, epoch: snapshotId.epoch },
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
     size,
@@ -249,7 +259,7 @@ export function fetchSnapshotResponse(
   } satisfies Writable<FetchSnapshotResponse>;
 }
 
-export function voteRequest(context: WireContext, ask: VoteAsk): Writable<VoteRequest> {
+export function voteRequest(context: WireContext, ask: QuorumVoteRequest): Writable<VoteRequest> {
   const partition = {
     partitionIndex: 0,
     replicaEpoch: ask.epoch,
@@ -264,7 +274,10 @@ export function voteRequest(context: WireContext, ask: VoteAsk): Writable<VoteRe
   return { clusterId: context.clusterId, voterId: ask.voter, topics };
 }
 
-export function beginQuorumEpochRequest(context: WireContext, ask: BeginEpochAsk): Writable<BeginQuorumEpochRequest> {
+export function beginQuorumEpochRequest(
+  context: WireContext,
+  ask: BeginEpochRequest,
+): Writable<BeginQuorumEpochRequest> {
   const partition = {
     partitionIndex: 0,
     voterDirectoryId: ask.voterDirectory ?? zeroUuid,
@@ -275,7 +288,7 @@ export function beginQuorumEpochRequest(context: WireContext, ask: BeginEpochAsk
   return { clusterId: context.clusterId, voterId: ask.voter, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function endQuorumEpochRequest(context: WireContext, ask: EndEpochAsk): Writable<EndQuorumEpochRequest> {
+export function endQuorumEpochRequest(context: WireContext, ask: EndEpochRequest): Writable<EndQuorumEpochRequest> {
   const preferredCandidates = ask.preferredCandidates.map((candidateId) => ({
     candidateId,
     candidateDirectoryId: directoryOf(context, candidateId),
@@ -285,7 +298,7 @@ export function endQuorumEpochRequest(context: WireContext, ask: EndEpochAsk): W
   return { clusterId: context.clusterId, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function fetchRequest(context: WireContext, ask: FetchAsk): Writable<FetchRequest> {
+export function fetchRequest(context: WireContext, ask: QuorumFetchRequest): Writable<FetchRequest> {
   const partition = {
     partition: 0,
     currentLeaderEpoch: ask.epoch,
@@ -305,7 +318,7 @@ export function fetchRequest(context: WireContext, ask: FetchAsk): Writable<Fetc
   };
 }
 
-export function fetchSnapshotRequest(context: WireContext, ask: FetchSnapshotAsk): Writable<FetchSnapshotRequest> {
+export function fetchSnapshotRequest(context: WireContext, ask: QuorumSnapshotRequest): Writable<FetchSnapshotRequest> {
   const partition = {
     partition: 0,
     currentLeaderEpoch: ask.epoch,
@@ -331,32 +344,32 @@ function directoryOf(context: WireContext, id: number): string {
   return context.voterOf(id)?.directoryId ?? zeroUuid;
 }
 
-export function parseVoteResponse(response: VoteResponse): VoteAnswer | null {
+export function parseVoteResponse(response: VoteResponse): QuorumVoteResponse | null {
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId, voteGranted: granted } = partition;
-  return { api: 'vote', error: fromCode(errorCode), epoch, leader: leaderOf(leaderId), granted };
+  return { api: 'vote', error: fromErrorCode(errorCode), epoch, leader: leaderIdOrNull(leaderId), granted };
 }
 
 export function parseEpochResponse(
-  api: EpochAnswer['api'],
+  api: QuorumEpochResponse['api'],
   response: BeginQuorumEpochResponse | EndQuorumEpochResponse,
-): EpochAnswer | null {
+): QuorumEpochResponse | null {
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, leaderEpoch: epoch, leaderId } = partition;
-  return { api, error: fromCode(errorCode), epoch, leader: leaderOf(leaderId) };
+  return { api, error: fromErrorCode(errorCode), epoch, leader: leaderIdOrNull(leaderId) };
 }
 
-export function parseFetchResponse(response: FetchResponse): FetchAnswer | null {
+export function parseFetchResponse(response: FetchResponse): QuorumFetchResponse | null {
   const partition = response.responses[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, currentLeader, highWatermark, divergingEpoch, snapshotId } = partition;
   return {
     api: 'fetch',
-    error: fromCode(errorCode),
+    error: fromErrorCode(errorCode),
     epoch: currentLeader.leaderEpoch,
-    leader: leaderOf(currentLeader.leaderId),
+    leader: leaderIdOrNull(currentLeader.leaderId),
     highWatermark,
     records: wholeBatches(partition.records),
     divergingEpoch: divergingEpoch.epoch < 0 ? null : { offset: divergingEpoch.endOffset, epoch: divergingEpoch.epoch },
@@ -368,7 +381,7 @@ export function parseFetchResponse(response: FetchResponse): FetchAnswer | null 
  * Validates the fetched batches and drops a trailing partial batch. Throws RecordsError on malformed bytes or a
  * checksum mismatch.
  */
-function wholeBatches(bytes: Buffer | null): FetchAnswer['records'] {
+function wholeBatches(bytes: Buffer | null): QuorumFetchResponse['records'] {
   if (bytes === null || bytes.length === 0) return null;
   let end = 0;
   let baseOffset = 0;
@@ -380,15 +393,15 @@ function wholeBatches(bytes: Buffer | null): FetchAnswer['records'] {
   return end === 0 ? null : { bytes: bytes.subarray(0, end), baseOffset };
 }
 
-export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): FetchSnapshotAnswer | null {
+export function parseFetchSnapshotResponse(response: FetchSnapshotResponse): QuorumSnapshotResponse | null {
   const partition = response.topics[0]?.partitions[0];
   if (response.errorCode !== ErrorCode.NONE || partition === undefined) return null;
   const { errorCode, currentLeader, snapshotId, size: sizeBytes, position, unalignedRecords } = partition;
   return {
     api: 'fetchSnapshot',
-    error: fromCode(errorCode),
+    error: fromErrorCode(errorCode),
     epoch: currentLeader.leaderEpoch,
-    leader: leaderOf(currentLeader.leaderId),
+    leader: leaderIdOrNull(currentLeader.leaderId),
     snapshotId: { offset: snapshotId.endOffset, epoch: snapshotId.epoch },
     sizeBytes,
     position,

@@ -114,7 +114,9 @@ export class AlterPartitionSender {
     this.isInFlight = false;
     if (this.isClosed) return;
     const mustRetry =
-      response === null || response.errorCode !== ErrorCode.NONE ? this.retryAll(items) : this.handOut(items, response);
+      response === null || response.errorCode !== ErrorCode.NONE
+        ? this.retryAll(items)
+        : this.applyResponse(items, response);
     if (mustRetry) this.arm(retryBackoffMs);
     else if (this.pending.size > 0) this.arm(null);
     this.afterResponse();
@@ -152,7 +154,7 @@ export class AlterPartitionSender {
     this.pending.set(item.partition, item);
   }
 
-  private handOut(items: readonly AlterPartitionItem[], response: AlterPartitionResponse): boolean {
+  private applyResponse(items: readonly AlterPartitionItem[], response: AlterPartitionResponse): boolean {
     const outcomes = new Map<string, AlterPartitionOutcome>();
     for (const topic of response.topics) {
       for (const each of topic.partitions) {

@@ -32,7 +32,7 @@ export type AppendOutcome = {
   recordErrors: readonly { readonly batchIndex: number; readonly batchIndexErrorMessage: string }[];
 };
 
-export type AppendTerms = {
+export type AppendOptions = {
   readonly acks: number;
   readonly timeoutMs: number;
   readonly origin: AppendOrigin;
@@ -69,7 +69,7 @@ export class Appends {
     this.onStorageError = options.onStorageError;
   }
 
-  append(targets: readonly AppendTarget[], terms: AppendTerms): AppendOutcome[] | Promise<AppendOutcome[]> {
+  append(targets: readonly AppendTarget[], terms: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes: AppendOutcome[] = [];
     let wait: AppendWait | null = null;
     for (const target of targets) {
@@ -85,7 +85,7 @@ export class Appends {
 
   private appendOne(
     target: AppendTarget,
-    terms: AppendTerms,
+    terms: AppendOptions,
   ): { readonly row: AppendOutcome; readonly endOffset: number } {
     const { partition, records } = target;
     if (typeof partition === 'number') return { row: failedAppend(partition), endOffset: -1 };
@@ -111,7 +111,7 @@ export class Appends {
       return { row, endOffset: result.lastOffset + 1 };
     } catch (error) {
       const row = this.refused(partition, error);
-      if (!isClientsAffair(row.errorCode)) counters.failedProduceRequests++;
+      if (!isExpectedError(row.errorCode)) counters.failedProduceRequests++;
       if (row.errorCode === ErrorCode.MESSAGE_TOO_LARGE) counters.bytesRejected += records.length;
       return { row, endOffset: -1 };
     }
@@ -123,13 +123,13 @@ export class Appends {
       return failedAppend(ErrorCode.KAFKA_STORAGE_ERROR);
     }
     if (error instanceof ReplicationError) {
-      return failedAppend(error.code, null, isClientsAffair(error.code) ? -1 : partition.log.logStartOffset);
+      return failedAppend(error.code, null, isExpectedError(error.code) ? -1 : partition.log.logStartOffset);
     }
     if (!(error instanceof LogError)) throw error;
     const { errorCode, recordErrors } = error;
     // As in Kafka, only record-level errors include a message for the client.
     const message = recordErrors.length > 0 ? error.message : null;
-    const row = failedAppend(errorCode, message, isClientsAffair(errorCode) ? -1 : partition.log.logStartOffset);
+    const row = failedAppend(errorCode, message, isExpectedError(errorCode) ? -1 : partition.log.logStartOffset);
     row.recordErrors = recordErrors.map((each) => ({
       batchIndex: each.batchIndex,
       batchIndexErrorMessage: each.message,
@@ -139,7 +139,7 @@ export class Appends {
 }
 
 /** The errors that Kafka returns without a log start offset and does not count as failed produce requests. */
-function isClientsAffair(errorCode: number): boolean {
+function isExpectedError(errorCode: number): boolean {
   switch (errorCode) {
     case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:
     case ErrorCode.UNKNOWN_TOPIC_ID:

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, type TopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { AssignmentTurns, changesPerPart, changesPerTurn } from './assignment-turns.ts';
+import { AssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-turns.ts';
 import type { AssignmentChanges, PartitionAssignment } from './contract.ts';
 
 function assignment(topic: string, partition: number, leaderEpoch = 0): PartitionAssignment {
@@ -27,7 +27,7 @@ function setUp(partMs = 0) {
   const applied: AssignmentChanges[] = [];
   const { clock } = world.runtimeFor(1);
   let busyMs = 0;
-  const turns = new AssignmentTurns({
+  const queue = new AssignmentQueue({
     clock: { ...clock, monotonicMs: () => clock.monotonicMs() + busyMs },
     apply: (changes) => {
       applied.push(changes);
@@ -35,37 +35,37 @@ function setUp(partMs = 0) {
     },
     isUrgent: (topic) => topic.startsWith('__'),
   });
-  return { world, applied, turns };
+  return { world, applied, turns: queue };
 }
 
 test('applies a small set of changes synchronously', () => {
-  const { applied, turns } = setUp();
+  const { applied, turns: queue } = setUp();
   const changes = { removed: [], changed: many('orders', 3) };
-  turns.take(changes);
+  queue.take(changes);
   expect(applied).toEqual([changes]);
-  expect(turns.isDone).toBe(true);
+  expect(queue.isDone).toBe(true);
 });
 
 test('applies a large set in order and in chunks, but urgent topics immediately', async () => {
-  const { world, applied, turns } = setUp();
-  turns.take({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
+  const { world, applied, turns: queue } = setUp();
+  queue.take({ removed: [], changed: [...many('orders', 1000), assignment('__consumer_offsets', 7)] });
   expect(applied.map(({ changed }) => changed.map(({ topic }) => topic))).toEqual([['__consumer_offsets']]);
-  await world.settle(turns.done());
+  await world.settle(queue.done());
   const later = applied.slice(1).map(({ changed }) => changed.length);
-  expect(Math.max(...later)).toBe(changesPerPart);
+  expect(Math.max(...later)).toBe(changesPerChunk);
   expect(applied.slice(1).flatMap(({ changed }) => changed.map(({ partition }) => Number(partition)))).toEqual(
     Array.from({ length: 1000 }, (_, index) => index),
   );
 });
 
 test("applies only a partition's latest change, and removes a topic before creating one with the same name", async () => {
-  const { world, applied, turns } = setUp();
-  turns.take({ removed: [], changed: many('orders', 60) });
-  turns.take({ removed: [], changed: [assignment('orders', 59, 4)] });
+  const { world, applied, turns: queue } = setUp();
+  queue.take({ removed: [], changed: many('orders', 60) });
+  queue.take({ removed: [], changed: [assignment('orders', 59, 4)] });
   const [gone] = many('orders', 1);
   if (gone === undefined) throw new Error('no partition');
-  turns.take({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
-  await world.settle(turns.done());
+  queue.take({ removed: [gone], changed: [{ ...gone, topicId: 'id-of-its-successor' as TopicId }] });
+  await world.settle(queue.done());
   expect(applied[0]?.removed).toEqual([gone]);
   const changed = applied.flatMap((each) => each.changed);
   expect(changed).toHaveLength(60);
@@ -77,14 +77,14 @@ test("applies only a partition's latest change, and removes a topic before creat
 
 test('yields to the event loop when its time slice is used up', async () => {
   const partsPerTurn = async (partMs: number): Promise<number> => {
-    const { world, applied, turns } = setUp(partMs);
-    turns.take({ removed: [], changed: many('orders', 500) });
+    const { world, applied, turns: queue } = setUp(partMs);
+    queue.take({ removed: [], changed: many('orders', 500) });
     await world.settle(new Promise<void>((resolve) => world.runtimeFor(1).clock.soon(resolve)));
     const count = applied.length;
-    turns.close();
+    queue.close();
     return count;
   };
-  expect(await partsPerTurn(0)).toBe(changesPerTurn / changesPerPart);
+  expect(await partsPerTurn(0)).toBe(changesPerIteration / changesPerChunk);
   expect(await partsPerTurn(6)).toBe(2);
   expect(await partsPerTurn(60)).toBe(1);
 });

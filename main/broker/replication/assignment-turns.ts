@@ -11,14 +11,14 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
 /** The changes applied between two checks of the clock. Each creates up to six files. */
-export const changesPerPart = 4;
+export const changesPerChunk = 4;
 /** The maximum number of changes applied in one event-loop iteration. */
-export const changesPerTurn = 48;
+export const changesPerIteration = 48;
 
-export type AssignmentTurnsOptions = {
+export type AssignmentQueueOptions = {
   readonly clock: Clock;
   /** Applies one chunk. The second argument is true if more chunks follow. */
-  readonly apply: (changes: AssignmentChanges, isMore: boolean) => void;
+  readonly apply: (changes: AssignmentChanges, hasMore: boolean) => void;
   /** Selects the topics whose changes must apply synchronously, because a coordinator reads them in the same event. */
   readonly isUrgent: (topic: string) => boolean;
 };
@@ -28,14 +28,14 @@ type Changed = AssignmentChanges['changed'][number];
 
 const keyOf = ({ topicId, partition }: Removed | Changed): string => `${topicId}:${partition}`;
 
-export class AssignmentTurns {
-  readonly #options: AssignmentTurnsOptions;
+export class AssignmentQueue {
+  readonly #options: AssignmentQueueOptions;
   readonly #removed = new Map<string, Removed>();
   readonly #changed = new Map<string, Changed>();
-  #isUnderWay = false;
+  #isDraining = false;
   #whenDone: (() => void)[] = [];
 
-  constructor(options: AssignmentTurnsOptions) {
+  constructor(options: AssignmentQueueOptions) {
     this.#options = options;
   }
 
@@ -47,7 +47,8 @@ export class AssignmentTurns {
   /** Queues the changes. A small set is applied synchronously if the queue is empty. */
   take(changes: AssignmentChanges): void {
     const { apply, isUrgent } = this.#options;
-    if (this.isDone && changes.removed.length + changes.changed.length <= changesPerTurn) return apply(changes, false);
+    if (this.isDone && changes.removed.length + changes.changed.length <= changesPerIteration)
+      return apply(changes, false);
     const urgent = {
       removed: changes.removed.filter(({ topic }) => isUrgent(topic)),
       changed: changes.changed.filter(({ topic }) => isUrgent(topic)),
@@ -74,11 +75,11 @@ export class AssignmentTurns {
   }
 
   #arm(): void {
-    if (this.#isUnderWay) return;
-    this.#isUnderWay = true;
+    if (this.#isDraining) return;
+    this.#isDraining = true;
     const { clock } = this.#options;
     clock.soon(() => {
-      const rest = inTurns(clock, this.#parts(), changesPerTurn / changesPerPart);
+      const rest = inTurns(clock, this.#parts(), changesPerIteration / changesPerChunk);
       if (rest === undefined) this.#settle();
       else void rest.then(() => this.#settle());
     });
@@ -90,13 +91,13 @@ export class AssignmentTurns {
 
   /** Apply removals first, because a new topic may reuse the name, and so the directories, of a deleted one. */
   #applyPart(): void {
-    const removed = takeFrom(this.#removed, changesPerPart);
-    const changed = takeFrom(this.#changed, changesPerPart - removed.length);
+    const removed = takeFrom(this.#removed, changesPerChunk);
+    const changed = takeFrom(this.#changed, changesPerChunk - removed.length);
     this.#options.apply({ removed, changed }, !this.isDone);
   }
 
   #settle(): void {
-    this.#isUnderWay = false;
+    this.#isDraining = false;
     if (!this.isDone) return this.#arm();
     for (const resolve of this.#whenDone.splice(0)) resolve();
   }

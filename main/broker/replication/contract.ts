@@ -109,7 +109,7 @@ export type CoordinatorRead = {
 };
 
 /** The options of a transactional append: the verification guard for data, or the transaction version for a marker. */
-export type TransactionalTerms = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
+export type TransactionalAppendOptions = Pick<AppendAsLeaderOptions, 'verificationGuard' | 'transactionVersion'>;
 
 /**
  * The coordinators' access to their internal partitions, which they read in full when loading and append to with
@@ -125,7 +125,7 @@ export type PartitionHost = {
     partition: PartitionId,
     records: Buffer,
     leaderEpoch: LeaderEpoch,
-    terms?: TransactionalTerms,
+    terms?: TransactionalAppendOptions,
   ): CoordinatorAppend;
   /** Reads up to the log end offset. Throws ReplicationError if this broker is not the partition's leader. */
   read(topic: string, partition: PartitionId, fromOffset: Offset, bytesMax: number): CoordinatorRead;

@@ -36,7 +36,7 @@ import type { Partition, PartitionChange } from './partition.ts';
  * How long a follower's fetch stays parked when only a watermark has changed. Under load, the update travels with the
  * next records at no extra cost. On an idle partition, followers still learn it without a visible delay.
  */
-export const watermarkNewsDelayMs = 10;
+export const watermarkUpdateDelayMs = 10;
 
 /** Returns a hosted partition, or the error code that explains why it is unavailable. */
 export type PartitionLookup = (topicId: TopicId, topic: string, index: number) => Partition | number;
@@ -45,7 +45,7 @@ type Mode = 'sessionless' | 'full' | 'incremental';
 
 type Row = { readonly entry: FetchEntry; readonly fetched: FetchedPartition };
 
-type Reading = { readonly rows: Row[]; readonly bytes: number; readonly isUrgent: boolean };
+type FetchRead = { readonly rows: Row[]; readonly bytes: number; readonly isUrgent: boolean };
 
 export class FetchRequests {
   private readonly clock: Clock;
@@ -158,7 +158,7 @@ export class FetchRequests {
       const previous = sessionId === noSessionId ? null : this.sessions.get(sessionId);
       if (previous !== null) this.drop(previous);
       const session = new FetchSession(fetch.replicaId, usesTopicIds, nowMs);
-      this.takeIn(session, request);
+      this.updateEntries(session, request);
       return { session, mode: sessionEpoch === finalSessionEpoch ? 'sessionless' : 'full' };
     }
     const session = this.sessions.get(sessionId);
@@ -167,7 +167,7 @@ export class FetchRequests {
     if (session.usesTopicIds !== usesTopicIds) return ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
     // The fetcher pipelined this request to interrupt its long poll, so complete the earlier fetch now.
     if (session.wait instanceof FetchWait) this.finish(session.wait);
-    this.takeIn(session, request);
+    this.updateEntries(session, request);
     for (const topic of request.forgottenTopicsData) {
       const key = usesTopicIds ? topic.topicId : topic.topic;
       for (const index of topic.partitions) session.forget(key, index);
@@ -181,7 +181,7 @@ export class FetchRequests {
     return { session, mode: 'incremental' };
   }
 
-  private takeIn(session: FetchSession, request: FetchRequest): void {
+  private updateEntries(session: FetchSession, request: FetchRequest): void {
     for (const topic of request.topics) {
       const topicId = session.usesTopicIds ? toTopicId(topic.topicId) : zeroTopicId;
       const key = session.usesTopicIds ? topicId : topic.topic;
@@ -207,7 +207,7 @@ export class FetchRequests {
     fetch: FetchParameters,
     isFirstRead: boolean,
     nowMs: number,
-  ): Reading {
+  ): FetchRead {
     const rows: Row[] = [];
     let bytes = 0;
     let isUrgent = false;
@@ -223,8 +223,8 @@ export class FetchRequests {
       if (!isWhole && remaining === 0 && bytes > 0) break;
       const fetched = this.readEntry(entry, fetch, remaining, bytes === 0, isFirstRead, nowMs);
       bytes += fetched.sizeBytes;
-      if (isUrgentAnswer(fetched)) isUrgent = true;
-      if (isWhole || isWorthTelling(entry, fetched)) rows.push({ entry, fetched });
+      if (requiresImmediateResponse(fetched)) isUrgent = true;
+      if (isWhole || mustInclude(entry, fetched)) rows.push({ entry, fetched });
       else if (!hasUnsent(entry, fetch)) session.unmarkReady(entry);
       entry = following;
     }
@@ -287,7 +287,7 @@ export class FetchRequests {
     session: FetchSession,
     mode: Mode,
     fetch: FetchParameters,
-    reading: Reading,
+    reading: FetchRead,
     nowMs: number,
   ): Writable<FetchResponse> {
     if (mode === 'full' && !this.sessions.add(session, nowMs)) session.unwatchAll();
@@ -307,21 +307,21 @@ export class FetchRequests {
     return { errorCode: ErrorCode.NONE, sessionId: session.id, responses };
   }
 
-  private markSent(session: FetchSession, fetch: FetchParameters, reading: Reading): void {
+  private markSent(session: FetchSession, fetch: FetchParameters, reading: FetchRead): void {
     for (const { entry, fetched } of reading.rows) {
       // After an error or a diverging epoch, force the partition into the next response. The fetcher ignores the
       // watermarks in such a response, including the log start offset.
       const isTaken = fetched.errorCode === ErrorCode.NONE && fetched.divergingEpoch === undefined;
       entry.sentHighWatermark = isTaken ? fetched.highWatermark : -1;
       entry.sentLogStartOffset = fetched.logStartOffset;
-      if (fetched.sizeBytes > 0 || isFailed(fetched) || isUrgentAnswer(fetched)) session.requeue(entry);
+      if (fetched.sizeBytes > 0 || isFailed(fetched) || requiresImmediateResponse(fetched)) session.requeue(entry);
       else if (!hasUnsent(entry, fetch)) session.unmarkReady(entry);
     }
   }
 
   // Parks the fetch until a partition change satisfies it or its deadline passes.
 
-  private startWaiting(wait: FetchWait, reading: Reading, nowMs: number): void {
+  private startWaiting(wait: FetchWait, reading: FetchRead, nowMs: number): void {
     const { session, fetch } = wait;
     if (wait.mode !== 'incremental') session.watchAll();
     for (const { entry, fetched } of reading.rows) entry.waitingBytes = fetched.sizeBytes;
@@ -330,7 +330,7 @@ export class FetchRequests {
     // Align followers' deadlines to a shared beat, at or before `maxWaitMs`, so that idle brokers wake up together.
     wait.expiresMs = fetch.isFollower ? nextBeat(nowMs, fetch.maxWaitMs) : nowMs + fetch.maxWaitMs;
     const hasNews = fetch.isFollower && wait.mode === 'incremental' && reading.rows.length > 0;
-    const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkNewsDelayMs) : wait.expiresMs;
+    const deadlineMs = hasNews ? Math.min(wait.expiresMs, nowMs + watermarkUpdateDelayMs) : wait.expiresMs;
     wait.isHurried = hasNews;
     wait.deadline = this.deadlines.schedule(deadlineMs, () => this.finish(wait));
     wait.hurry = () => this.hurry(wait);
@@ -338,7 +338,7 @@ export class FetchRequests {
 
   /** Moves the deadline up when only a watermark has changed, so that the response follows shortly. */
   private hurry(wait: FetchWait): void {
-    const soonMs = this.clock.monotonicMs() + watermarkNewsDelayMs;
+    const soonMs = this.clock.monotonicMs() + watermarkUpdateDelayMs;
     wait.isHurried = true;
     if (soonMs >= wait.expiresMs || wait.deadline === null) return;
     this.deadlines.cancel(wait.deadline);
@@ -357,7 +357,7 @@ export class FetchRequests {
         continue;
       }
       const fetched = this.readEntry(entry, fetch, fetch.maxBytes, true, false, nowMs);
-      if (isUrgentAnswer(fetched)) return true;
+      if (requiresImmediateResponse(fetched)) return true;
       wait.bytes += fetched.sizeBytes - entry.waitingBytes;
       entry.waitingBytes = fetched.sizeBytes;
     }
@@ -450,7 +450,7 @@ function unreadFetch(index: number, errorCode: number): FetchedPartition {
   return { ...failedFetch(index, errorCode), abortedTransactions: [] };
 }
 
-function isUrgentAnswer(fetched: FetchedPartition): boolean {
+function requiresImmediateResponse(fetched: FetchedPartition): boolean {
   const isError = isFailed(fetched) && fetched.errorCode !== ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   return isError || fetched.divergingEpoch !== undefined || fetched.preferredReadReplica >= 0;
 }
@@ -467,12 +467,12 @@ function hasUnsent({ partition, fetchOffset }: FetchEntry, fetch: FetchParameter
  * Whether an incremental response must include the partition: it has records, changed watermarks, an error or a
  * redirect.
  */
-function isWorthTelling(entry: FetchEntry, fetched: FetchedPartition): boolean {
+function mustInclude(entry: FetchEntry, fetched: FetchedPartition): boolean {
   return (
     fetched.sizeBytes > 0 ||
     fetched.highWatermark !== entry.sentHighWatermark ||
     fetched.logStartOffset !== entry.sentLogStartOffset ||
     isFailed(fetched) ||
-    isUrgentAnswer(fetched)
+    requiresImmediateResponse(fetched)
   );
 }

@@ -6,7 +6,7 @@
 // something to send, or the fetcher would not receive it until the partition changes again.
 
 import type { LeaderEpoch, TopicId } from '../../core/ids.ts';
-import { weighPoll, type FollowerContact } from './in-sync-replicas.ts';
+import { markPollEvaluated, type FollowerContact } from './in-sync-replicas.ts';
 import type { Partition, PartitionChange, PartitionWatcher } from './partition.ts';
 
 /** The session id of a fetch without a session. */
@@ -210,6 +210,6 @@ export class FetchSession {
     const progress = entry.partition?.follower(this.replicaId) ?? null;
     if (progress === null || progress.contact !== this.contact) return;
     progress.contact = { lastFetchMs: this.contact.lastFetchMs };
-    weighPoll(progress);
+    markPollEvaluated(progress);
   }
 }

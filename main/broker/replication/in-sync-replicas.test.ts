@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { toBrokerId } from '../../core/ids.ts';
 import { nextHighWatermark } from './high-watermark.ts';
 import {
-  expandWith,
+  proposeExpansion,
   isCaughtUp,
   maximalInSync,
   outOfSyncReplicas,
   recordFetch,
   resetForNewLeader,
-  settleBeforeAppend,
-  shrinkBy,
+  creditIdlePoll,
+  proposeShrink,
   unknownFollower,
   type FollowerProgress,
   type InSyncState,
@@ -60,7 +60,7 @@ describe('follower progress', () => {
     const progress = follower(2, -1);
     recordFetch(progress, 10, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
-    settleBeforeAppend(progress, 10);
+    creditIdlePoll(progress, 10);
     expect(isCaughtUp(progress, 11, 60_500, 1000)).toBe(true);
     expect(isCaughtUp(progress, 11, 61_001, 1000)).toBe(false);
   });
@@ -69,7 +69,7 @@ describe('follower progress', () => {
     const progress = follower(2, -1);
     recordFetch(progress, 5, 0, 10, 500, 7);
     progress.contact = { lastFetchMs: 60_000 };
-    settleBeforeAppend(progress, 10);
+    creditIdlePoll(progress, 10);
     expect(progress.lastFetchMs).toBe(500);
   });
 
@@ -84,13 +84,13 @@ describe('follower progress', () => {
 
 describe('the ISR state', () => {
   test('an expansion adds the replica to the maximal ISR but not to the committed ISR', () => {
-    const state = expandWith(committed(1, 2), three);
+    const state = proposeExpansion(committed(1, 2), three);
     expect(state.inSync).toEqual([one, two]);
     expect(maximalInSync(state)).toEqual([one, two, three]);
   });
 
   test('a shrink keeps the replica in the maximal ISR', () => {
-    const state = shrinkBy(committed(1, 2, 3), [three]);
+    const state = proposeShrink(committed(1, 2, 3), [three]);
     expect(state.proposed).toEqual([one, two]);
     expect(maximalInSync(state)).toEqual([one, two, three]);
   });
@@ -111,7 +111,7 @@ describe('the high watermark', () => {
   });
 
   test('waits for a replica that is joining the ISR or is eligible to join', () => {
-    expect(highWatermark(expandWith(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
+    expect(highWatermark(proposeExpansion(committed(1, 2), three), [follower(2, 95), follower(3, 60)])).toBe(60);
     const caughtUp = follower(3, 60, 49_900);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp])).toBe(60);
     expect(highWatermark(committed(1, 2), [follower(2, 95), caughtUp], { eligible: false })).toBe(95);

@@ -32,7 +32,7 @@ export type FollowerProgress = {
    * The time of the latest poll that was already evaluated for ISR expansion, or made as a member. Only a later poll
    * can add the follower to the ISR.
    */
-  weighedPollMs: number;
+  evaluatedPollMs: number;
 };
 
 export function unknownFollower(brokerId: BrokerId): FollowerProgress {
@@ -45,7 +45,7 @@ export function unknownFollower(brokerId: BrokerId): FollowerProgress {
     lastCaughtUpMs: -Infinity,
     brokerEpoch: -1,
     contact: null,
-    weighedPollMs: -Infinity,
+    evaluatedPollMs: -Infinity,
   };
 }
 
@@ -61,7 +61,7 @@ export function resetForNewLeader(follower: FollowerProgress, isInSync: boolean,
   follower.lastCaughtUpMs = isInSync ? nowMs : -Infinity;
   follower.brokerEpoch = -1;
   follower.contact = null;
-  follower.weighedPollMs = -Infinity;
+  follower.evaluatedPollMs = -Infinity;
 }
 
 /**
@@ -92,7 +92,7 @@ export function recordFetch(
  * Credits a follower at the log end with its session's last poll. Must run before an append. Idle polls are not
  * recorded per partition, so the follower would otherwise appear to have lagged since the partition was last written.
  */
-export function settleBeforeAppend(follower: FollowerProgress, leaderLogEndOffset: number): void {
+export function creditIdlePoll(follower: FollowerProgress, leaderLogEndOffset: number): void {
   const contact = follower.contact;
   if (contact === null || follower.logEndOffset !== leaderLogEndOffset) return;
   if (contact.lastFetchMs <= follower.lastFetchMs) return;
@@ -111,18 +111,18 @@ export function isCaughtUp(
 }
 
 /** Whether the follower has a poll that is not yet evaluated and is recent enough to show that it is still polling. */
-export function hasUnweighedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
+export function hasUnevaluatedPoll(follower: FollowerProgress, nowMs: number, pollAgeMaxMs: number): boolean {
   const polledMs = follower.contact?.lastFetchMs ?? -Infinity;
-  return polledMs > follower.weighedPollMs && nowMs - polledMs <= pollAgeMaxMs;
+  return polledMs > follower.evaluatedPollMs && nowMs - polledMs <= pollAgeMaxMs;
 }
 
-export function weighPoll(follower: FollowerProgress): void {
-  follower.weighedPollMs = follower.contact?.lastFetchMs ?? follower.weighedPollMs;
+export function markPollEvaluated(follower: FollowerProgress): void {
+  follower.evaluatedPollMs = follower.contact?.lastFetchMs ?? follower.evaluatedPollMs;
 }
 
 /** Marks the polls of ISR members as evaluated, so that those polls cannot bring a member back after it is removed. */
-export function weighMembers(followers: readonly FollowerProgress[], state: InSyncState): void {
-  for (const follower of followers) if (state.inSync.includes(follower.brokerId)) weighPoll(follower);
+export function markMemberPollsEvaluated(followers: readonly FollowerProgress[], state: InSyncState): void {
+  for (const follower of followers) if (state.inSync.includes(follower.brokerId)) markPollEvaluated(follower);
 }
 
 /** An ISR change that the controller has not yet accepted. */
@@ -151,16 +151,16 @@ export function isInFlight(state: InSyncState): boolean {
 }
 
 /** Whether `inSync` equals the set proposed by the pending change. */
-export function isProposalOf(state: InSyncState, inSync: readonly BrokerId[]): boolean {
+export function matchesProposal(state: InSyncState, inSync: readonly BrokerId[]): boolean {
   if (state.kind === 'committed' || state.proposed.length !== inSync.length) return false;
   return inSync.every((id) => state.proposed.includes(id));
 }
 
-export function expandWith(state: InSyncState, joining: BrokerId): InSyncProposal {
+export function proposeExpansion(state: InSyncState, joining: BrokerId): InSyncProposal {
   return { kind: 'expanding', inSync: state.inSync, proposed: [...state.inSync, joining] };
 }
 
-export function shrinkBy(state: InSyncState, leaving: readonly BrokerId[]): InSyncProposal {
+export function proposeShrink(state: InSyncState, leaving: readonly BrokerId[]): InSyncProposal {
   const proposed = state.inSync.filter((id) => !leaving.includes(id));
   return { kind: 'shrinking', inSync: state.inSync, proposed };
 }

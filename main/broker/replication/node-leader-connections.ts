@@ -14,13 +14,13 @@ import type { LeaderConnections } from './contract.ts';
 
 export class NodeLeaderConnections implements LeaderConnections {
   private readonly polls: NodeConnections;
-  private readonly questions: NodeConnections;
+  private readonly offsetLookups: NodeConnections;
   private readonly timeoutMs: number;
 
   /** `timeoutMs` is `replica.socket.timeout.ms`, which must cover the longest poll. */
-  constructor(polls: NodeConnections, questions: NodeConnections, timeoutMs: number) {
+  constructor(polls: NodeConnections, offsetLookups: NodeConnections, timeoutMs: number) {
     this.polls = polls;
-    this.questions = questions;
+    this.offsetLookups = offsetLookups;
     this.timeoutMs = timeoutMs;
   }
 
@@ -29,6 +29,6 @@ export class NodeLeaderConnections implements LeaderConnections {
   }
 
   listOffsets(leader: BrokerId, request: Writable<ListOffsetsRequest>): Promise<ListOffsetsResponse> {
-    return this.questions.send(leader, listOffsetsApi, request, { timeoutMs: this.timeoutMs });
+    return this.offsetLookups.send(leader, listOffsetsApi, request, { timeoutMs: this.timeoutMs });
   }
 }

@@ -105,7 +105,7 @@ export function fetchPartition(
     return failedFetch(index, ErrorCode.OFFSET_OUT_OF_RANGE);
   }
   if (fetch.isFollower && role.kind === 'leader' && isFirstRead) {
-    const error = bookFollower(entry, partition, role, fetch, nowMs);
+    const error = recordFollowerProgress(entry, partition, role, fetch, nowMs);
     if (error !== ErrorCode.NONE) return failedFetch(index, error);
   }
   return readRecords(entry, partition, fetch, Math.min(bytesMax, entry.bytesMax), mustReturnBatch);
@@ -158,7 +158,7 @@ export function readableEnd({ log }: Partition, limit: ReadLimit): number {
   }
 }
 
-function bookFollower(
+function recordFollowerProgress(
   entry: FetchEntry,
   partition: Partition,
   role: LeaderRole,

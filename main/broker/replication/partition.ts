@@ -35,18 +35,18 @@ import {
 } from './contract.ts';
 import { nextHighWatermark } from './high-watermark.ts';
 import {
-  expandWith,
-  hasUnweighedPoll,
+  proposeExpansion,
+  hasUnevaluatedPoll,
   isInFlight,
-  isProposalOf,
+  matchesProposal,
   maximalInSync,
   outOfSyncReplicas,
   recordFetch,
   resetForNewLeader,
-  settleBeforeAppend,
-  weighMembers,
-  weighPoll,
-  shrinkBy,
+  creditIdlePoll,
+  markMemberPollsEvaluated,
+  markPollEvaluated,
+  proposeShrink,
   unknownFollower,
   type FollowerContact,
   type FollowerProgress,
@@ -68,7 +68,7 @@ export type PartitionWatcher = {
 };
 
 /** The dependencies and state shared by all partitions of a broker. */
-export type PartitionSurroundings = {
+export type PartitionContext = {
   readonly nodeId: BrokerId;
   readonly clock: Clock;
   readonly config: ReplicationConfig;
@@ -121,7 +121,7 @@ export class Partition {
   partitionEpoch = -1;
   replicas: readonly BrokerId[] = [];
   isClosed = false;
-  private readonly surroundings: PartitionSurroundings;
+  private readonly context: PartitionContext;
   private followerWatchers = emptySet<PartitionWatcher>();
   private consumerWatchers = emptySet<PartitionWatcher>();
   private readonly commitWaits = new CommitWaits();
@@ -133,7 +133,7 @@ export class Partition {
     topicId: TopicId,
     partition: PartitionId,
     log: PartitionLog,
-    surroundings: PartitionSurroundings,
+    context: PartitionContext,
     counters: TopicCounters,
   ) {
     this.topic = topic;
@@ -142,13 +142,13 @@ export class Partition {
     this.name = log.name;
     this.log = log;
     this.counters = counters;
-    this.surroundings = surroundings;
+    this.context = context;
   }
 
   /** Switches to a copy of the log in another log directory, when a replica move completes. */
   replaceLog(log: PartitionLog): void {
     this.log = log;
-    this.surroundings.changed.add(this);
+    this.context.changed.add(this);
   }
 
   /**
@@ -157,7 +157,7 @@ export class Partition {
    */
   becomeLeader(assignment: PartitionAssignment): boolean {
     if (assignment.partitionEpoch < this.partitionEpoch) return false;
-    const { clock, nodeId, journal } = this.surroundings;
+    const { clock, nodeId, journal } = this.context;
     const nowMs = clock.monotonicMs();
     const before = this.role;
     // An AlterPartition response already delivered this state. Keep any proposal made since, because the controller may
@@ -165,7 +165,7 @@ export class Partition {
     if (before.kind === 'leader' && assignment.partitionEpoch === this.partitionEpoch) return false;
     const isNewEpoch = assignment.leaderEpoch > this.leaderEpoch || before.kind !== 'leader';
     const known = before.kind === 'leader' ? before.followers : [];
-    if (before.kind === 'leader') weighMembers(known, before.inSync);
+    if (before.kind === 'leader') markMemberPollsEvaluated(known, before.inSync);
     const followers = assignment.replicas
       .filter((id) => id !== nodeId)
       .map((id) => known.find((follower) => follower.brokerId === id) ?? unknownFollower(id));
@@ -184,7 +184,7 @@ export class Partition {
     }
     // Count an accepted proposal whose metadata arrives before the AlterPartition response. (Kafka does not count it in
     // that case.)
-    if (before.kind === 'leader' && isProposalOf(before.inSync, assignment.inSyncReplicas)) {
+    if (before.kind === 'leader' && matchesProposal(before.inSync, assignment.inSyncReplicas)) {
       this.countAccepted(before.inSync);
     }
     this.leaderEpoch = assignment.leaderEpoch;
@@ -196,8 +196,8 @@ export class Partition {
       followers,
       inSync: { kind: 'committed', inSync: assignment.inSyncReplicas },
     };
-    if (followers.length > 0) this.surroundings.lagging.add(this);
-    this.surroundings.changed.add(this);
+    if (followers.length > 0) this.context.lagging.add(this);
+    this.context.changed.add(this);
     if (isNewEpoch) {
       const { topic, partition, leaderEpoch } = this;
       journal.record({ kind: 'replica.leading', topic, partition, leaderEpoch, logEndOffset: this.log.logEndOffset });
@@ -218,11 +218,11 @@ export class Partition {
     this.partitionEpoch = assignment.partitionEpoch;
     this.replicas = assignment.replicas;
     this.role = { kind: 'follower', leader: assignment.leader };
-    this.surroundings.lagging.delete(this);
+    this.context.lagging.delete(this);
     if (!isNewEpoch) return false;
     const { topic, partition, leaderEpoch } = this;
-    this.surroundings.changed.add(this);
-    this.surroundings.journal.record({
+    this.context.changed.add(this);
+    this.context.journal.record({
       kind: 'replica.following',
       topic,
       partition,
@@ -238,8 +238,8 @@ export class Partition {
   close(errorCode: number): void {
     this.isClosed = true;
     this.role = { kind: 'unassigned' };
-    this.surroundings.lagging.delete(this);
-    this.surroundings.changed.delete(this);
+    this.context.lagging.delete(this);
+    this.context.changed.delete(this);
     this.failWaits(errorCode);
     this.notifyAll('state');
     this.followerWatchers = emptySet();
@@ -247,7 +247,7 @@ export class Partition {
   }
 
   localRack(): string | null {
-    return this.surroundings.metadata.endpoint(this.surroundings.nodeId)?.rack ?? null;
+    return this.context.metadata.endpoint(this.context.nodeId)?.rack ?? null;
   }
 
   get isLeader(): boolean {
@@ -259,7 +259,7 @@ export class Partition {
     if (this.role.kind === 'leader') return this.role;
     throw new ReplicationError(
       ErrorCode.NOT_LEADER_OR_FOLLOWER,
-      `Leader not local for partition ${this.name} on broker ${this.surroundings.nodeId}`,
+      `Leader not local for partition ${this.name} on broker ${this.context.nodeId}`,
     );
   }
 
@@ -287,14 +287,14 @@ export class Partition {
       );
     }
     const endBefore = this.log.logEndOffset;
-    for (const follower of role.followers) settleBeforeAppend(follower, endBefore);
+    for (const follower of role.followers) creditIdlePoll(follower, endBefore);
     // List the properties instead of spreading `options`: V8 takes 3 µs to add a property to a copied object.
     const { origin, verificationGuard = null, transactionVersion = 0 } = options;
     const { leaderEpoch } = this;
     const result = this.log.appendAsLeader(records, { origin, leaderEpoch, verificationGuard, transactionVersion });
     if (result.isDuplicate) return result;
-    this.surroundings.changed.add(this);
-    if (role.followers.length > 0) this.surroundings.lagging.add(this);
+    this.context.changed.add(this);
+    if (role.followers.length > 0) this.context.lagging.add(this);
     for (const watcher of this.followerWatchers) watcher.notify('data');
     this.raiseHighWatermark();
     return result;
@@ -340,14 +340,14 @@ export class Partition {
     const role = this.role;
     if (role.kind !== 'leader') return Infinity;
     const end = this.log.logEndOffset;
-    const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.surroundings.config;
+    const { replicaLagTimeMaxMs: lagMaxMs, replicaFetchWaitMaxMs } = this.context.config;
     const pollAgeMaxMs = Math.min(lagMaxMs, 2 * replicaFetchWaitMaxMs);
     if (!isInFlight(role.inSync)) {
-      weighMembers(role.followers, role.inSync);
+      markMemberPollsEvaluated(role.followers, role.inSync);
       const lagging = outOfSyncReplicas(role.inSync, role.followers, end, nowMs, lagMaxMs);
-      if (lagging.length > 0) this.propose(role, shrinkBy(role.inSync, lagging));
+      if (lagging.length > 0) this.propose(role, proposeShrink(role.inSync, lagging));
       for (const follower of role.followers) {
-        if (hasUnweighedPoll(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
+        if (hasUnevaluatedPoll(follower, nowMs, pollAgeMaxMs)) this.maybeExpand(role, follower);
       }
     }
     let againMs = isInFlight(role.inSync) ? lagMaxMs / 2 : Infinity;
@@ -379,33 +379,33 @@ export class Partition {
       return true;
     if (outcome.errorCode !== ErrorCode.NONE) return this.alterPartitionFailed(role, outcome.errorCode);
     if (outcome.leaderEpoch !== this.leaderEpoch || outcome.partitionEpoch < this.partitionEpoch) {
-      this.surroundings.isrCounters.failedUpdates++;
+      this.context.isrCounters.failedUpdates++;
       return true;
     }
     this.countAccepted(item.proposal);
-    weighMembers(role.followers, role.inSync);
+    markMemberPollsEvaluated(role.followers, role.inSync);
     role.inSync = { kind: 'committed', inSync: outcome.inSyncReplicas };
     this.partitionEpoch = outcome.partitionEpoch;
-    this.surroundings.changed.add(this);
+    this.context.changed.add(this);
     // A follower outside the ISR may have caught up while the proposal was in flight, so check again.
-    this.surroundings.lagging.add(this);
+    this.context.lagging.add(this);
     this.raiseHighWatermark();
     return true;
   }
 
   private countAccepted(proposal: InSyncState): void {
-    if (proposal.kind === 'expanding') this.surroundings.isrCounters.expands++;
-    else if (proposal.kind === 'shrinking') this.surroundings.isrCounters.shrinks++;
+    if (proposal.kind === 'expanding') this.context.isrCounters.expands++;
+    else if (proposal.kind === 'shrinking') this.context.isrCounters.shrinks++;
   }
 
   private alterPartitionFailed(role: LeaderRole, errorCode: number): boolean {
-    this.surroundings.isrCounters.failedUpdates++;
+    this.context.isrCounters.failedUpdates++;
     switch (errorCode) {
       case ErrorCode.OPERATION_NOT_ATTEMPTED:
       case ErrorCode.INELIGIBLE_REPLICA:
         // The change was definitely not applied, so it is safe to revert. The next fetch or check proposes it again.
         role.inSync = { kind: 'committed', inSync: role.inSync.inSync };
-        this.surroundings.lagging.add(this);
+        this.context.lagging.add(this);
         return true;
       case ErrorCode.UNKNOWN_TOPIC_OR_PARTITION:
       case ErrorCode.UNKNOWN_TOPIC_ID:
@@ -425,9 +425,10 @@ export class Partition {
     // Leave the poll of an ineligible (for example, fenced) follower unevaluated, so that it counts once the follower
     // is eligible.
     if (!this.isEligible(follower)) return;
-    weighPoll(follower);
-    const isThere = follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
-    if (isThere) this.propose(role, expandWith(role.inSync, follower.brokerId));
+    markPollEvaluated(follower);
+    const hasCaughtUp =
+      follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;
+    if (hasCaughtUp) this.propose(role, proposeExpansion(role.inSync, follower.brokerId));
   }
 
   /**
@@ -435,7 +436,7 @@ export class Partition {
    * (KIP-903).
    */
   isEligible(follower: FollowerProgress): boolean {
-    const epoch = this.surroundings.metadata.eligibleBrokerEpoch(follower.brokerId);
+    const epoch = this.context.metadata.eligibleBrokerEpoch(follower.brokerId);
     return epoch !== null && (follower.brokerEpoch === -1 || follower.brokerEpoch === epoch);
   }
 
@@ -446,7 +447,7 @@ export class Partition {
       brokerEpoch: this.brokerEpochOf(role, brokerId),
     }));
     const { leaderEpoch, partitionEpoch } = this;
-    this.surroundings.alterPartitions.submit({
+    this.context.alterPartitions.submit({
       partition: this,
       proposal,
       leaderEpoch,
@@ -456,7 +457,7 @@ export class Partition {
   }
 
   private brokerEpochOf(role: LeaderRole, brokerId: BrokerId): number {
-    if (brokerId === this.surroundings.nodeId) return -1;
+    if (brokerId === this.context.nodeId) return -1;
     return role.followers.find((follower) => follower.brokerId === brokerId)?.brokerEpoch ?? -1;
   }
 
@@ -477,8 +478,8 @@ export class Partition {
       followers: role.followers,
       inSync: role.inSync,
       inSyncMin: this.inSyncMin(role),
-      nowMs: this.surroundings.clock.monotonicMs(),
-      replicaLagTimeMaxMs: this.surroundings.config.replicaLagTimeMaxMs,
+      nowMs: this.context.clock.monotonicMs(),
+      replicaLagTimeMaxMs: this.context.config.replicaLagTimeMaxMs,
       eligibility: this,
     });
     if (next <= this.log.highWatermark) return;
@@ -489,7 +490,7 @@ export class Partition {
   }
 
   private highWatermarkMoved(): void {
-    this.surroundings.changed.add(this);
+    this.context.changed.add(this);
     for (const watcher of this.consumerWatchers) watcher.notify('data');
     for (const listener of this.highWatermarkListeners) listener(this.log.highWatermark);
   }
@@ -504,7 +505,7 @@ export class Partition {
   lowWatermark(role: LeaderRole): number {
     let lowest: number = this.log.logStartOffset;
     for (const follower of role.followers) {
-      if (this.surroundings.metadata.endpoint(follower.brokerId) === null) continue;
+      if (this.context.metadata.endpoint(follower.brokerId) === null) continue;
       lowest = Math.min(lowest, follower.logStartOffset);
     }
     return lowest;
@@ -523,7 +524,7 @@ export class Partition {
   }
 
   private logStartMoved(): void {
-    this.surroundings.changed.add(this);
+    this.context.changed.add(this);
     for (const watcher of this.followerWatchers) watcher.notify('news');
     for (const watcher of this.consumerWatchers) watcher.notify('news');
   }
@@ -543,7 +544,7 @@ export class Partition {
   appendAsFollower(records: Buffer | null, leaderHighWatermark: number, leaderLogStartOffset: number): void {
     if (records !== null) {
       this.log.appendAsFollower(records, this.leaderEpoch);
-      this.surroundings.changed.add(this);
+      this.context.changed.add(this);
     }
     const before = this.log.highWatermark;
     if (leaderHighWatermark > before && this.log.updateHighWatermark(leaderHighWatermark) > before)
@@ -556,10 +557,10 @@ export class Partition {
   truncateTo(offset: number): void {
     const from = this.log.logEndOffset;
     if (!this.log.truncateTo(offset)) return;
-    this.surroundings.truncated(this);
+    this.context.truncated(this);
     const { topic, partition, leaderEpoch } = this;
-    this.surroundings.changed.add(this);
-    this.surroundings.journal.record({
+    this.context.changed.add(this);
+    this.context.journal.record({
       kind: 'replica.truncated',
       topic,
       partition,
@@ -572,10 +573,10 @@ export class Partition {
   truncateFullyAndStartAt(offset: number): void {
     const from = this.log.logEndOffset;
     this.log.truncateFullyAndStartAt(offset);
-    this.surroundings.truncated(this);
+    this.context.truncated(this);
     const { topic, partition, leaderEpoch } = this;
-    this.surroundings.changed.add(this);
-    this.surroundings.journal.record({ kind: 'replica.truncated', topic, partition, from, to: offset, leaderEpoch });
+    this.context.changed.add(this);
+    this.context.journal.record({ kind: 'replica.truncated', topic, partition, from, to: offset, leaderEpoch });
   }
 
   watch(watcher: PartitionWatcher): void {

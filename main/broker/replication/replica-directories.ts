@@ -100,7 +100,7 @@ export class ReplicaDirectories {
    * The failed directory if the broker can continue without it. Null if the error is in the metadata directory or
    * outside all online directories.
    */
-  expendable(error: DiskError): LogDirectory | null {
+  survivableDirectory(error: DiskError): LogDirectory | null {
     const directory = this.logs.online.find(({ path }) => error.path === path || error.path.startsWith(`${path}/`));
     return directory === undefined || directory === this.logs.main ? null : directory;
   }

@@ -46,9 +46,9 @@ type SentRequest = { readonly number: number; readonly generation: number; reado
 /** One long poll, plus one request that interrupts it when the set of partitions changes. */
 const inFlightMax = 2;
 /** The maximum number of partitions of a response that are appended in one event-loop iteration. */
-const rowsPerTurn = 256;
+const partitionsPerIteration = 256;
 /** The longest pause of a throttled replica, so that it notices when the quota is raised. */
-const throttleLookMs = 1000;
+const throttlePauseMaxMs = 1000;
 /**
  * The first backoff after a failure, which doubles up to `replica.fetch.backoff.ms`. It is short because the usual
  * cause is a new leader that has not yet applied its metadata.
@@ -200,8 +200,8 @@ export class ReplicaFetcher {
     if (!isFull) this.sessionEpoch = nextSessionEpoch(this.sessionEpoch);
     this.inFlight++;
     this.options.connections.fetch(this.options.leader, request).then(
-      (response) => this.answered(sent, response),
-      () => this.failed(sent),
+      (response) => this.onResponse(sent, response),
+      () => this.onFailure(sent),
     );
   }
 
@@ -218,7 +218,7 @@ export class ReplicaFetcher {
       entry.sentEpoch = partition.leaderEpoch;
       entry.sentIn = sent.number;
       entry.isInSession = true;
-      this.followAgain(partition);
+      this.cancelForget(partition);
       positions.push({
         partition: partition.partition,
         currentLeaderEpoch: partition.leaderEpoch,
@@ -253,7 +253,7 @@ export class ReplicaFetcher {
    * Cancels a pending removal. The leader applies removals last, so a request must not both fetch and forget a
    * partition.
    */
-  private followAgain({ topicId, partition }: Partition): void {
+  private cancelForget({ topicId, partition }: Partition): void {
     const indexes = this.forgotten.get(topicId);
     if (indexes?.delete(partition) === true && indexes.size === 0) this.forgotten.delete(topicId);
   }
@@ -264,7 +264,7 @@ export class ReplicaFetcher {
     return taken;
   }
 
-  private failed(sent: SentRequest): void {
+  private onFailure(sent: SentRequest): void {
     if (sent.generation !== this.generation) return;
     this.restartSession(this.sessionId);
     const { clock, config, deadlines } = this.options;
@@ -293,7 +293,7 @@ export class ReplicaFetcher {
 
   // Handles a Fetch response. A session error restarts the session at once, and any other top-level error backs off.
 
-  private answered(sent: SentRequest, response: FetchResponse): void {
+  private onResponse(sent: SentRequest, response: FetchResponse): void {
     if (sent.generation !== this.generation) return;
     this.failureCount = 0;
     if (response.errorCode !== ErrorCode.NONE) {
@@ -302,20 +302,20 @@ export class ReplicaFetcher {
       if (isSessionError(response.errorCode)) {
         this.restartSession(isGone ? noSessionId : this.sessionId);
         this.kick();
-      } else this.failed(sent);
+      } else this.onFailure(sent);
       return;
     }
-    this.takeSession(sent, response.sessionId);
-    const taken = inTurns(this.options.clock, this.takeRows(sent, response), rowsPerTurn);
-    if (taken === undefined) this.took(sent);
-    else void taken.then(() => this.took(sent));
+    this.updateSession(sent, response.sessionId);
+    const taken = inTurns(this.options.clock, this.applyPartitions(sent, response), partitionsPerIteration);
+    if (taken === undefined) this.onResponseApplied(sent);
+    else void taken.then(() => this.onResponseApplied(sent));
   }
 
   /**
    * Called once the whole response is appended. Only then is the next fetch sent, so that it acknowledges those
    * records.
    */
-  private took(sent: SentRequest): void {
+  private onResponseApplied(sent: SentRequest): void {
     if (this.isClosed) return;
     if (sent.generation === this.generation) this.inFlight--;
     this.options.afterEvent();
@@ -326,7 +326,7 @@ export class ReplicaFetcher {
    * Applies the response one partition at a time. A thousand new partitions open a thousand files, so other work must
    * be able to run in between.
    */
-  private *takeRows(sent: SentRequest, response: FetchResponse): Generator {
+  private *applyPartitions(sent: SentRequest, response: FetchResponse): Generator {
     const { generation } = this;
     for (const topic of response.responses) {
       const partitions = this.followed.get(topic.topicId as TopicId);
@@ -335,12 +335,12 @@ export class ReplicaFetcher {
         // The session was abandoned while this generator was suspended.
         if (generation !== this.generation) return;
         const entry = partitions.get(row.partitionIndex);
-        if (entry !== undefined) yield this.takeRow(sent, entry, row);
+        if (entry !== undefined) yield this.applyPartition(sent, entry, row);
       }
     }
   }
 
-  private takeSession(sent: SentRequest, sessionId: number): void {
+  private updateSession(sent: SentRequest, sessionId: number): void {
     if (sent.isFull) {
       this.sessionId = sessionId;
       this.sessionEpoch = sessionId === noSessionId ? initialSessionEpoch : 1;
@@ -350,7 +350,7 @@ export class ReplicaFetcher {
     }
   }
 
-  private takeRow(sent: SentRequest, entry: Followed, row: FetchedRow): void {
+  private applyPartition(sent: SentRequest, entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
     // Ignore the result if a later request carried a newer position, or if the leader epoch has changed since.
     if (entry.state !== 'ready' || entry.sentIn > sent.number || entry.sentEpoch !== partition.leaderEpoch) return;
@@ -406,7 +406,7 @@ export class ReplicaFetcher {
     const { topic, partition } = entry.partition;
     if (throttle?.isThrottled(topic, partition, nodeId) !== true) return;
     throttle.record(bytes);
-    const waitMs = Math.min(throttle.waitMs(), throttleLookMs);
+    const waitMs = Math.min(throttle.waitMs(), throttlePauseMaxMs);
     if (waitMs === 0) return;
     this.leaveReady(entry, 'delayed');
     entry.delay = deadlines.schedule(clock.monotonicMs() + waitMs, () => {
@@ -422,7 +422,7 @@ export class ReplicaFetcher {
     const endBefore = log.logEndOffset;
     const epochBefore = log.latestEpoch;
     partition.truncateTo(truncationOffset(log, row.divergingEpoch));
-    if (log.logEndOffset < endBefore) void this.syncCut(entry);
+    if (log.logEndOffset < endBefore) void this.syncTruncation(entry);
     else if (log.latestEpoch === epochBefore) this.delayEntry(entry);
     else this.changed.add(entry);
   }
@@ -431,7 +431,7 @@ export class ReplicaFetcher {
    * Syncs a truncation asynchronously before fetching resumes. Otherwise the next append would sync it and block the
    * whole broker.
    */
-  private async syncCut(entry: Followed): Promise<void> {
+  private async syncTruncation(entry: Followed): Promise<void> {
     this.leaveReady(entry, 'syncing');
     const { partition } = entry;
     const isCurrent = (): boolean => !this.isClosed && entry.state === 'syncing' && !partition.isClosed;

@@ -27,7 +27,7 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { DiskError, type Runtime, type Timer } from '../../runtime/runtime.ts';
 import { AlterPartitionSender } from './alter-partition-sender.ts';
-import { Appends, type AppendOutcome, type AppendTarget, type AppendTerms } from './appends.ts';
+import { Appends, type AppendOutcome, type AppendTarget, type AppendOptions } from './appends.ts';
 import {
   ReplicationError,
   type AlterPartitionChannel,
@@ -39,12 +39,12 @@ import {
   type PartitionAssignment,
   type PartitionHost,
   type ReplicationConfig,
-  type TransactionalTerms,
+  type TransactionalAppendOptions,
   type ReplicationThrottles,
 } from './contract.ts';
 import { DeadlineQueue } from './deadlines.ts';
 import { FetchRequests } from './fetch-requests.ts';
-import { Partition, type PartitionSurroundings } from './partition.ts';
+import { Partition, type PartitionContext } from './partition.ts';
 import { ReplicaDirectories } from './replica-directories.ts';
 import { ReplicaFetcher } from './replica-fetcher.ts';
 import type { DirectoryAssignments } from './replica-moves.ts';
@@ -99,7 +99,7 @@ export class ReplicaManager implements PartitionHost {
   private readonly topicIds = new Map<string, TopicId>();
   private readonly fetchers = new Map<BrokerId, ReplicaFetcher>();
   private readonly deadlines: DeadlineQueue;
-  private readonly surroundings: PartitionSurroundings;
+  private readonly context: PartitionContext;
   private readonly alterPartitions: AlterPartitionSender;
   private readonly fetches: FetchRequests;
   private readonly appends: Appends;
@@ -127,7 +127,7 @@ export class ReplicaManager implements PartitionHost {
       },
     });
     this.reports = new ReplicaReports();
-    this.surroundings = {
+    this.context = {
       nodeId,
       clock,
       config,
@@ -178,10 +178,10 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /**
-   * Applies a metadata delta, or one chunk of it if `isMore` is set. Leader transitions come before follower
+   * Applies a metadata delta, or one chunk of it if `hasMore` is set. Leader transitions come before follower
    * transitions, because other brokers may already be fetching.
    */
-  applyChanges(changes: AssignmentChanges, isMore = false): void {
+  applyChanges(changes: AssignmentChanges, hasMore = false): void {
     if (this.isClosed) return;
     for (const each of changes.removed) {
       // If the directory fails during the removal, the log is found as a stray when the directory returns.
@@ -201,7 +201,7 @@ export class ReplicaManager implements PartitionHost {
         this.directories.checkAssignment(partition, directoryId);
     }
     // The check covers all lagging partitions, so run it only after the last chunk.
-    if (!isMore) this.checkInSync();
+    if (!hasMore) this.checkInSync();
     this.endEvent();
   }
 
@@ -294,7 +294,7 @@ export class ReplicaManager implements PartitionHost {
     if (log === null) return null;
     let counters = this.topicCounters.get(topic);
     if (counters === undefined) this.topicCounters.set(topic, (counters = newTopicCounters()));
-    const partition = new Partition(topic, topicId, index, log, this.surroundings, counters);
+    const partition = new Partition(topic, topicId, index, log, this.context, counters);
     let partitions = this.hosted.get(topicId);
     if (partitions === undefined) this.hosted.set(topicId, (partitions = new Map()));
     partitions.set(index, partition);
@@ -388,7 +388,7 @@ export class ReplicaManager implements PartitionHost {
   }
 
   /** Appends to all targets as the leader. Returns a promise only if acks=all has to wait. */
-  appendRecords(targets: readonly AppendTarget[], terms: AppendTerms): AppendOutcome[] | Promise<AppendOutcome[]> {
+  appendRecords(targets: readonly AppendTarget[], terms: AppendOptions): AppendOutcome[] | Promise<AppendOutcome[]> {
     const outcomes = this.appends.append(targets, terms);
     this.endEvent();
     return outcomes;
@@ -453,7 +453,7 @@ export class ReplicaManager implements PartitionHost {
     partition: PartitionId,
     records: Buffer,
     leaderEpoch: LeaderEpoch,
-    terms: TransactionalTerms = {},
+    terms: TransactionalAppendOptions = {},
   ): CoordinatorAppend {
     const hosted = this.led(topic, partition);
     if (hosted.leaderEpoch !== leaderEpoch) {
@@ -478,7 +478,7 @@ export class ReplicaManager implements PartitionHost {
     return { firstOffset, lastOffset, committed };
   }
 
-  private appendForCoordinator(partition: Partition, records: Buffer, terms: TransactionalTerms): AppendResult {
+  private appendForCoordinator(partition: Partition, records: Buffer, terms: TransactionalAppendOptions): AppendResult {
     try {
       const { verificationGuard = null, transactionVersion = 0 } = terms;
       return partition.appendAsLeader(records, -1, { origin: 'coordinator', verificationGuard, transactionVersion });
@@ -518,7 +518,7 @@ export class ReplicaManager implements PartitionHost {
   // Schedules the ISR check within `inMs`, unless no partition needs one.
 
   private armInSyncCheck(inMs: number): void {
-    if (this.isClosed || this.surroundings.lagging.size === 0) return;
+    if (this.isClosed || this.context.lagging.size === 0) return;
     const { clock } = this.options.runtime;
     const dueMs = clock.monotonicMs() + inMs;
     if (this.inSyncTimer !== null && this.inSyncDueMs <= dueMs) return;
@@ -534,9 +534,9 @@ export class ReplicaManager implements PartitionHost {
   private checkInSync(): void {
     const nowMs = this.options.runtime.clock.monotonicMs();
     let againMs = Infinity;
-    for (const partition of [...this.surroundings.lagging]) {
+    for (const partition of [...this.context.lagging]) {
       const partitionAgainMs = partition.checkInSync(nowMs);
-      if (partitionAgainMs === Infinity) this.surroundings.lagging.delete(partition);
+      if (partitionAgainMs === Infinity) this.context.lagging.delete(partition);
       againMs = Math.min(againMs, partitionAgainMs);
     }
     if (againMs < Infinity) this.armInSyncCheck(againMs);
@@ -568,7 +568,7 @@ export class ReplicaManager implements PartitionHost {
     error: DiskError,
     where: { readonly topic: string; readonly partition: PartitionId } | null,
   ): void {
-    const directory = this.directories.expendable(error);
+    const directory = this.directories.survivableDirectory(error);
     if (directory === null) {
       return this.options.onStorageError(where?.topic ?? metadataTopicName, where?.partition ?? 0, error);
     }

@@ -36,7 +36,7 @@ class Run {
       this.consume();
     }
     await world.runFor(500);
-    this.mend();
+    this.healAll();
     await world.runFor(1000);
     this.isProducing = false;
     await world.runUntil(() => this.isWhole(), 60_000);
@@ -94,11 +94,11 @@ class Run {
         controller.elect(cluster.key, controller.partitions.get(cluster.key)?.inSyncReplicas.at(-1) ?? toBrokerId(1));
         return;
       default:
-        this.mend();
+        this.healAll();
     }
   }
 
-  private mend(): void {
+  private healAll(): void {
     const { cluster } = this;
     cluster.world.healAll();
     for (const id of this.cutOff) {

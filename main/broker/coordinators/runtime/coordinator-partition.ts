@@ -21,7 +21,7 @@ import type {
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
 import { buildEndTransactionMarker } from '../../../wire/records/control-records.ts';
-import { ReplicationError, type PartitionHost, type TransactionalTerms } from '../../replication/contract.ts';
+import { ReplicationError, type PartitionHost, type TransactionalAppendOptions } from '../../replication/contract.ts';
 import { DiskError, type Clock, type Timer } from '../../../runtime/runtime.ts';
 import { CommitQueue } from './commit-queue.ts';
 import { CoordinatorError } from './coordinator-error.ts';
@@ -282,7 +282,7 @@ export class CoordinatorPartition<R extends CoordinatorRecordShape, M extends St
   }
 
   /** Appends immediately; the caller must flush the open batch first. Errors from the log are rethrown. */
-  #append(records: Buffer, terms: TransactionalTerms): number {
+  #append(records: Buffer, terms: TransactionalAppendOptions): number {
     const { host, topic } = this.#options;
     const { firstOffset, lastOffset, committed } = host.append(topic, this.partition, records, this.leaderEpoch, terms);
     committed.catch((error: unknown) => this.#commitFailed(error));

@@ -9,7 +9,7 @@ import { clientMetricsConfigDefinitions } from './client-metrics-config-definiti
 import type { ConfigDefinition } from './config-definition.ts';
 import { coordinationConfigDefinitions } from './coordination-config-definitions.ts';
 import { groupConfigDefinitions } from './group-config-definitions.ts';
-import { listenerSettingNamed } from './listener-settings.ts';
+import { parseListenerSetting } from './listener-settings.ts';
 import { topicConfigDefinitions } from './topic-config-definitions.ts';
 
 type Table = ReadonlyMap<string, ConfigDefinition>;
@@ -28,8 +28,8 @@ export const clientMetricsConfigs: Table = table(clientMetricsConfigDefinitions)
  * The definition of a broker setting, or undefined if it is unknown. A listener-prefixed name resolves to its base
  * setting.
  */
-export function brokerConfigNamed(name: string): ConfigDefinition | undefined {
-  return brokerConfigs.get(listenerSettingNamed(name)?.base ?? name);
+export function findBrokerConfig(name: string): ConfigDefinition | undefined {
+  return brokerConfigs.get(parseListenerSetting(name)?.base ?? name);
 }
 
 /** The setting definitions of a resource type, or null if it has none. */
@@ -127,7 +127,7 @@ export function brokerSynonymOf(definition: ConfigDefinition): string | null {
  * lists them.
  */
 export function brokerConfigSynonyms(name: string, layers: BrokerConfigLayers): ConfigSynonym[] {
-  const ofListener = listenerSettingNamed(name);
+  const ofListener = parseListenerSetting(name);
   const names = ofListener === null ? withFactors(name).map(([member]) => member) : [name, ofListener.base];
   const found: ConfigSynonym[] = [];
   const add = (values: ReadonlyMap<string, string>, source: number): void => {

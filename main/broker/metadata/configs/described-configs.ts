@@ -3,7 +3,7 @@
 
 import { isSensitive, type ConfigDefinition, type ConfigType } from './config-definition.ts';
 import {
-  brokerConfigNamed,
+  findBrokerConfig,
   brokerConfigs,
   brokerConfigSynonyms,
   brokerConfigValue,
@@ -16,7 +16,7 @@ import {
   type BrokerConfigLayers,
   type ConfigSynonym,
 } from './config-schema.ts';
-import { toldValue } from './told-value.ts';
+import { normalizedValue } from './told-value.ts';
 
 export type DescribedConfig = {
   readonly name: string;
@@ -48,16 +48,16 @@ const configTypes = Object.keys(typeNumbers) as ConfigType[];
  * Normalizes the value as Kafka's DescribeConfigs does. Of the synonyms, only the topic's or group's own override is
  * normalized. The others keep their configured spelling.
  */
-export function asTold(described: DescribedConfig): DescribedConfig {
+export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
   const { name, value, type: number, synonyms, source } = described;
   const type = configTypes.find((each) => typeNumbers[each] === number);
   if (type === undefined || value === null) return described;
-  const told = toldValue(type, value);
-  if (told === value) return described;
+  const normalized = normalizedValue(type, value);
+  if (normalized === value) return described;
   const isOwn = source === ConfigSource.TOPIC_CONFIG || source === ConfigSource.GROUP_CONFIG;
   const [first, ...others] = synonyms;
-  if (!isOwn || first?.name !== name) return { ...described, value: told };
-  return { ...described, value: told, synonyms: [{ ...first, value: told }, ...others] };
+  if (!isOwn || first?.name !== name) return { ...described, value: normalized };
+  return { ...described, value: normalized, synonyms: [{ ...first, value: normalized }, ...others] };
 }
 
 function hidden(synonyms: readonly ConfigSynonym[]): DescribedConfig['synonyms'] {
@@ -167,7 +167,7 @@ const throttles: ReadonlySet<string> = new Set([
  */
 function givenDefinition(name: string): ConfigDefinition {
   if (throttles.has(name)) return { name, type: 'LONG' };
-  return { name, type: brokerConfigNamed(name)?.type ?? 'PASSWORD' };
+  return { name, type: findBrokerConfig(name)?.type ?? 'PASSWORD' };
 }
 
 function describeBrokerConfig(
@@ -185,6 +185,6 @@ function describeBrokerConfig(
     isReadOnly: definition.dynamic === undefined,
     isSensitive: sensitive,
     synonyms: sensitive ? hidden(synonyms) : synonyms,
-    type: brokerConfigNamed(name) === undefined ? unknownType : typeNumbers[definition.type],
+    type: findBrokerConfig(name) === undefined ? unknownType : typeNumbers[definition.type],
   };
 }

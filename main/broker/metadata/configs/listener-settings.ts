@@ -15,7 +15,7 @@ const mechanismSettings: readonly string[] = [
 ];
 
 /** The TLS keystore and truststore settings, which can be updated dynamically per broker and listener. */
-export const storeSettings: ReadonlySet<string> = new Set([
+export const tlsStoreSettings: ReadonlySet<string> = new Set([
   'ssl.keystore.type',
   'ssl.keystore.location',
   'ssl.keystore.password',
@@ -45,11 +45,11 @@ export type ListenerSetting = {
 };
 
 /** Returns null if the name has no listener prefix. */
-export function listenerSettingNamed(name: string): ListenerSetting | null {
+export function parseListenerSetting(name: string): ListenerSetting | null {
   const match = pattern.exec(name);
   if (match === null) return null;
   const [, listener = '', rest = ''] = match;
   const base = mechanismSettings.find((each) => rest.endsWith(each)) ?? rest;
-  const dynamic = clusterWideSettings.has(rest) ? 'cluster-wide' : storeSettings.has(rest) ? 'per-broker' : null;
+  const dynamic = clusterWideSettings.has(rest) ? 'cluster-wide' : tlsStoreSettings.has(rest) ? 'per-broker' : null;
   return { listener: listener.toLowerCase(), base, dynamic };
 }

@@ -4,7 +4,7 @@
 import { ConfigResourceType } from '../settings-image.ts';
 import { brokerSynonymOf, groupConfigs, topicConfigs } from './config-schema.ts';
 import type { SettingTexts } from '../../../core/setting-texts/index.ts';
-import { listenerSettingNamed } from './listener-settings.ts';
+import { parseListenerSetting } from './listener-settings.ts';
 
 /** Returns the setting's description, or null if it is unknown. */
 export function settingText(texts: SettingTexts, resourceType: number, name: string): string | null {
@@ -21,7 +21,7 @@ function textOf(texts: SettingTexts, resourceType: number, name: string): string
     case ConfigResourceType.CLIENT_METRICS:
       return texts.clientMetrics[name] ?? null;
     case ConfigResourceType.BROKER:
-      return brokerText(texts, listenerSettingNamed(name)?.base ?? name);
+      return brokerText(texts, parseListenerSetting(name)?.base ?? name);
     default:
       return null;
   }

@@ -1,7 +1,7 @@
 // The expected values come from ConfigDef in Kafka 4.3.1 (`parseType`, then `convertToString`).
 
 import { expect, it } from 'vitest';
-import { toldValue } from './told-value.ts';
+import { normalizedValue } from './told-value.ts';
 
 it.each([
   ['DOUBLE', '0', '0.0'],
@@ -22,6 +22,6 @@ it.each([
   ['LIST', 'a,,b', 'a,,b'],
   ['STRING', ' x ', ' x '],
   ['CLASS', ' java.lang.String ', 'java.lang.String'],
-] as const)('%s "%s" is normalized to "%s"', (type, text, told) => {
-  expect(toldValue(type, text)).toBe(told);
+] as const)('%s "%s" is normalized to "%s"', (type, text, normalized) => {
+  expect(normalizedValue(type, text)).toBe(normalized);
 });

@@ -2,7 +2,7 @@
 // and an observer searches for the leader. No I/O.
 
 import type { OffsetAndEpoch } from '../contract.ts';
-import type { VoteAsk } from '../quorum-types.ts';
+import type { QuorumVoteRequest } from '../quorum-types.ts';
 
 export class Follower {
   readonly name = 'follower';
@@ -50,7 +50,7 @@ export class Follower {
     this.fetchDeadlineMs = nowMs + this.#fetchTimeoutMs();
   }
 
-  beginToWait(nowMs: number): void {
+  restartFetchTimeout(nowMs: number): void {
     this.isLeaderSilent = false;
     this.fetchDeadlineMs = nowMs + this.#fetchTimeoutMs();
   }
@@ -59,11 +59,11 @@ export class Follower {
    * Extends the fetch deadline by the time spent syncing. No fetch was in flight then, so that time must not count
    * against the leader.
    */
-  couldNotAsk(forMs: number): void {
+  extendFetchDeadline(forMs: number): void {
     this.fetchDeadlineMs += forMs;
   }
 
-  leaderFellSilent(): void {
+  markLeaderSilent(): void {
     this.isLeaderSilent = true;
     this.fetchDeadlineMs = Infinity;
   }
@@ -75,7 +75,7 @@ export class Follower {
     this.fetchDeadlineMs = Math.min(this.fetchDeadlineMs, deadlineMs);
   }
 
-  refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
+  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!ask.preVote) {
       return this.votedFor === ask.candidate ? null : `leader ${this.leader} was elected in this epoch`;
     }

@@ -8,7 +8,7 @@
 import { assert } from '../../../core/assert.ts';
 import type { Voter } from '../contract.ts';
 import { majorityEndOffset, majorityOf } from '../majority.ts';
-import type { FetchAsk, QuorumTimeouts, ReplyToken, VoteAsk } from '../quorum-types.ts';
+import type { QuorumFetchRequest, QuorumTimeouts, ReplyToken, QuorumVoteRequest } from '../quorum-types.ts';
 import type { ReplicaKey, VoterSet } from '../voter-set.ts';
 
 /** Observers that have not fetched for this long are forgotten, as in Kafka. */
@@ -33,7 +33,7 @@ export type ReplicaProgress = {
   beginEpochAtMs: number;
 };
 
-export type ParkedFetch = { readonly token: ReplyToken; readonly ask: FetchAsk; readonly deadlineMs: number };
+export type ParkedFetch = { readonly token: ReplyToken; readonly ask: QuorumFetchRequest; readonly deadlineMs: number };
 
 function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaProgress {
   return {
@@ -56,7 +56,7 @@ export type PendingChange = {
   /** The voter to add, or null for a removal. */
   readonly voter: Voter | null;
   /** Whether the ApiVersions request was sent to the new voter. */
-  isAsked: boolean;
+  isVersionsRequestSent: boolean;
   /** Offset of the voters record, or null until it is written. */
   lastOffset: number | null;
   readonly ackWhenCommitted: boolean;
@@ -93,7 +93,7 @@ export class Leader {
    * Used at kraft.version 0: the configured voters, with the directory id, endpoints and versions that each has
    * reported in this epoch. An upgrade to kraft.version 1 writes this set to the log.
    */
-  toldVoters: VoterSet;
+  reportedVoters: VoterSet;
   pendingChange: PendingChange | null = null;
   /** The leader's own synced end offset. It counts towards the majority only while the leader is a voter. */
   #ownEndOffset = -1;
@@ -108,7 +108,7 @@ export class Leader {
     this.epoch = epoch;
     this.#selfKey = selfKey;
     this.#voterSet = voterSet;
-    this.toldVoters = (options.ownVoter && voterSet.withUpdatedVoterOfId(options.ownVoter)) ?? voterSet;
+    this.reportedVoters = (options.ownVoter && voterSet.withUpdatedVoterOfId(options.ownVoter)) ?? voterSet;
     this.leader = selfKey.id;
     this.votedFor = selfKey.id;
     this.epochStartOffset = options.epochStartOffset;
@@ -140,7 +140,7 @@ export class Leader {
     return byLog.map((progress) => progress.id);
   }
 
-  refusal(_ask: VoteAsk, _isLogUpToDate: boolean): string | null {
+  refusal(_ask: QuorumVoteRequest, _isLogUpToDate: boolean): string | null {
     return 'leads this epoch itself';
   }
 

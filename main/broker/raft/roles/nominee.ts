@@ -4,8 +4,8 @@
 // majority would vote for it. Without this step, a partitioned node would keep incrementing its epoch and depose a
 // working leader when it reconnects. A candidate increments the epoch, votes for itself and requests binding votes.
 
-import { isLost, majorityOf } from '../majority.ts';
-import type { VoteAsk } from '../quorum-types.ts';
+import { isElectionLost, majorityOf } from '../majority.ts';
+import type { QuorumVoteRequest } from '../quorum-types.ts';
 
 /** The votes in one election, including this node's own if it is a voter. */
 export class Tally {
@@ -32,7 +32,7 @@ export class Tally {
   }
 
   get isLost(): boolean {
-    return isLost(this.voterCount, this.refused.size);
+    return isElectionLost(this.voterCount, this.refused.size);
   }
 }
 
@@ -48,7 +48,7 @@ export class Prospective {
    * When to retry each voter that rejected the pre-vote. Its own fetch timeout may expire a moment later, and it will
    * then grant the pre-vote.
    */
-  readonly askAgainAtMs = new Map<number, number>();
+  readonly retryAtMs = new Map<number, number>();
 
   constructor(epoch: number, leader: number | null, votedFor: number | null, electionDeadlineMs: number, tally: Tally) {
     this.epoch = epoch;
@@ -62,7 +62,7 @@ export class Prospective {
     return this.electionDeadlineMs;
   }
 
-  refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
+  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!ask.preVote && this.votedFor !== null) {
       return this.votedFor === ask.candidate ? null : `voted for ${this.votedFor} in this epoch`;
     }
@@ -92,7 +92,7 @@ export class Candidate {
     return Math.min(this.electionDeadlineMs, this.backoffDeadlineMs);
   }
 
-  refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
+  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!ask.preVote) return 'stands for election itself in this epoch';
     return isLogUpToDate ? null : 'its log is behind';
   }

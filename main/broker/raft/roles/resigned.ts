@@ -2,7 +2,7 @@
 // preferred successors, so that the voters elect a new leader without waiting for their fetch timeouts. It accepts no
 // appends and grants no binding vote in this epoch. No I/O.
 
-import type { VoteAsk } from '../quorum-types.ts';
+import type { QuorumVoteRequest } from '../quorum-types.ts';
 
 export class Resigned {
   readonly name = 'resigned';
@@ -32,7 +32,7 @@ export class Resigned {
     return this.electionDeadlineMs;
   }
 
-  refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
+  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!ask.preVote) return 'led this epoch itself';
     return isLogUpToDate ? null : 'its log is behind';
   }

@@ -1,6 +1,6 @@
 // The unattached role: the node knows the epoch and may have voted in it, but has no leader to follow. No I/O.
 
-import type { VoteAsk } from '../quorum-types.ts';
+import type { QuorumVoteRequest } from '../quorum-types.ts';
 
 export class Unattached {
   readonly name = 'unattached';
@@ -26,7 +26,7 @@ export class Unattached {
    * Returns the reason for rejecting the vote, or null to grant it. A repeated request from the candidate that already
    * has this node's vote is granted again, because the first response may have been lost.
    */
-  refusal(ask: VoteAsk, isLogUpToDate: boolean): string | null {
+  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!ask.preVote && this.votedFor !== null) {
       return this.votedFor === ask.candidate ? null : `voted for ${this.votedFor} in this epoch`;
     }
