@@ -137,7 +137,7 @@ export class IndexFile {
     this.#blockCount = 0;
   }
 
-  #fileForWrite(): ReturnType<PooledFile['getToChange']> {
+  #fileForWrite(): ReturnType<PooledFile['getForWrite']> {
     const file = this.file.getForWrite();
     if (this.#isOutdated) file.truncate(0);
     this.#isOutdated = false;

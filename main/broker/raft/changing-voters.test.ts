@@ -58,10 +58,10 @@ function remove(
 /** Runs the simulation until the response arrives. */
 async function awaitResponse(
   group: RaftGroup,
-  answer: ChangeResponse | Promise<ChangeResponse>,
+  response: ChangeResponse | Promise<ChangeResponse>,
 ): Promise<ChangeResponse> {
   let result: ChangeResponse | null = null;
-  void Promise.resolve(answer).then((value) => (result = value));
+  void Promise.resolve(response).then((value) => (result = value));
   await group.world.runUntil(() => result !== null, 30_000);
   return result ?? {};
 }
@@ -297,8 +297,8 @@ describe('a voter change is rejected', () => {
     const { group, leader } = await settled({ seed: 14 });
     const others = [1, 2, 3].filter((id) => id !== leader.node.nodeId);
     for (const id of others) group.kill(id);
-    const answer = await awaitResponse(group, remove(group, leader, others[0] ?? 0));
-    expect([ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_LEADER_OR_FOLLOWER]).toContain(answer.errorCode);
+    const response = await awaitResponse(group, remove(group, leader, others[0] ?? 0));
+    expect([ErrorCode.REQUEST_TIMED_OUT, ErrorCode.NOT_LEADER_OR_FOLLOWER]).toContain(response.errorCode);
     for (const id of others) group.start(id);
     await group.appendAndCommit('b');
     await group.converge();

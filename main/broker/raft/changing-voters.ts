@@ -34,11 +34,11 @@ export class VoterChanges {
     this.#core = core;
   }
 
-  onAddVoter(token: ReplyToken, ask: AddVoterRequest): void {
+  onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
     if ('error' in ready) return this.#refuse(token, 'addVoter', ready);
     const { role, voters } = ready;
-    const { voter } = ask;
+    const { voter } = request;
     if (voters.has(voter.id)) {
       const message = `The voter id for ${keyText(voter)} is already part of the set of voters ${voters.keysText()}.`;
       return this.#refuse(token, 'addVoter', { error: 'DUPLICATE_VOTER', message });
@@ -47,7 +47,7 @@ export class VoterChanges {
       api: 'addVoter',
       token,
       voter,
-      ackWhenCommitted: ask.ackWhenCommitted,
+      ackWhenCommitted: request.ackWhenCommitted,
       deadlineMs: this.#core.nowMs + this.#core.timeouts.requestTimeoutMs,
       isVersionsRequestSent: false,
       lastOffset: null,
@@ -70,14 +70,14 @@ export class VoterChanges {
    * then appends the voters record. A lagging voter would raise the majority without helping to reach it, which could
    * stall commits. The response is null if the new voter was unreachable.
    */
-  onVersions(from: number, answer: VersionsResponse | null): void {
+  onVersions(from: number, response: VersionsResponse | null): void {
     const { role, nowMs } = this.#core;
     if (role.name !== 'leader') return;
     const { pendingChange: pending } = role;
     if (pending === null || pending.voter?.id !== from || pending.lastOffset !== null) return;
     const abort = (error: RaftError, message: string): void => this.#core.finishChange(role, error, message);
-    if (answer === null || answer.error !== 'NONE') {
-      const error = answer === null ? 'BROKER_NOT_AVAILABLE' : 'UNKNOWN_SERVER_ERROR';
+    if (response === null || response.error !== 'NONE') {
+      const error = response === null ? 'BROKER_NOT_AVAILABLE' : 'UNKNOWN_SERVER_ERROR';
       return abort(
         'REQUEST_TIMED_OUT',
         `Aborted add voter operation for since API_VERSIONS returned an error ${error}`,
@@ -85,7 +85,7 @@ export class VoterChanges {
     }
     const { voter } = pending;
     const { kraftVersion } = this.#core.options.voters;
-    const range = answer.kraftVersions;
+    const range = response.kraftVersions;
     if (range === null || range.min > kraftVersion || range.max < kraftVersion) {
       // Kafka's message verbatim, including the missing closing parenthesis.
       const rangeText = range === null ? '(min: 0, max: 0)' : `(min: ${range.min}, max: ${range.max}`;
@@ -109,13 +109,13 @@ export class VoterChanges {
     pending.token = null;
   }
 
-  onRemoveVoter(token: ReplyToken, ask: RemoveVoterRequest): void {
+  onRemoveVoter(token: ReplyToken, request: RemoveVoterRequest): void {
     const ready = this.#readyToChange('removing');
     if ('error' in ready) return this.#refuse(token, 'removeVoter', ready);
     const { role, voters } = ready;
-    const without = voters.withoutVoter(ask.voter);
+    const without = voters.withoutVoter(request.voter);
     if (without === null) {
-      const message = `Cannot remove voter ${replicaKeyText(ask.voter)} from the set of voters ${voters.keysText()}`;
+      const message = `Cannot remove voter ${replicaKeyText(request.voter)} from the set of voters ${voters.keysText()}`;
       return this.#refuse(token, 'removeVoter', { error: 'VOTER_NOT_FOUND', message });
     }
     role.pendingChange = {
@@ -129,11 +129,11 @@ export class VoterChanges {
     };
   }
 
-  onUpdateVoter(token: ReplyToken, ask: UpdateVoterRequest): void {
+  onUpdateVoter(token: ReplyToken, request: UpdateVoterRequest): void {
     const { role, epoch } = this.#core;
     const refuse = (error: RaftError): void => this.#refuse(token, 'updateVoter', { error, message: null });
-    if (ask.epoch < epoch) return refuse('FENCED_LEADER_EPOCH');
-    if (ask.epoch > epoch) return refuse('UNKNOWN_LEADER_EPOCH');
+    if (request.epoch < epoch) return refuse('FENCED_LEADER_EPOCH');
+    if (request.epoch > epoch) return refuse('UNKNOWN_LEADER_EPOCH');
     if (role.name !== 'leader') return refuse('NOT_LEADER_OR_FOLLOWER');
     if (role.pendingChange !== null || role.highWatermark === null) return refuse('REQUEST_TIMED_OUT');
     const { kraftVersion, lastEntry } = this.#core.options.voters;
@@ -141,7 +141,7 @@ export class VoterChanges {
     if (isReconfigurable && (lastEntry === null || lastEntry.offset >= role.highWatermark)) {
       return refuse('REQUEST_TIMED_OUT');
     }
-    const { voter } = ask;
+    const { voter } = request;
     const range = voter.kraftVersions;
     if (range === undefined || range.min > kraftVersion || range.max < kraftVersion) return refuse('INVALID_REQUEST');
     const { voterSet } = this.#core;

@@ -25,9 +25,9 @@ export class ResponseValidator {
   }
 
   /** Returns true if the response must be ignored. */
-  has(from: number, answer: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
-    if (answer.epoch >= epochLimit) return true;
-    const claim = this.#otherLeader(from, answer.epoch, answer.leader) ?? this.#misplacedRecords(answer);
+  has(from: number, response: Exclude<QuorumResponse, { readonly api: 'apiVersions' }>): boolean {
+    if (response.epoch >= epochLimit) return true;
+    const claim = this.#otherLeader(from, response.epoch, response.leader) ?? this.#misplacedRecords(response);
     if (claim === null) {
       this.#claims.delete(from);
       return false;
@@ -60,14 +60,14 @@ export class ResponseValidator {
    * Returns the claim if a fetch response would discard committed records, or if its records do not start at the local
    * log end offset.
    */
-  #misplacedRecords(answer: QuorumResponse): string | null {
-    if (answer.api !== 'fetch' || answer.epoch !== this.#core.epoch) return null;
+  #misplacedRecords(response: QuorumResponse): string | null {
+    if (response.api !== 'fetch' || response.epoch !== this.#core.epoch) return null;
     const { highWatermark, log } = this.#core;
-    const { divergingEpoch, snapshotId } = answer;
+    const { divergingEpoch, snapshotId } = response;
     const endOffset =
       divergingEpoch === null ? (snapshotId?.offset ?? Infinity) : divergenceOffset(log, divergingEpoch);
     if (endOffset < (highWatermark ?? 0)) return `end ${endOffset}`;
-    const { baseOffset } = answer.records ?? { baseOffset: log.endOffset };
+    const { baseOffset } = response.records ?? { baseOffset: log.endOffset };
     return baseOffset === log.endOffset ? null : `records from ${baseOffset}`;
   }
 }

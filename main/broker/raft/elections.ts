@@ -40,18 +40,19 @@ export class Elections {
     this.#core = core;
   }
 
-  onVote(token: ReplyToken, ask: QuorumVoteRequest): void {
-    const error = this.#voterRequestError(ask.epoch, ask.candidate, ask);
+  onVote(token: ReplyToken, request: QuorumVoteRequest): void {
+    const error = this.#voterRequestError(request.epoch, request.candidate, request);
     if (error !== null) {
       const reason = error === 'FENCED_LEADER_EPOCH' ? 'its epoch is outdated' : `the request is invalid: ${error}`;
-      return this.#replyVote(token, ask, error, reason);
+      return this.#replyVote(token, request, error, reason);
     }
-    if (ask.epoch > this.#core.epoch) this.#core.becomeUnattached(ask.epoch, null);
+    if (request.epoch > this.#core.epoch) this.#core.becomeUnattached(request.epoch, null);
     const { lastEpoch, endOffset } = this.#core.log;
-    const isLogUpToDate = ask.lastEpoch > lastEpoch || (ask.lastEpoch === lastEpoch && ask.lastOffset >= endOffset);
-    const refusal = this.#core.role.refusal(ask, isLogUpToDate) ?? this.#otherDiskRefusal(ask);
-    if (refusal === null && !ask.preVote) this.#noteVote(ask);
-    this.#replyVote(token, ask, 'NONE', refusal);
+    const isLogUpToDate =
+      request.lastEpoch > lastEpoch || (request.lastEpoch === lastEpoch && request.lastOffset >= endOffset);
+    const refusal = this.#core.role.refusal(request, isLogUpToDate) ?? this.#otherDiskRefusal(request);
+    if (refusal === null && !request.preVote) this.#noteVote(request);
+    this.#replyVote(token, request, 'NONE', refusal);
   }
 
   /**
@@ -78,14 +79,14 @@ export class Elections {
     // twice.
   }
 
-  #replyVote(token: ReplyToken, ask: QuorumVoteRequest, error: RaftError, refusal: string | null): void {
+  #replyVote(token: ReplyToken, request: QuorumVoteRequest, error: RaftError, refusal: string | null): void {
     const { epoch, leader, self } = this.#core;
-    const { candidate, preVote } = ask;
+    const { candidate, preVote } = request;
     const granted = refusal === null;
     const reason = refusal ?? (preVote ? 'would vote for it' : 'voted for it');
     if (this.#shouldJournal(candidate, `${epoch} ${preVote} ${granted} ${reason}`))
       this.#core.record({ kind: 'quorum.voteAnswered', epoch, candidate, voter: self, preVote, granted, reason });
-    this.#core.emit({ type: 'reply', token, answer: { api: 'vote', error, epoch, leader, granted } });
+    this.#core.emit({ type: 'reply', token, response: { api: 'vote', error, epoch, leader, granted } });
   }
 
   /** A rejected node repeats its pre-vote request frequently. Suppress the repeats to keep the journal readable. */
@@ -97,24 +98,26 @@ export class Elections {
     return true;
   }
 
-  onBeginEpoch(token: ReplyToken, ask: BeginEpochRequest): void {
-    const error = this.#voterRequestError(ask.epoch, ask.leader, ask);
+  onBeginEpoch(token: ReplyToken, request: BeginEpochRequest): void {
+    const error = this.#voterRequestError(request.epoch, request.leader, request);
     if (error === null) {
       const isBack =
-        this.#core.role.name === 'prospective' && ask.epoch === this.#core.epoch && this.#core.leader === ask.leader;
-      if (isBack) this.#core.becomeFollower(ask.epoch, ask.leader);
-      else this.#core.observe(ask.epoch, ask.leader);
+        this.#core.role.name === 'prospective' &&
+        request.epoch === this.#core.epoch &&
+        this.#core.leader === request.leader;
+      if (isBack) this.#core.becomeFollower(request.epoch, request.leader);
+      else this.#core.observe(request.epoch, request.leader);
     }
     this.#replyEpoch(token, 'beginQuorumEpoch', error ?? 'NONE');
   }
 
-  onEndEpoch(token: ReplyToken, ask: EndEpochRequest): void {
-    const error = this.#voterRequestError(ask.epoch, ask.leader, { voter: -1, voterDirectory: null });
+  onEndEpoch(token: ReplyToken, request: EndEpochRequest): void {
+    const error = this.#voterRequestError(request.epoch, request.leader, { voter: -1, voterDirectory: null });
     if (error === null) {
-      this.#core.observe(ask.epoch, ask.leader);
+      this.#core.observe(request.epoch, request.leader);
       const role = this.#core.role;
-      if (role.name === 'follower' && role.leader === ask.leader) {
-        role.leaderResigned(this.#core.nowMs + this.#successorDelayMs(ask.preferredCandidates));
+      if (role.name === 'follower' && role.leader === request.leader) {
+        role.leaderResigned(this.#core.nowMs + this.#successorDelayMs(request.preferredCandidates));
       }
     }
     this.#replyEpoch(token, 'endQuorumEpoch', error ?? 'NONE');
@@ -137,7 +140,7 @@ export class Elections {
     this.#core.emit({
       type: 'reply',
       token,
-      answer: { api, error, epoch: this.#core.epoch, leader: this.#core.leader },
+      response: { api, error, epoch: this.#core.epoch, leader: this.#core.leader },
     });
   }
 
@@ -158,15 +161,15 @@ export class Elections {
     return null;
   }
 
-  onVoteResponse(from: number, ask: QuorumRequest, answer: QuorumVoteResponse): void {
+  onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;
-    if (ask.api !== 'vote' || ask.epoch !== role.epoch) return;
-    if (role.name === 'prospective' && ask.preVote) {
-      role.tally.record(from, answer.granted);
-      if (!answer.granted) role.retryAtMs.set(from, this.#core.nowMs + this.#core.electionRetryMs);
+    if (request.api !== 'vote' || request.epoch !== role.epoch) return;
+    if (role.name === 'prospective' && request.preVote) {
+      role.tally.record(from, response.granted);
+      if (!response.granted) role.retryAtMs.set(from, this.#core.nowMs + this.#core.electionRetryMs);
       if (role.tally.isWon) this.#core.becomeCandidate();
-    } else if (role.name === 'candidate' && !ask.preVote) {
-      role.tally.record(from, answer.granted);
+    } else if (role.name === 'candidate' && !request.preVote) {
+      role.tally.record(from, response.granted);
       if (role.tally.isWon) this.#core.becomeLeader(role.tally);
       else if (role.tally.isLost && role.backoffDeadlineMs === Infinity) {
         role.backoffDeadlineMs = this.#core.nowMs + this.#core.lossBackoffMs();
@@ -183,7 +186,7 @@ export class Elections {
       if (role.tally.granted.has(voter) || (!preVote && role.tally.refused.has(voter))) continue;
       if (role.name === 'prospective' && !this.#core.isDue(role.retryAtMs.get(voter) ?? 0)) continue;
       const { lastEpoch, endOffset: lastOffset } = this.#core.log;
-      const ask: QuorumVoteRequest = {
+      const request: QuorumVoteRequest = {
         api: 'vote',
         epoch,
         candidate: self,
@@ -194,7 +197,7 @@ export class Elections {
         lastOffset,
         preVote,
       };
-      if (!this.#core.send(voter, ask) || !this.#isFirstRequest(role, voter)) continue;
+      if (!this.#core.send(voter, request) || !this.#isFirstRequest(role, voter)) continue;
       this.#core.record({ kind: 'quorum.voteAsked', epoch, from: self, to: voter, preVote });
     }
   }

@@ -28,20 +28,21 @@ export class FollowerReplication {
     this.#changes = changes;
   }
 
-  onFetchResponse(from: number, answer: QuorumFetchResponse): void {
+  onFetchResponse(from: number, response: QuorumFetchResponse): void {
     const role = this.#core.role;
-    if (role.name !== 'follower' || from !== role.leader || answer.epoch !== role.epoch) return;
+    if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
     role.heardFromLeader(this.#core.nowMs);
-    if (answer.divergingEpoch !== null)
-      return this.#truncateTo(divergenceOffset(this.#core.log, answer.divergingEpoch));
-    if (answer.snapshotId !== null) {
-      this.#requireCommitted(answer.snapshotId.offset);
-      role.fetchingSnapshot = { id: answer.snapshotId, position: 0 };
+    if (response.divergingEpoch !== null)
+      return this.#truncateTo(divergenceOffset(this.#core.log, response.divergingEpoch));
+    if (response.snapshotId !== null) {
+      this.#requireCommitted(response.snapshotId.offset);
+      role.fetchingSnapshot = { id: response.snapshotId, position: 0 };
       return;
     }
-    if (answer.records === null) return this.#core.commit(Math.min(answer.highWatermark, this.#core.syncedEndOffset));
-    role.pendingHighWatermark = answer.highWatermark;
-    this.#core.emit({ type: 'appendAsFollower', records: answer.records.bytes });
+    if (response.records === null)
+      return this.#core.commit(Math.min(response.highWatermark, this.#core.syncedEndOffset));
+    role.pendingHighWatermark = response.highWatermark;
+    this.#core.emit({ type: 'appendAsFollower', records: response.records.bytes });
     this.#core.startFlush();
   }
 
@@ -70,22 +71,22 @@ export class FollowerReplication {
     this.#core.restartFlush(endOffset);
   }
 
-  onFetchSnapshotResponse(from: number, answer: QuorumSnapshotResponse): void {
+  onFetchSnapshotResponse(from: number, response: QuorumSnapshotResponse): void {
     const role = this.#core.role;
-    if (role.name !== 'follower' || from !== role.leader || answer.epoch !== role.epoch) return;
+    if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
     const fetching = role.fetchingSnapshot;
     if (fetching === null) return;
-    if (answer.error !== 'NONE' || answer.position !== fetching.position || answer.chunk.length === 0) {
+    if (response.error !== 'NONE' || response.position !== fetching.position || response.chunk.length === 0) {
       // The snapshot was deleted or the chunk is unusable. The next Fetch response names the snapshot to download.
       role.fetchingSnapshot = null;
       return this.#core.onFailed(from);
     }
     role.heardFromLeader(this.#core.nowMs);
     const { id, position } = fetching;
-    this.#core.emit({ type: 'storeSnapshotChunk', snapshotId: id, position, chunk: answer.chunk });
-    const reached = position + answer.chunk.length;
+    this.#core.emit({ type: 'storeSnapshotChunk', snapshotId: id, position, chunk: response.chunk });
+    const reached = position + response.chunk.length;
     role.fetchingSnapshot = { id, position: reached };
-    if (reached < answer.sizeBytes) return;
+    if (reached < response.sizeBytes) return;
     role.fetchingSnapshot = null;
     this.#core.emit({ type: 'installSnapshot', snapshotId: id });
     this.#core.restartFlush(id.offset);
@@ -111,8 +112,9 @@ export class FollowerReplication {
    */
   #sendOwnVoterChange(role: Follower): boolean {
     if (this.#core.isShuttingDown) return false;
-    const ask = this.#changes.ownChange();
-    if (ask === null || !this.#core.isDue(role.updateVoterAtMs) || !this.#core.send(role.leader, ask)) return false;
+    const request = this.#changes.ownChange();
+    if (request === null || !this.#core.isDue(role.updateVoterAtMs) || !this.#core.send(role.leader, request))
+      return false;
     role.updateVoterAtMs = this.#core.nowMs + this.#core.timeouts.fetchTimeoutMs;
     return true;
   }
@@ -143,7 +145,7 @@ export class FollowerReplication {
     if (others.some((id) => this.#core.peers.readyAtMs(id) === Infinity)) return;
     const ready = others.filter((id) => this.#core.peers.readyAtMs(id) <= this.#core.nowMs);
     if (ready.length > 0) {
-      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a voter to ask'), this.#fetchRequest());
+      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a voter to request'), this.#fetchRequest());
       return;
     }
     for (const id of others) this.#core.wakeAt(this.#core.peers.readyAtMs(id));

@@ -36,30 +36,30 @@ export class LeaderReplication {
     return null;
   }
 
-  onFetch(token: ReplyToken, ask: QuorumFetchRequest): void {
+  onFetch(token: ReplyToken, request: QuorumFetchRequest): void {
     const role = this.#core.role;
-    let error = this.#leaderRequestError(ask.epoch, ask.replica);
-    if (error === null && (ask.fetchOffset < 0 || ask.lastFetchedEpoch < 0)) error = 'INVALID_REQUEST';
+    let error = this.#leaderRequestError(request.epoch, request.replica);
+    if (error === null && (request.fetchOffset < 0 || request.lastFetchedEpoch < 0)) error = 'INVALID_REQUEST';
     if (error !== null || role.name !== 'leader')
       return this.#core.replyFetchError(token, error ?? 'NOT_LEADER_OR_FOLLOWER');
-    const place = this.#compareLogs(ask.fetchOffset, ask.lastFetchedEpoch);
-    const replica = { id: ask.replica, directoryId: ask.replicaDirectory };
-    role.noteFetch(replica, place === 'valid' ? ask.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
+    const place = this.#compareLogs(request.fetchOffset, request.lastFetchedEpoch);
+    const replica = { id: request.replica, directoryId: request.replicaDirectory };
+    role.noteFetch(replica, place === 'valid' ? request.fetchOffset : null, this.#core.log.endOffset, this.#core.nowMs);
     // A replica has only one fetch in flight, so it has abandoned any earlier fetch that is still parked. Complete that
     // one now.
-    const replaced = role.takeDue((parked) => parked.ask.replica === ask.replica && ask.replica >= 0);
+    const replaced = role.takeDue((parked) => parked.request.replica === request.replica && request.replica >= 0);
     for (const fetch of replaced) this.#replyRecords(role, fetch);
     if (place !== 'valid') return this.#replyMismatch(token, role, place);
     this.advanceCommitOffset(role);
     // This fetch may have committed the leader's own removal, in which case it has just resigned.
     if (this.#core.role !== role) return this.#core.replyFetchError(token, 'NOT_LEADER_OR_FOLLOWER');
-    const mustWait = ask.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
-    if (!mustWait || this.#hasUpdateFor(role, ask)) return this.#replyRecords(role, { token, ask });
-    role.park({ token, ask, deadlineMs: nextBeat(this.#core.nowMs, ask.maxWaitMs) });
+    const mustWait = request.maxWaitMs > 0 && role.parkedCount < parkedFetchesMax;
+    if (!mustWait || this.#hasUpdateFor(role, request)) return this.#replyRecords(role, { token, request });
+    role.park({ token, request, deadlineMs: nextBeat(this.#core.nowMs, request.maxWaitMs) });
   }
 
-  #hasUpdateFor(role: Leader, ask: QuorumFetchRequest): boolean {
-    return ask.fetchOffset < this.#core.log.endOffset || (role.highWatermark ?? -1) > ask.highWatermark;
+  #hasUpdateFor(role: Leader, request: QuorumFetchRequest): boolean {
+    return request.fetchOffset < this.#core.log.endOffset || (role.highWatermark ?? -1) > request.highWatermark;
   }
 
   /**
@@ -86,7 +86,8 @@ export class LeaderReplication {
   }
 
   completeReadyFetches(role: Leader): void {
-    for (const fetch of role.takeDue(({ ask }) => this.#hasUpdateFor(role, ask))) this.#replyRecords(role, fetch);
+    for (const fetch of role.takeDue(({ request }) => this.#hasUpdateFor(role, request)))
+      this.#replyRecords(role, fetch);
   }
 
   completeExpiredFetches(role: Leader): void {
@@ -94,23 +95,23 @@ export class LeaderReplication {
       this.#replyRecords(role, fetch);
   }
 
-  onFetchSnapshot(token: ReplyToken, ask: QuorumSnapshotRequest): void {
-    const error = this.#leaderRequestError(ask.epoch, ask.replica);
+  onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
+    const error = this.#leaderRequestError(request.epoch, request.replica);
     const { epoch, leader } = this.#core;
-    const { snapshotId, position } = ask;
+    const { snapshotId, position } = request;
     if (error !== null || this.#core.role.name !== 'leader') {
       const failed = { error: error ?? ('NOT_LEADER_OR_FOLLOWER' as const), sizeBytes: 0, chunk: Buffer.alloc(0) };
-      const answer = { api: 'fetchSnapshot' as const, epoch, leader, snapshotId, position, ...failed };
-      return this.#core.emit({ type: 'reply', token, answer });
+      const response = { api: 'fetchSnapshot' as const, epoch, leader, snapshotId, position, ...failed };
+      return this.#core.emit({ type: 'reply', token, response });
     }
-    this.#core.role.noteAlive({ id: ask.replica, directoryId: ask.replicaDirectory }, this.#core.nowMs);
+    this.#core.role.noteAlive({ id: request.replica, directoryId: request.replicaDirectory }, this.#core.nowMs);
     this.#core.emit({ type: 'replySnapshot', token, snapshotId, position, epoch, leader: this.#core.self });
   }
 
-  #replyRecords(role: Leader, { token, ask }: { token: ReplyToken; ask: QuorumFetchRequest }): void {
+  #replyRecords(role: Leader, { token, request }: { token: ReplyToken; request: QuorumFetchRequest }): void {
     const { epoch, leader } = role;
     const highWatermark = role.highWatermark ?? -1;
-    this.#core.emit({ type: 'replyRecords', token, fetchOffset: ask.fetchOffset, epoch, leader, highWatermark });
+    this.#core.emit({ type: 'replyRecords', token, fetchOffset: request.fetchOffset, epoch, leader, highWatermark });
   }
 
   #replyMismatch(
@@ -125,7 +126,7 @@ export class LeaderReplication {
     this.#core.emit({
       type: 'reply',
       token,
-      answer: { ...head, highWatermark, records: null, divergingEpoch, snapshotId },
+      response: { ...head, highWatermark, records: null, divergingEpoch, snapshotId },
     });
   }
 }

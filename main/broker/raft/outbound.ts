@@ -34,43 +34,45 @@ export async function sendRequest(
   transport: RaftTransport,
   wire: WireContext,
   to: Voter,
-  ask: QuorumRequest,
+  request: QuorumRequest,
 ): Promise<QuorumResponse | null> {
   const timeoutMs = wire.config.requestTimeoutMs;
   const noted = <W extends { readonly nodeEndpoints: readonly NodeAddress[] }>(response: W): W => {
     wire.noteAddresses(response.nodeEndpoints);
     return response;
   };
-  switch (ask.api) {
+  switch (request.api) {
     case 'vote':
-      return parseVoteResponse(noted(await transport.send(to, ask.api, voteRequest(wire, ask), timeoutMs)));
+      return parseVoteResponse(noted(await transport.send(to, request.api, voteRequest(wire, request), timeoutMs)));
     case 'beginQuorumEpoch': {
-      const request = beginQuorumEpochRequest(wire, ask);
-      return parseEpochResponse(ask.api, noted(await transport.send(to, ask.api, request, timeoutMs)));
+      const message = beginQuorumEpochRequest(wire, request);
+      return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'endQuorumEpoch': {
-      const request = endQuorumEpochRequest(wire, ask);
-      return parseEpochResponse(ask.api, noted(await transport.send(to, ask.api, request, timeoutMs)));
+      const message = endQuorumEpochRequest(wire, request);
+      return parseEpochResponse(request.api, noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'fetch':
-      return parseFetchResponse(noted(await transport.send(to, ask.api, fetchRequest(wire, ask), timeoutMs)));
+      return parseFetchResponse(noted(await transport.send(to, request.api, fetchRequest(wire, request), timeoutMs)));
     case 'fetchSnapshot': {
-      const request = fetchSnapshotRequest(wire, ask);
-      return parseFetchSnapshotResponse(noted(await transport.send(to, ask.api, request, timeoutMs)));
+      const message = fetchSnapshotRequest(wire, request);
+      return parseFetchSnapshotResponse(noted(await transport.send(to, request.api, message, timeoutMs)));
     }
     case 'addVoter': {
-      const request = addVoterRequest(wire, ask, timeoutMs);
-      return parseChangeResponse(ask.api, await transport.send(to, 'addRaftVoter', request, timeoutMs));
+      const message = addVoterRequest(wire, request, timeoutMs);
+      return parseChangeResponse(request.api, await transport.send(to, 'addRaftVoter', message, timeoutMs));
     }
     case 'removeVoter': {
-      const request = removeVoterRequest(wire, ask);
-      return parseChangeResponse(ask.api, await transport.send(to, 'removeRaftVoter', request, timeoutMs));
+      const message = removeVoterRequest(wire, request);
+      return parseChangeResponse(request.api, await transport.send(to, 'removeRaftVoter', message, timeoutMs));
     }
     case 'updateVoter':
-      return parseUpdateResponse(await transport.send(to, 'updateRaftVoter', updateVoterRequest(wire, ask), timeoutMs));
+      return parseUpdateResponse(
+        await transport.send(to, 'updateRaftVoter', updateVoterRequest(wire, request), timeoutMs),
+      );
     case 'apiVersions':
       return parseVersionsResponse(await transport.send(to, 'apiVersions', versionsRequest(), timeoutMs));
     default:
-      return unreachable(ask);
+      return unreachable(request);
   }
 }

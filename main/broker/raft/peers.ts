@@ -8,7 +8,7 @@ type PeerTimeouts = Pick<QuorumTimeouts, 'requestTimeoutMs' | 'retryBackoffMs'>;
 
 type Peer = {
   correlation: number;
-  inFlight: { readonly ask: QuorumRequest; readonly deadlineMs: number } | null;
+  inFlight: { readonly request: QuorumRequest; readonly deadlineMs: number } | null;
   notBeforeMs: number;
 };
 
@@ -29,9 +29,9 @@ export class Peers {
   }
 
   /** Registers an outbound request and returns its correlation id. */
-  begin(id: number, ask: QuorumRequest, nowMs: number): number {
+  begin(id: number, request: QuorumRequest, nowMs: number): number {
     const correlation = ++this.#lastCorrelation;
-    const inFlight = { ask, deadlineMs: nowMs + this.#timeouts.requestTimeoutMs };
+    const inFlight = { request, deadlineMs: nowMs + this.#timeouts.requestTimeoutMs };
     this.#peers.set(id, { correlation, inFlight, notBeforeMs: 0 });
     return correlation;
   }
@@ -40,9 +40,9 @@ export class Peers {
   finish(id: number, correlation: number): QuorumRequest | null {
     const peer = this.#peers.get(id);
     if (peer === undefined || peer.inFlight === null || peer.correlation !== correlation) return null;
-    const { ask } = peer.inFlight;
+    const { request } = peer.inFlight;
     peer.inFlight = null;
-    return ask;
+    return request;
   }
 
   /** Blocks requests to the node until `untilMs`. */

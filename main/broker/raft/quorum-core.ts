@@ -243,7 +243,7 @@ export class QuorumCore {
 
   replyChange(token: ReplyToken, api: VoterChangeResponse['api'], error: RaftError, message: string | null): void {
     const { epoch, leader } = this;
-    this.emit({ type: 'reply', token, answer: { api, error, message, epoch, leader } });
+    this.emit({ type: 'reply', token, response: { api, error, message, epoch, leader } });
   }
 
   /**
@@ -308,17 +308,17 @@ export class QuorumCore {
   replyFetchError(token: ReplyToken, error: RaftError): void {
     const head = { api: 'fetch' as const, error, epoch: this.epoch, leader: this.leader };
     const nothing = { highWatermark: -1, records: null, divergingEpoch: null, snapshotId: null };
-    this.emit({ type: 'reply', token, answer: { ...head, ...nothing } });
+    this.emit({ type: 'reply', token, response: { ...head, ...nothing } });
   }
 
   /**
    * Sends the request and returns true, unless the node has a request in flight or is backing off. After a backoff, a
    * tick is scheduled so that the caller can try again.
    */
-  send(to: number, ask: QuorumRequest): boolean {
+  send(to: number, request: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
-    const correlation = this.peers.begin(to, ask, this.nowMs);
-    this.emit({ type: 'send', to, correlation, ask });
+    const correlation = this.peers.begin(to, request, this.nowMs);
+    this.emit({ type: 'send', to, correlation, request });
     return true;
   }
 

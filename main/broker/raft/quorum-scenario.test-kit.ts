@@ -105,10 +105,10 @@ export class Scenario {
         return this.#step({ type: 'resign', epoch: this.#node.epoch, reason: 'asked to' });
       case 'shutdown':
         return this.#step({ type: 'shutdown' });
-      case 'ask':
-        return this.#step({ type: 'ask', token: ++this.#lastToken, ask: this.#ask(words[0] ?? '', args) });
-      case 'answer':
-        return this.#answer(Number(words[0]), words[1] ?? '', args);
+      case 'request':
+        return this.#step({ type: 'request', token: ++this.#lastToken, request: this.#request(words[0] ?? '', args) });
+      case 'response':
+        return this.#response(Number(words[0]), words[1] ?? '', args);
       default:
         throw new Error(`the scenario says "${line}", which is no command`);
     }
@@ -191,11 +191,11 @@ export class Scenario {
         this.#log.epochs = [];
         return `install snapshot ${text(effect.snapshotId)}`;
       case 'send':
-        this.#correlations.set(`${effect.to} ${effect.ask.api}`, effect.correlation);
+        this.#correlations.set(`${effect.to} ${effect.request.api}`, effect.correlation);
         this.#correlations.set(`${effect.to}`, effect.correlation);
-        return `send ${effect.to} ${askText(effect.ask)}`;
+        return `send ${effect.to} ${requestText(effect.request)}`;
       case 'reply':
-        return `reply ${answerText(effect.answer)}`;
+        return `reply ${responseText(effect.response)}`;
       case 'replyRecords': {
         const records = this.#log.epochs.slice(effect.fetchOffset - this.#log.startOffset);
         return `reply records from ${effect.fetchOffset}: [${records.join(' ')}] hw=${effect.highWatermark}`;
@@ -215,7 +215,7 @@ export class Scenario {
     return present(this.#correlations.get(`${peer} ${api}`.trim()), `a request to ${peer}`);
   }
 
-  #ask(api: string, args: Arguments): QuorumRequest {
+  #request(api: string, args: Arguments): QuorumRequest {
     const epoch = num(args, 'epoch');
     switch (api) {
       case 'vote':
@@ -262,7 +262,7 @@ export class Scenario {
     }
   }
 
-  #answer(from: number, api: string, args: Arguments): string[] {
+  #response(from: number, api: string, args: Arguments): string[] {
     const error = (args.get('error') ?? 'NONE') as QuorumResponse['error'];
     const head = { error, epoch: num(args, 'epoch'), leader: id(args, 'leader') };
     const build = (): QuorumResponse => {
@@ -295,7 +295,7 @@ export class Scenario {
           throw new Error(`the scenario answers "${api}"`);
       }
     };
-    return this.#step({ type: 'answer', from, correlation: this.#correlationOf(from, api), answer: build() });
+    return this.#step({ type: 'response', from, correlation: this.#correlationOf(from, api), response: build() });
   }
 
   #id(words: string): OffsetAndEpoch {
@@ -318,35 +318,35 @@ function text({ offset, epoch }: OffsetAndEpoch): string {
   return `${offset}@${epoch}`;
 }
 
-function askText(ask: QuorumRequest): string {
-  switch (ask.api) {
+function requestText(request: QuorumRequest): string {
+  switch (request.api) {
     case 'vote':
-      return `${ask.preVote ? 'pre-vote' : 'vote'} epoch=${ask.epoch} last=${ask.lastOffset}@${ask.lastEpoch}`;
+      return `${request.preVote ? 'pre-vote' : 'vote'} epoch=${request.epoch} last=${request.lastOffset}@${request.lastEpoch}`;
     case 'beginQuorumEpoch':
-      return `begin epoch=${ask.epoch}`;
+      return `begin epoch=${request.epoch}`;
     case 'endQuorumEpoch':
-      return `end epoch=${ask.epoch} next=${ask.preferredCandidates.join(',')}`;
+      return `end epoch=${request.epoch} next=${request.preferredCandidates.join(',')}`;
     case 'fetch':
-      return `fetch epoch=${ask.epoch} at=${ask.fetchOffset}@${ask.lastFetchedEpoch} hw=${ask.highWatermark}`;
+      return `fetch epoch=${request.epoch} at=${request.fetchOffset}@${request.lastFetchedEpoch} hw=${request.highWatermark}`;
     case 'fetchSnapshot':
-      return `fetch-snapshot epoch=${ask.epoch} ${text(ask.snapshotId)} position=${ask.position}`;
+      return `fetch-snapshot epoch=${request.epoch} ${text(request.snapshotId)} position=${request.position}`;
     default:
-      return ask.api;
+      return request.api;
   }
 }
 
-function answerText(answer: QuorumResponse): string {
-  const head = `${answer.error} epoch=${answer.epoch} leader=${answer.leader}`;
-  switch (answer.api) {
+function responseText(response: QuorumResponse): string {
+  const head = `${response.error} epoch=${response.epoch} leader=${response.leader}`;
+  switch (response.api) {
     case 'vote':
-      return `vote ${answer.granted ? 'granted' : 'refused'} ${head}`;
+      return `vote ${response.granted ? 'granted' : 'refused'} ${head}`;
     case 'fetch': {
-      const diverging = answer.divergingEpoch === null ? '' : ` diverging=${text(answer.divergingEpoch)}`;
-      const snapshot = answer.snapshotId === null ? '' : ` snapshot=${text(answer.snapshotId)}`;
-      return `fetch ${head} hw=${answer.highWatermark}${diverging}${snapshot}`;
+      const diverging = response.divergingEpoch === null ? '' : ` diverging=${text(response.divergingEpoch)}`;
+      const snapshot = response.snapshotId === null ? '' : ` snapshot=${text(response.snapshotId)}`;
+      return `fetch ${head} hw=${response.highWatermark}${diverging}${snapshot}`;
     }
     default:
-      return `${answer.api} ${head}`;
+      return `${response.api} ${head}`;
   }
 }
 

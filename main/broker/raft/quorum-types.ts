@@ -148,9 +148,14 @@ export type ReplyToken = number;
 export type QuorumInput =
   /** A deadline has passed, or work may have become due for another reason. */
   | { readonly type: 'tick' }
-  | { readonly type: 'ask'; readonly token: ReplyToken; readonly ask: QuorumRequest }
+  | { readonly type: 'request'; readonly token: ReplyToken; readonly request: QuorumRequest }
   /** `correlation` comes from the `send` effect. A response to an abandoned request is ignored. */
-  | { readonly type: 'answer'; readonly from: number; readonly correlation: number; readonly answer: QuorumResponse }
+  | {
+      readonly type: 'response';
+      readonly from: number;
+      readonly correlation: number;
+      readonly response: QuorumResponse;
+    }
   | { readonly type: 'failed'; readonly to: number; readonly correlation: number }
   /** The leader appended to its log. The records are written but not yet synced. */
   | { readonly type: 'appended' }
@@ -211,8 +216,8 @@ export type Effect =
   | { readonly type: 'installSnapshot'; readonly snapshotId: OffsetAndEpoch }
   /** Everything before `offset` is committed. */
   | { readonly type: 'commit'; readonly offset: number }
-  | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly ask: QuorumRequest }
-  | { readonly type: 'reply'; readonly token: ReplyToken; readonly answer: QuorumResponse }
+  | { readonly type: 'send'; readonly to: number; readonly correlation: number; readonly request: QuorumRequest }
+  | { readonly type: 'reply'; readonly token: ReplyToken; readonly response: QuorumResponse }
   /** Responds to a fetch with the records from `fetchOffset` on, if there are any. */
   | {
       readonly type: 'replyRecords';
@@ -260,4 +265,4 @@ export type QuorumTimeouts = {
 };
 
 /** The quorum's read-only view of the voter history. Like LogView, it reflects the effects of all earlier steps. */
-export type VotersView = Pick<VoterHistory, 'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeOpenChange'>;
+export type VotersView = Pick<VoterHistory, 'last' | 'lastEntry' | 'kraftVersion' | 'votersBeforeUncommittedChange'>;

@@ -104,10 +104,10 @@ export class Quorum {
       case 'tick':
       case 'logStartChanged':
         return;
-      case 'ask':
-        return this.#onRequest(input.token, input.ask);
-      case 'answer':
-        return this.#onResponse(input.from, input.correlation, input.answer);
+      case 'request':
+        return this.#onRequest(input.token, input.request);
+      case 'response':
+        return this.#onResponse(input.from, input.correlation, input.response);
       case 'failed':
         return this.#onFailed(input.to, input.correlation);
       case 'appended':
@@ -183,29 +183,29 @@ export class Quorum {
     else core.becomeUnattached(role.epoch, role.leader);
   }
 
-  #onRequest(token: ReplyToken, ask: QuorumRequest): void {
-    switch (ask.api) {
+  #onRequest(token: ReplyToken, request: QuorumRequest): void {
+    switch (request.api) {
       case 'vote':
-        return this.#elections.onVote(token, ask);
+        return this.#elections.onVote(token, request);
       case 'beginQuorumEpoch':
-        return this.#elections.onBeginEpoch(token, ask);
+        return this.#elections.onBeginEpoch(token, request);
       case 'endQuorumEpoch':
-        return this.#elections.onEndEpoch(token, ask);
+        return this.#elections.onEndEpoch(token, request);
       case 'fetch':
-        return this.#leading.onFetch(token, ask);
+        return this.#leading.onFetch(token, request);
       case 'fetchSnapshot':
-        return this.#leading.onFetchSnapshot(token, ask);
+        return this.#leading.onFetchSnapshot(token, request);
       case 'addVoter':
-        return this.#changes.onAddVoter(token, ask);
+        return this.#changes.onAddVoter(token, request);
       case 'removeVoter':
-        return this.#changes.onRemoveVoter(token, ask);
+        return this.#changes.onRemoveVoter(token, request);
       case 'updateVoter':
-        return this.#changes.onUpdateVoter(token, ask);
+        return this.#changes.onUpdateVoter(token, request);
       case 'apiVersions':
         // The broker handles ApiVersions without involving the quorum.
         return;
       default:
-        unreachable(ask);
+        unreachable(request);
     }
   }
 
@@ -235,27 +235,27 @@ export class Quorum {
   // Handles a response. Stale and implausible responses are dropped first. If the response's epoch or leader changes
   // this node's role, the rest of it belongs to the old role and is ignored.
 
-  #onResponse(from: number, correlation: number, answer: QuorumResponse): void {
+  #onResponse(from: number, correlation: number, response: QuorumResponse): void {
     const core = this.#core;
-    const ask = core.peers.finish(from, correlation);
-    if (ask === null || ask.api !== answer.api) return;
-    if (answer.api === 'apiVersions') return this.#changes.onVersions(from, answer);
-    if (this.#validator.has(from, answer)) return core.onFailed(from);
-    if (answer.error !== 'OTHER' && core.observe(answer.epoch, answer.leader)) return;
-    const isUsable = answer.error === 'NONE' || answer.api === 'fetchSnapshot';
+    const request = core.peers.finish(from, correlation);
+    if (request === null || request.api !== response.api) return;
+    if (response.api === 'apiVersions') return this.#changes.onVersions(from, response);
+    if (this.#validator.has(from, response)) return core.onFailed(from);
+    if (response.error !== 'OTHER' && core.observe(response.epoch, response.leader)) return;
+    const isUsable = response.error === 'NONE' || response.api === 'fetchSnapshot';
     if (!isUsable) return core.onFailed(from);
-    switch (answer.api) {
+    switch (response.api) {
       case 'vote':
-        return this.#elections.onVoteResponse(from, ask, answer);
+        return this.#elections.onVoteResponse(from, request, response);
       case 'beginQuorumEpoch':
         return;
       case 'endQuorumEpoch':
         if (core.role.name === 'resigned') core.role.unconfirmed.delete(from);
         return;
       case 'fetch':
-        return this.#following.onFetchResponse(from, answer);
+        return this.#following.onFetchResponse(from, response);
       case 'fetchSnapshot':
-        return this.#following.onFetchSnapshotResponse(from, answer);
+        return this.#following.onFetchSnapshotResponse(from, response);
       case 'updateVoter':
         // As in Kafka, this response resets the fetch timeout.
         if (core.role.name !== 'follower' || from !== core.role.leader) return;
@@ -267,16 +267,16 @@ export class Quorum {
         // timeout.
         return;
       default:
-        unreachable(answer);
+        unreachable(response);
     }
   }
 
   #onFailed(to: number, correlation: number): void {
     const core = this.#core;
-    const ask = core.peers.finish(to, correlation);
-    if (ask === null) return;
+    const request = core.peers.finish(to, correlation);
+    if (request === null) return;
     core.onFailed(to);
-    if (ask.api === 'apiVersions') this.#changes.onVersions(to, null);
+    if (request.api === 'apiVersions') this.#changes.onVersions(to, null);
   }
 
   // Sends the requests that the current role needs. It runs after every input, so retries need no separate path.

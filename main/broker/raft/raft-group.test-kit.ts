@@ -443,12 +443,12 @@ export class RaftGroup {
         const version = latestStableVersion(api as Api);
         const bytes = api.request.encodeToBuffer(version, request);
         return new Promise((resolve, reject) => {
-          clock.at(clock.monotonicMs() + timeoutMs, () => reject(new NetworkError('timeout', 'no answer')));
-          const answer = (response: Buffer): void => {
+          clock.at(clock.monotonicMs() + timeoutMs, () => reject(new NetworkError('timeout', 'no response')));
+          const reply = (response: Buffer): void => {
             if (this.#isLost(target, from)) return;
             clock.at(this.world.nowMs + this.#delayMs(), () => resolve(api.response.decodeFrom(response, version)));
           };
-          if (!this.#isLost(from, target)) this.#deliver(from, target, name, bytes, answer, reject);
+          if (!this.#isLost(from, target)) this.#deliver(from, target, name, bytes, reply, reject);
         });
       },
     };
@@ -459,7 +459,7 @@ export class RaftGroup {
     to: BrokerId,
     name: RaftApiName,
     request: Buffer,
-    answer: (response: Buffer) => void,
+    reply: (response: Buffer) => void,
     reject: (error: Error) => void,
   ): void {
     const refuse = (): void => {
@@ -476,11 +476,11 @@ export class RaftGroup {
       if (member === undefined) return;
       if (name === 'apiVersions') {
         const supportedFeatures = [{ name: 'kraft.version', minVersion: 0, maxVersion: 1 }];
-        return answer(apiVersionsApi.response.encodeToBuffer(version, { supportedFeatures }));
+        return reply(apiVersionsApi.response.encodeToBuffer(version, { supportedFeatures }));
       }
       const handle = member.node.requests[name].bind(member.node.requests) as (request: unknown) => unknown;
       const response = handle(api.request.decodeFrom(request, version));
-      const respond = (body: unknown): void => answer(api.response.encodeToBuffer(version, body as object));
+      const respond = (body: unknown): void => reply(api.response.encodeToBuffer(version, body as object));
       if (response instanceof Promise) void response.then(respond);
       else respond(response);
     });

@@ -56,7 +56,7 @@ export class RaftNode<R> {
   readonly #snapshotPolicy: SnapshotPolicy;
   readonly #inputs: QuorumInput[] = [];
   #isStepping = false;
-  readonly #waiting = new Map<number, (answer: QuorumResponse | null) => void>();
+  readonly #waiting = new Map<number, (response: QuorumResponse | null) => void>();
   #lastToken = 0;
   #timer: { readonly timer: Timer; readonly atMs: number } | null = null;
   #isDeliveryDue = false;
@@ -284,7 +284,7 @@ export class RaftNode<R> {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#timer?.timer.cancel();
-    for (const answer of this.#waiting.values()) answer(null);
+    for (const response of this.#waiting.values()) response(null);
     this.#waiting.clear();
     this.#listeners.shutdown();
     this.#log.close();
@@ -407,9 +407,9 @@ export class RaftNode<R> {
       case 'commit':
         return this.#commit(effect.offset);
       case 'send':
-        return this.#send(effect.to, effect.correlation, effect.ask);
+        return this.#send(effect.to, effect.correlation, effect.request);
       case 'reply':
-        return this.#reply(effect.token, effect.answer);
+        return this.#reply(effect.token, effect.response);
       case 'replyRecords':
         return this.#replyRecords(effect);
       case 'replySnapshot':
@@ -500,18 +500,18 @@ export class RaftNode<R> {
     this.#deliverSoon();
   }
 
-  #send(to: number, correlation: number, ask: QuorumRequest): void {
-    const voter = ask.api === 'apiVersions' ? ask.voter : present(this.#addresses.of(to), `node ${to}`);
+  #send(to: number, correlation: number, request: QuorumRequest): void {
+    const voter = request.api === 'apiVersions' ? request.voter : present(this.#addresses.of(to), `node ${to}`);
     const { clock } = this.#options.runtime;
-    const dueMs = clock.monotonicMs() + (ask.api === 'fetch' ? ask.maxWaitMs : 0);
-    sendRequest(this.#options.transport, this.#wire, voter, ask)
+    const dueMs = clock.monotonicMs() + (request.api === 'fetch' ? request.maxWaitMs : 0);
+    sendRequest(this.#options.transport, this.#wire, voter, request)
       // Connection failures, timeouts and malformed responses all become a `failed` input, and the quorum retries.
       .catch(() => null)
-      .then((answer) => {
+      .then((response) => {
         if (this.#isClosed) return;
-        if (answer === null) return this.#handleInput({ type: 'failed', to, correlation });
-        if (ask.api === 'fetch') this.#noteWait(clock.monotonicMs() - dueMs);
-        this.#handleInput({ type: 'answer', from: to, correlation, answer });
+        if (response === null) return this.#handleInput({ type: 'failed', to, correlation });
+        if (request.api === 'fetch') this.#noteWait(clock.monotonicMs() - dueMs);
+        this.#handleInput({ type: 'response', from: to, correlation, response });
       })
       .catch(this.#ignoreAfterFailure);
   }
@@ -522,7 +522,7 @@ export class RaftNode<R> {
       log: this.#log,
       clock: this.#options.runtime.clock,
       isClosed: () => this.#isClosed,
-      ask: (ask) => this.#submitRequest(ask),
+      submit: (request) => this.#submitRequest(request),
     };
   }
 
@@ -530,22 +530,22 @@ export class RaftNode<R> {
    * Passes a request to the quorum. Returns a promise only if the reply is deferred. The result is null if the node is
    * closed or has too many pending requests.
    */
-  #submitRequest(ask: QuorumRequest): QuorumResponse | null | Promise<QuorumResponse | null> {
+  #submitRequest(request: QuorumRequest): QuorumResponse | null | Promise<QuorumResponse | null> {
     if (this.#isClosed || this.#waiting.size >= waitingRepliesMax) return null;
     const token = ++this.#lastToken;
     let early: QuorumResponse | null = null;
-    this.#waiting.set(token, (answer) => {
-      early = answer;
+    this.#waiting.set(token, (response) => {
+      early = response;
     });
-    this.#handleInput({ type: 'ask', token, ask });
+    this.#handleInput({ type: 'request', token, request });
     if (!this.#waiting.has(token)) return early;
     return new Promise((resolve) => this.#waiting.set(token, resolve));
   }
 
-  #reply(token: number, answer: QuorumResponse): void {
+  #reply(token: number, response: QuorumResponse): void {
     const resolve = this.#waiting.get(token);
     this.#waiting.delete(token);
-    resolve?.(answer);
+    resolve?.(response);
   }
 
   #replyRecords(effect: Effect & { type: 'replyRecords' }): void {

@@ -54,7 +54,7 @@ export type RequestsHost = {
   readonly clock: Clock;
   readonly isClosed: () => boolean;
   /** Passes a request to the quorum. The result is null if the node is closed or has too many pending requests. */
-  readonly ask: (ask: QuorumRequest) => QuorumResponse | null | Promise<QuorumResponse | null>;
+  readonly submit: (request: QuorumRequest) => QuorumResponse | null | Promise<QuorumResponse | null>;
 };
 
 type PartitionParsed<A> = Exclude<ParsedRequest<A>, { readonly topLevelError: number }>;
@@ -87,7 +87,7 @@ export class RaftRequests {
     if ('topLevelError' in parsed) return { errorCode: parsed.topLevelError };
     const refused = (code: number): Writable<VoteResponse> =>
       voteResponse(wire, { ...this.#refused(code), granted: false });
-    return this.#handle(parsed, refused, (answer) => (answer.api === 'vote' ? voteResponse(wire, answer) : null));
+    return this.#handle(parsed, refused, (response) => (response.api === 'vote' ? voteResponse(wire, response) : null));
   }
 
   beginQuorumEpoch(request: BeginQuorumEpochRequest): HandlerResult<BeginQuorumEpochResponse> {
@@ -111,9 +111,9 @@ export class RaftRequests {
     const nothing = { highWatermark: -1, bytes: null, divergingEpoch: null, snapshotId: null };
     const refused = (code: number): Writable<FetchResponse> =>
       fetchResponse(wire, log.startOffset, { ...this.#refused(code), ...nothing });
-    return this.#handle(parsed, refused, (answer) => {
-      if (answer.api !== 'fetch') return null;
-      return fetchResponse(wire, log.startOffset, { ...answer, bytes: answer.records?.bytes ?? null });
+    return this.#handle(parsed, refused, (response) => {
+      if (response.api !== 'fetch') return null;
+      return fetchResponse(wire, log.startOffset, { ...response, bytes: response.records?.bytes ?? null });
     });
   }
 
@@ -126,9 +126,9 @@ export class RaftRequests {
       const nothing = { snapshotId: { offset: 0, epoch: 0 }, position: 0, sizeBytes: 0, chunk: Buffer.alloc(0) };
       return fetchSnapshotResponse(wire, { ...this.#refused(code), ...nothing });
     };
-    return this.#handle(parsed, refused, (answer) => {
-      if (answer.api !== 'fetchSnapshot') return null;
-      return fetchSnapshotResponse(wire, { ...answer, chunk: answer.chunk.subarray(0, bytesMax) });
+    return this.#handle(parsed, refused, (response) => {
+      if (response.api !== 'fetchSnapshot') return null;
+      return fetchSnapshotResponse(wire, { ...response, chunk: response.chunk.subarray(0, bytesMax) });
     });
   }
 
@@ -179,48 +179,52 @@ export class RaftRequests {
    * prepare for an upgrade.
    */
   updateRaftVoter(request: UpdateRaftVoterRequest): HandlerResult<UpdateRaftVoterResponse> {
-    const answer = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
+    const respond = (errorCode: number): Writable<UpdateRaftVoterResponse> => ({
       errorCode,
       currentLeader: this.#currentLeader(),
     });
     const parsed = parseUpdateVoter(this.#wire, request);
-    if ('errorCode' in parsed) return answer(this.#leaderErrorCode(request) ?? parsed.errorCode);
+    if ('errorCode' in parsed) return respond(this.#leaderErrorCode(request) ?? parsed.errorCode);
     return this.#change(
-      parsed.ask,
-      ({ error }) => answer(toErrorCode(error)),
-      () => answer(ErrorCode.BROKER_NOT_AVAILABLE),
+      parsed.request,
+      ({ error }) => respond(toErrorCode(error)),
+      () => respond(ErrorCode.BROKER_NOT_AVAILABLE),
     );
   }
 
   /** Adds a voter (KIP-853). The response may be delayed until the new voter set is committed. */
   addRaftVoter(request: AddRaftVoterRequest): HandlerResult<AddRaftVoterResponse> {
     const parsed = parseAddVoter(this.#changeContext(), request);
-    return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.ask);
+    return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
   removeRaftVoter(request: RemoveRaftVoterRequest): HandlerResult<RemoveRaftVoterResponse> {
     const parsed = parseRemoveVoter(this.#changeContext(), request);
-    return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.ask);
+    return 'errorCode' in parsed ? parsed : this.#changeVoters(parsed.request);
   }
 
   #changeContext(): ChangeContext {
     return { wire: this.#wire, isLeader: this.#host.quorum.role.name === 'leader' && !this.#host.isClosed() };
   }
 
-  #changeVoters(ask: QuorumRequest): HandlerResult<{ errorCode: number; errorMessage: string | null }> {
+  #changeVoters(request: QuorumRequest): HandlerResult<{ errorCode: number; errorMessage: string | null }> {
     const unavailable = { errorCode: ErrorCode.BROKER_NOT_AVAILABLE, errorMessage: null };
     return this.#change(
-      ask,
+      request,
       ({ error, message }) => ({ errorCode: toErrorCode(error), errorMessage: message }),
       () => unavailable,
     );
   }
 
-  #change<W>(ask: QuorumRequest, toResponse: (answer: VoterChangeResponse) => W, unavailable: () => W): W | Promise<W> {
-    const finish = (answer: QuorumResponse | null): W =>
-      answer !== null && 'message' in answer ? toResponse(answer) : unavailable();
-    const answer = this.#host.ask(ask);
-    return answer instanceof Promise ? answer.then(finish) : finish(answer);
+  #change<W>(
+    request: QuorumRequest,
+    toResponse: (response: VoterChangeResponse) => W,
+    unavailable: () => W,
+  ): W | Promise<W> {
+    const finish = (response: QuorumResponse | null): W =>
+      response !== null && 'message' in response ? toResponse(response) : unavailable();
+    const response = this.#host.submit(request);
+    return response instanceof Promise ? response.then(finish) : finish(response);
   }
 
   /** Cluster id, epoch and leadership errors take precedence over errors in the request body. */
@@ -244,21 +248,21 @@ export class RaftRequests {
   #handleEpochRequest(parsed: PartitionParsed<QuorumRequest>): EpochResponse | Promise<EpochResponse> {
     const wire = this.#wire;
     const refused = (code: number): EpochResponse => epochResponse(wire, this.#refused(code));
-    return this.#handle(parsed, refused, (answer) =>
-      answer.api === 'beginQuorumEpoch' || answer.api === 'endQuorumEpoch' ? epochResponse(wire, answer) : null,
+    return this.#handle(parsed, refused, (response) =>
+      response.api === 'beginQuorumEpoch' || response.api === 'endQuorumEpoch' ? epochResponse(wire, response) : null,
     );
   }
 
   #handle<W>(
     parsed: PartitionParsed<QuorumRequest>,
     refused: (code: number) => W,
-    toResponse: (answer: QuorumResponse) => W | null,
+    toResponse: (response: QuorumResponse) => W | null,
   ): W | Promise<W> {
     if ('partitionError' in parsed) return refused(parsed.partitionError);
-    const finish = (answer: QuorumResponse | null): W =>
-      (answer === null ? null : toResponse(answer)) ?? refused(ErrorCode.BROKER_NOT_AVAILABLE);
-    const answer = this.#host.ask(parsed.ask);
-    return answer instanceof Promise ? answer.then(finish) : finish(answer);
+    const finish = (response: QuorumResponse | null): W =>
+      (response === null ? null : toResponse(response)) ?? refused(ErrorCode.BROKER_NOT_AVAILABLE);
+    const response = this.#host.submit(parsed.request);
+    return response instanceof Promise ? response.then(finish) : finish(response);
   }
 
   #refused(code: number): EpochAndLeader & { readonly error: 'OTHER'; readonly code: number } {

@@ -26,7 +26,7 @@ import { directoryOrNull, fromErrorCode, leaderIdOrNull, type WireContext } from
 
 /** A parsed request, or the error that rejects it before it reaches the quorum. */
 export type ParsedChange<A> =
-  { readonly ask: A } | { readonly errorCode: number; readonly errorMessage: string | null };
+  { readonly request: A } | { readonly errorCode: number; readonly errorMessage: string | null };
 
 /** The inputs for the first two checks of a voter change, in Kafka's order: the cluster id, then leadership. */
 export type ChangeContext = { readonly wire: WireContext; readonly isLeader: boolean };
@@ -57,7 +57,7 @@ export function parseAddVoter(context: ChangeContext, request: AddRaftVoterReque
     const message = `Add voter request didn't include the endpoint (${endpointsText(listeners)}) for the default listener`;
     return invalid(`${message} ListenerName(${listenerName})`);
   }
-  return { ask: { api: 'addVoter', voter, ackWhenCommitted } };
+  return { request: { api: 'addVoter', voter, ackWhenCommitted } };
 }
 
 export function parseRemoveVoter(
@@ -70,7 +70,7 @@ export function parseRemoveVoter(
   if (request.voterId < 0 || directoryId === null) {
     return invalid("Remove voter request didn't include a valid voter");
   }
-  return { ask: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
+  return { request: { api: 'removeVoter', voter: { id: request.voterId, directoryId } } };
 }
 
 export function parseUpdateVoter(wire: WireContext, request: UpdateRaftVoterRequest): ParsedChange<UpdateVoterRequest> {
@@ -81,7 +81,7 @@ export function parseUpdateVoter(wire: WireContext, request: UpdateRaftVoterRequ
   const voter = voterOf(voterId, voterDirectoryId, listeners, wire.listenerName);
   const isValid = voterId >= 0 && directoryOrNull(voterDirectoryId) !== null && min >= 0 && max >= min;
   if (!isValid || voter === null) return invalid(null);
-  return { ask: { api: 'updateVoter', epoch, voter: { ...voter, kraftVersions: { min, max } } } };
+  return { request: { api: 'updateVoter', epoch, voter: { ...voter, kraftVersions: { min, max } } } };
 }
 
 function voterOf(id: number, directoryId: string, listeners: readonly Endpoint[], listenerName: string): Voter | null {
@@ -98,23 +98,23 @@ function endpointsText(listeners: readonly Endpoint[]): string {
 
 export function addVoterRequest(
   wire: WireContext,
-  ask: AddVoterRequest,
+  request: AddVoterRequest,
   timeoutMs: number,
 ): Writable<AddRaftVoterRequest> {
   const { clusterId } = wire;
-  return { clusterId, timeoutMs, ...voterFields(ask.voter), ackWhenCommitted: ask.ackWhenCommitted };
+  return { clusterId, timeoutMs, ...voterFields(request.voter), ackWhenCommitted: request.ackWhenCommitted };
 }
 
 export function removeVoterRequest(wire: WireContext, { voter }: RemoveVoterRequest): Writable<RemoveRaftVoterRequest> {
   return { clusterId: wire.clusterId, voterId: voter.id, voterDirectoryId: voter.directoryId ?? zeroUuid };
 }
 
-export function updateVoterRequest(wire: WireContext, ask: UpdateVoterRequest): Writable<UpdateRaftVoterRequest> {
-  const { min = 0, max = 0 } = ask.voter.kraftVersions ?? {};
+export function updateVoterRequest(wire: WireContext, request: UpdateVoterRequest): Writable<UpdateRaftVoterRequest> {
+  const { min = 0, max = 0 } = request.voter.kraftVersions ?? {};
   return {
     clusterId: wire.clusterId,
-    currentLeaderEpoch: ask.epoch,
-    ...voterFields(ask.voter),
+    currentLeaderEpoch: request.epoch,
+    ...voterFields(request.voter),
     kRaftVersionFeature: { minSupportedVersion: min, maxSupportedVersion: max },
   };
 }

@@ -47,7 +47,7 @@ export type WireContext = {
 
 /** A parsed request, or the top-level or partition-level error code that rejects it. */
 export type ParsedRequest<A> =
-  { readonly ask: A } | { readonly topLevelError: number } | { readonly partitionError: number };
+  { readonly request: A } | { readonly topLevelError: number } | { readonly partitionError: number };
 
 const codeOf: Readonly<Record<Exclude<RaftError, 'OTHER'>, number>> = {
   NONE: ErrorCode.NONE,
@@ -118,7 +118,7 @@ export function parseVote(context: WireContext, request: VoteRequest): ParsedReq
     voter: request.voterId,
     voterDirectory: directoryOrNull(found.partition.voterDirectoryId),
   };
-  return { ask: { api: 'vote', epoch, ...keys, lastEpoch: lastOffsetEpoch, lastOffset, preVote } };
+  return { request: { api: 'vote', epoch, ...keys, lastEpoch: lastOffsetEpoch, lastOffset, preVote } };
 }
 
 export function parseBeginQuorumEpoch(
@@ -129,7 +129,7 @@ export function parseBeginQuorumEpoch(
   if (!('partition' in found)) return found;
   const { leaderEpoch: epoch, leaderId: leader } = found.partition;
   const voterDirectory = directoryOrNull(found.partition.voterDirectoryId);
-  return { ask: { api: 'beginQuorumEpoch', epoch, leader, voter: request.voterId, voterDirectory } };
+  return { request: { api: 'beginQuorumEpoch', epoch, leader, voter: request.voterId, voterDirectory } };
 }
 
 export function parseEndQuorumEpoch(
@@ -141,7 +141,7 @@ export function parseEndQuorumEpoch(
   const { leaderEpoch: epoch, leaderId: leader, preferredCandidates, preferredSuccessors } = found.partition;
   const candidates = preferredCandidates.map(({ candidateId }) => candidateId);
   const preferred = candidates.length > 0 ? candidates : preferredSuccessors;
-  return { ask: { api: 'endQuorumEpoch', epoch, leader, preferredCandidates: preferred } };
+  return { request: { api: 'endQuorumEpoch', epoch, leader, preferredCandidates: preferred } };
 }
 
 export function parseFetch(context: WireContext, request: FetchRequest): ParsedRequest<QuorumFetchRequest> {
@@ -160,7 +160,7 @@ export function parseFetch(context: WireContext, request: FetchRequest): ParsedR
   const { maxWaitMs } = request;
   const replicaDirectory = directoryOrNull(found.partition.replicaDirectoryId);
   const place = { fetchOffset, lastFetchedEpoch, highWatermark };
-  return { ask: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
+  return { request: { api: 'fetch', epoch, replica, replicaDirectory, ...place, maxWaitMs } };
 }
 
 export function parseFetchSnapshot(
@@ -177,7 +177,7 @@ export function parseFetchSnapshot(
   const id = { offset: snapshotId.endOffset, epoch: snapshotId.epoch };
   const replica = request.replicaId;
   const replicaDirectory = directoryOrNull(found.partition.replicaDirectoryId);
-  return { ask: { api: 'fetchSnapshot', epoch, replica, replicaDirectory, snapshotId: id, position } };
+  return { request: { api: 'fetchSnapshot', epoch, replica, replicaDirectory, snapshotId: id, position } };
 }
 
 // The `nodeEndpoints` field of a response: the leader's address, if known.
@@ -189,9 +189,9 @@ function endpointsOf(context: WireContext, leader: number | null): { nodeId: num
 
 type Head = { readonly error: RaftError; readonly epoch: number; readonly leader: number | null };
 
-export function voteResponse(context: WireContext, answer: Head & { granted: boolean; code?: number }) {
-  const { epoch: leaderEpoch, leader, granted: voteGranted } = answer;
-  const errorCode = answer.code ?? toErrorCode(answer.error);
+export function voteResponse(context: WireContext, response: Head & { granted: boolean; code?: number }) {
+  const { epoch: leaderEpoch, leader, granted: voteGranted } = response;
+  const errorCode = response.code ?? toErrorCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch, voteGranted };
   return {
     errorCode: ErrorCode.NONE,
@@ -200,9 +200,9 @@ export function voteResponse(context: WireContext, answer: Head & { granted: boo
   } satisfies Writable<VoteResponse>;
 }
 
-export function epochResponse(context: WireContext, answer: Head & { code?: number }) {
-  const { epoch: leaderEpoch, leader } = answer;
-  const errorCode = answer.code ?? toErrorCode(answer.error);
+export function epochResponse(context: WireContext, response: Head & { code?: number }) {
+  const { epoch: leaderEpoch, leader } = response;
+  const errorCode = response.code ?? toErrorCode(response.error);
   const partition = { partitionIndex: 0, errorCode, leaderId: leader ?? -1, leaderEpoch };
   return {
     errorCode: ErrorCode.NONE,
@@ -214,17 +214,17 @@ export function epochResponse(context: WireContext, answer: Head & { code?: numb
 export function fetchResponse(
   context: WireContext,
   logStartOffset: number,
-  answer: Omit<QuorumFetchResponse, 'api' | 'records'> & { readonly bytes: Buffer | null; readonly code?: number },
+  response: Omit<QuorumFetchResponse, 'api' | 'records'> & { readonly bytes: Buffer | null; readonly code?: number },
 ) {
-  const { epoch: leaderEpoch, leader, divergingEpoch, snapshotId } = answer;
+  const { epoch: leaderEpoch, leader, divergingEpoch, snapshotId } = response;
   const partition = {
     partitionIndex: 0,
-    errorCode: answer.code ?? toErrorCode(answer.error),
-    highWatermark: answer.highWatermark,
+    errorCode: response.code ?? toErrorCode(response.error),
+    highWatermark: response.highWatermark,
     logStartOffset,
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
     abortedTransactions: [],
-    records: answer.bytes ?? Buffer.alloc(0),
+    records: response.bytes ?? Buffer.alloc(0),
     ...(divergingEpoch === null
       ? {}
       : { divergingEpoch: { epoch: divergingEpoch.epoch, endOffset: divergingEpoch.offset } }),
@@ -240,17 +240,17 @@ export function fetchResponse(
 
 export function fetchSnapshotResponse(
   context: WireContext,
-  answer: Omit<QuorumSnapshotResponse, 'api'> & { readonly code?: number },
+  response: Omit<QuorumSnapshotResponse, 'api'> & { readonly code?: number },
 ) {
-  const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = answer;
+  const { epoch: leaderEpoch, leader, snapshotId, position, sizeBytes: size } = response;
   const partition = {
     index: 0,
-    errorCode: answer.code ?? toErrorCode(answer.error),
+    errorCode: response.code ?? toErrorCode(response.error),
     snapshotId: { endOffset: snapshotId.offset, epoch: snapshotId.epoch },
     currentLeader: { leaderId: leader ?? -1, leaderEpoch },
     size,
     position,
-    unalignedRecords: answer.chunk,
+    unalignedRecords: response.chunk,
   };
   return {
     errorCode: ErrorCode.NONE,
@@ -259,76 +259,79 @@ export function fetchSnapshotResponse(
   } satisfies Writable<FetchSnapshotResponse>;
 }
 
-export function voteRequest(context: WireContext, ask: QuorumVoteRequest): Writable<VoteRequest> {
+export function voteRequest(context: WireContext, request: QuorumVoteRequest): Writable<VoteRequest> {
   const partition = {
     partitionIndex: 0,
-    replicaEpoch: ask.epoch,
-    replicaId: ask.candidate,
+    replicaEpoch: request.epoch,
+    replicaId: request.candidate,
     replicaDirectoryId: context.directoryId,
-    voterDirectoryId: ask.voterDirectory ?? zeroUuid,
-    lastOffsetEpoch: ask.lastEpoch,
-    lastOffset: ask.lastOffset,
-    preVote: ask.preVote,
+    voterDirectoryId: request.voterDirectory ?? zeroUuid,
+    lastOffsetEpoch: request.lastEpoch,
+    lastOffset: request.lastOffset,
+    preVote: request.preVote,
   };
   const topics = [{ topicName: metadataTopicName, partitions: [partition] }];
-  return { clusterId: context.clusterId, voterId: ask.voter, topics };
+  return { clusterId: context.clusterId, voterId: request.voter, topics };
 }
 
 export function beginQuorumEpochRequest(
   context: WireContext,
-  ask: BeginEpochRequest,
+  request: BeginEpochRequest,
 ): Writable<BeginQuorumEpochRequest> {
   const partition = {
     partitionIndex: 0,
-    voterDirectoryId: ask.voterDirectory ?? zeroUuid,
-    leaderId: ask.leader,
-    leaderEpoch: ask.epoch,
+    voterDirectoryId: request.voterDirectory ?? zeroUuid,
+    leaderId: request.leader,
+    leaderEpoch: request.epoch,
   };
   const topics = [{ topicName: metadataTopicName, partitions: [partition] }];
-  return { clusterId: context.clusterId, voterId: ask.voter, topics, leaderEndpoints: ownEndpoints(context) };
+  return { clusterId: context.clusterId, voterId: request.voter, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function endQuorumEpochRequest(context: WireContext, ask: EndEpochRequest): Writable<EndQuorumEpochRequest> {
-  const preferredCandidates = ask.preferredCandidates.map((candidateId) => ({
+export function endQuorumEpochRequest(context: WireContext, request: EndEpochRequest): Writable<EndQuorumEpochRequest> {
+  const preferredCandidates = request.preferredCandidates.map((candidateId) => ({
     candidateId,
     candidateDirectoryId: directoryOf(context, candidateId),
   }));
-  const partition = { partitionIndex: 0, leaderId: ask.leader, leaderEpoch: ask.epoch, preferredCandidates };
+  const partition = { partitionIndex: 0, leaderId: request.leader, leaderEpoch: request.epoch, preferredCandidates };
   const topics = [{ topicName: metadataTopicName, partitions: [partition] }];
   return { clusterId: context.clusterId, topics, leaderEndpoints: ownEndpoints(context) };
 }
 
-export function fetchRequest(context: WireContext, ask: QuorumFetchRequest): Writable<FetchRequest> {
+export function fetchRequest(context: WireContext, request: QuorumFetchRequest): Writable<FetchRequest> {
   const partition = {
     partition: 0,
-    currentLeaderEpoch: ask.epoch,
-    fetchOffset: ask.fetchOffset,
-    lastFetchedEpoch: ask.lastFetchedEpoch,
+    currentLeaderEpoch: request.epoch,
+    fetchOffset: request.fetchOffset,
+    lastFetchedEpoch: request.lastFetchedEpoch,
     partitionMaxBytes: 0,
     replicaDirectoryId: context.directoryId,
-    highWatermark: ask.highWatermark,
+    highWatermark: request.highWatermark,
   };
   return {
     clusterId: context.clusterId,
-    replicaState: { replicaId: ask.replica },
-    maxWaitMs: ask.maxWaitMs,
+    replicaState: { replicaId: request.replica },
+    maxWaitMs: request.maxWaitMs,
     minBytes: 0,
     maxBytes: context.config.fetchBytesMax,
     topics: [{ topicId: metadataTopicId, partitions: [partition] }],
   };
 }
 
-export function fetchSnapshotRequest(context: WireContext, ask: QuorumSnapshotRequest): Writable<FetchSnapshotRequest> {
+export function fetchSnapshotRequest(
+  context: WireContext,
+  request: QuorumSnapshotRequest,
+): Writable<FetchSnapshotRequest> {
   const partition = {
     partition: 0,
-    currentLeaderEpoch: ask.epoch,
-    snapshotId: { endOffset: ask.snapshotId.offset, epoch: ask.snapshotId.epoch },
-    position: ask.position,
+    currentLeaderEpoch: request.epoch,
+    snapshotId: { endOffset: request.snapshotId.offset, epoch: request.snapshotId.epoch },
+    position: request.position,
     replicaDirectoryId: context.directoryId,
   };
   return {
     clusterId: context.clusterId,
-    replicaId: ask.replica,
+    replicaId: request.replica,
     maxBytes: context.config.fetchSnapshotBytesMax,
     topics: [{ name: metadataTopicName, partitions: [partition] }],
   };

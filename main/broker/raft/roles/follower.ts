@@ -75,9 +75,9 @@ export class Follower {
     this.fetchDeadlineMs = Math.min(this.fetchDeadlineMs, deadlineMs);
   }
 
-  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!ask.preVote) {
-      return this.votedFor === ask.candidate ? null : `leader ${this.leader} was elected in this epoch`;
+  refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
+    if (!request.preVote) {
+      return this.votedFor === request.candidate ? null : `leader ${this.leader} was elected in this epoch`;
     }
     if (this.hasFetchedFromLeader) return `still hears leader ${this.leader}`;
     return isLogUpToDate ? null : 'its log is behind';

@@ -33,7 +33,11 @@ export type ReplicaProgress = {
   beginEpochAtMs: number;
 };
 
-export type ParkedFetch = { readonly token: ReplyToken; readonly ask: QuorumFetchRequest; readonly deadlineMs: number };
+export type ParkedFetch = {
+  readonly token: ReplyToken;
+  readonly request: QuorumFetchRequest;
+  readonly deadlineMs: number;
+};
 
 function newProgress({ id, directoryId }: ReplicaKey, nowMs: number): ReplicaProgress {
   return {
@@ -140,7 +144,7 @@ export class Leader {
     return byLog.map((progress) => progress.id);
   }
 
-  refusal(_ask: QuorumVoteRequest, _isLogUpToDate: boolean): string | null {
+  refusal(_request: QuorumVoteRequest, _isLogUpToDate: boolean): string | null {
     return 'leads this epoch itself';
   }
 

@@ -62,11 +62,11 @@ export class Prospective {
     return this.electionDeadlineMs;
   }
 
-  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!ask.preVote && this.votedFor !== null) {
-      return this.votedFor === ask.candidate ? null : `voted for ${this.votedFor} in this epoch`;
+  refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
+    if (!request.preVote && this.votedFor !== null) {
+      return this.votedFor === request.candidate ? null : `voted for ${this.votedFor} in this epoch`;
     }
-    if (!ask.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
+    if (!request.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
     return isLogUpToDate ? null : 'its log is behind';
   }
 }
@@ -92,8 +92,8 @@ export class Candidate {
     return Math.min(this.electionDeadlineMs, this.backoffDeadlineMs);
   }
 
-  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!ask.preVote) return 'stands for election itself in this epoch';
+  refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
+    if (!request.preVote) return 'stands for election itself in this epoch';
     return isLogUpToDate ? null : 'its log is behind';
   }
 }

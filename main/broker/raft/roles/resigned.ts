@@ -32,8 +32,8 @@ export class Resigned {
     return this.electionDeadlineMs;
   }
 
-  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!ask.preVote) return 'led this epoch itself';
+  refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
+    if (!request.preVote) return 'led this epoch itself';
     return isLogUpToDate ? null : 'its log is behind';
   }
 }

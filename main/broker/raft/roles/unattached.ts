@@ -26,11 +26,11 @@ export class Unattached {
    * Returns the reason for rejecting the vote, or null to grant it. A repeated request from the candidate that already
    * has this node's vote is granted again, because the first response may have been lost.
    */
-  refusal(ask: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!ask.preVote && this.votedFor !== null) {
-      return this.votedFor === ask.candidate ? null : `voted for ${this.votedFor} in this epoch`;
+  refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
+    if (!request.preVote && this.votedFor !== null) {
+      return this.votedFor === request.candidate ? null : `voted for ${this.votedFor} in this epoch`;
     }
-    if (!ask.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
+    if (!request.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
     return isLogUpToDate ? null : 'its log is behind';
   }
 }
