@@ -21,7 +21,7 @@ import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-tele
 import type { MetadataRecord } from '../wire/protocol/messages/metadata-records.ts';
 import { pushTelemetryApi } from '../wire/protocol/messages/push-telemetry.ts';
 import type { RaftNode } from './raft/raft-node.ts';
-import { AssignmentQueue } from './replication/assignment-turns.ts';
+import { AssignmentQueue } from './replication/assignment-queue.ts';
 import { ImageMetadata, toAssignmentChanges } from './replication/image-metadata.ts';
 import { NodeLeaderConnections } from './replication/node-leader-connections.ts';
 import { ReplicaManager } from './replication/replica-manager.ts';

@@ -56,21 +56,21 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'duplicates-taken-again',
     bug: 'a duplicate batch is not detected',
-    file: 'main/broker/log/producer-gate.ts',
+    file: 'main/broker/log/producer-checks.ts',
     from: 'duplicate = known === null ? null : findDuplicate(known, batch);',
     to: 'duplicate = known === null || batch.producerId >= 0 ? null : findDuplicate(known, batch);',
   },
   {
     name: 'sequences-unchecked',
     bug: 'sequence numbers are not checked for gaps, duplicates or reordering',
-    file: 'main/broker/log/producer-gate.ts',
+    file: 'main/broker/log/producer-checks.ts',
     from: 'if (!batch.hasProducerId) return true;',
     to: 'if (batch.isControl || !batch.isTransactional) return true;',
   },
   {
     name: 'idempotence-lost-on-failover',
     bug: 'followers do not track producer state',
-    file: 'main/broker/log/producer-gate.ts',
+    file: 'main/broker/log/producer-checks.ts',
     from: 'const { producerId } = batch;',
     to: "if (options.origin === 'replication') return true;\n    const { producerId } = batch;",
   },
@@ -78,8 +78,8 @@ export const mutations: readonly Mutation[] = [
     name: 'joins-isr-too-early',
     bug: 'a leader proposes a follower for the ISR before it has all committed records',
     file: 'main/broker/replication/partition.ts',
-    from: 'const isThere = follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;',
-    to: 'const isThere = follower.logEndOffset >= 0;',
+    from: 'const hasCaughtUp = follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;',
+    to: 'const hasCaughtUp = follower.logEndOffset >= 0;',
   },
   {
     name: 'election-outside-isr',
@@ -133,7 +133,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'clean-note-comes-back',
     bug: 'the removal of .kafka_cleanshutdown is not synced, so a power loss restores it',
-    file: 'main/broker/log/last-stop.ts',
+    file: 'main/broker/log/shutdown-markers.ts',
     from: 'disk.remove(note);',
     to: 'disk.remove(note);\n  if (text.length >= 0) return Number(/-?\\d+(?=})/.exec(text)?.[0] ?? -1);',
   },
@@ -311,7 +311,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'voters-changed-at-once',
     bug: 'the leader removes a voter while the previous change is uncommitted (KIP-853)',
-    file: 'main/broker/raft/changing-voters.ts',
+    file: 'main/broker/raft/voter-changes.ts',
     from: "const ready = this.#readyToChange('removing');",
     to: `const { role: now, voterSet } = this.#core;
     const ready = now.name === 'leader' ? { role: now, voters: voterSet } : this.#readyToChange('removing');`,
@@ -340,7 +340,7 @@ export const mutations: readonly Mutation[] = [
   {
     name: 'removal-answered-early',
     bug: 'the removal of a voter is confirmed before it is committed',
-    file: 'main/broker/raft/changing-voters.ts',
+    file: 'main/broker/raft/voter-changes.ts',
     from: 'lastOffset: this.#append(role, without),\n    };',
     to: "lastOffset: this.#append(role, without),\n    };\n    this.#core.finishChange(role, 'NONE', null);",
   },

@@ -8,7 +8,7 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { changesPerIteration } from '../../main/broker/replication/assignment-turns.ts';
+import { changesPerIteration } from '../../main/broker/replication/assignment-queue.ts';
 import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { clientPortOf } from './ports.ts';
 import { SimulatedBrokers } from './simulated-brokers.ts';

@@ -4,7 +4,7 @@
 import { toBrokerId } from '../../core/ids.ts';
 import type { Journal, JournalEntry } from '../../core/journal.ts';
 import { FilePool } from '../log/file-pool.ts';
-import { DeferredWrites } from '../log/later-writes.ts';
+import { DeferredWrites } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { bootstrapRecords, supportedFeatures } from '../metadata/features.ts';

@@ -12,7 +12,7 @@ import type { PartitionDirectory } from './partition-directory.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import type { Segment } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
-import type { UnsyncedMarkers } from './unsynced-marks.ts';
+import type { UnsyncedMarkers } from './unsynced-markers.ts';
 
 export type DurabilityOptions = {
   readonly segments: SegmentList;

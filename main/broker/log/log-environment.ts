@@ -3,10 +3,10 @@
 import type { Offset, PartitionId, TopicId } from '../../core/ids.ts';
 import type { Journal } from '../../core/journal.ts';
 import type { LogConfig } from './log-config.ts';
-import type { DeferredWrites } from './later-writes.ts';
+import type { DeferredWrites } from './deferred-writes.ts';
 import type { SegmentEnvironment } from './segment.ts';
 import type { TailCache } from './tail-cache.ts';
-import type { TopicIdFile } from './topic-id-notes.ts';
+import type { TopicIdFile } from './topic-id-file.ts';
 
 /** Resources shared by all logs of a node. */
 export type LogEnvironment = SegmentEnvironment & {

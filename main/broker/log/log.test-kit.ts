@@ -7,7 +7,7 @@ import { batchesIn } from '../../wire/records/record-batch.ts';
 import { recordsOf } from '../../wire/records/record.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
 import { FilePool } from './file-pool.ts';
-import { DeferredWrites } from './later-writes.ts';
+import { DeferredWrites } from './deferred-writes.ts';
 import { logConfigFrom } from './log-config.ts';
 import type { AppendResult, ReadLimit } from './log-types.ts';
 import type { LogEnvironment } from './log-environment.ts';

@@ -19,11 +19,11 @@ import {
 import { loadEpochs, type LoadedEpochs } from './epoch-file.ts';
 import { LeaderEpochs } from './leader-epochs.ts';
 import { LogError } from './log-error.ts';
-import type { DeferredWriter, DeferredWrites } from './later-writes.ts';
+import type { DeferredWriter, DeferredWrites } from './deferred-writes.ts';
 import type { PartitionLogOptions } from './log-environment.ts';
 import type { EpochEntry } from './log-types.ts';
 import { epochCheckpointName, joinPath, partitionMetadataName } from './segment-names.ts';
-import type { TopicIdFile } from './topic-id-notes.ts';
+import type { TopicIdFile } from './topic-id-file.ts';
 
 /** The owner of files whose creation can be deferred. */
 export type DeferredFiles = { completeFiles(): void };
@@ -175,7 +175,7 @@ export class PartitionDirectory implements DeferredWriter {
     this.#deferredWrites.remove(this);
   }
 
-  /** Called by LaterWrites to perform the deferred writes. */
+  /** Called by DeferredWrites to perform the deferred writes. */
   writeDeferred(): void {
     try {
       this.#completeFiles();

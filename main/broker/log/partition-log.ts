@@ -29,7 +29,13 @@ import { forEachBatch, type RecordBatch } from '../../wire/records/record-batch.
 import type { ValidatedAppend } from '../../wire/records/validation.ts';
 import { DiskError } from '../../runtime/runtime.ts';
 import { appendInParts } from './append-parts.ts';
-import { duplicateResult, emptyResult, toAppendResult, validateAsFollower, validateAsLeader } from './appending.ts';
+import {
+  duplicateResult,
+  emptyResult,
+  toAppendResult,
+  validateAsFollower,
+  validateAsLeader,
+} from './append-validation.ts';
 import { clean, type CleanableLog, type CleaningPass } from './cleaning.ts';
 import { cleaningRange, type CleaningRange } from './cleaning-range.ts';
 import { Durability } from './durability.ts';
@@ -53,12 +59,12 @@ import type {
 } from './log-types.ts';
 import { PartitionDirectory, type FailureListener } from './partition-directory.ts';
 import type { BatchMetadata, ProducerOrigin } from './producer-entry.ts';
-import { checkNotFenced, checkProducers, type ProducerChanges } from './producer-gate.ts';
+import { checkNotFenced, checkProducers, type ProducerChanges } from './producer-checks.ts';
 import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { loadLog, rebuildProducers, reportRecovery } from './recovery.ts';
 import { segmentsToDelete } from './retention.ts';
 import { SegmentList } from './segment-list.ts';
-import { SegmentLifecycle } from './segment-turnover.ts';
+import { SegmentLifecycle } from './segment-lifecycle.ts';
 import type { LogTail } from './tail-cache.ts';
 import { findOffset } from './timestamp-search.ts';
 

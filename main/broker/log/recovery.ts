@@ -31,7 +31,7 @@ import {
   timeIndexSuffix,
   transactionIndexSuffix,
 } from './segment-names.ts';
-import { UnsyncedMarkers } from './unsynced-marks.ts';
+import { UnsyncedMarkers } from './unsynced-markers.ts';
 
 export type RecoveryOptions = {
   readonly environment: SegmentEnvironment;

@@ -9,7 +9,7 @@
 // increments the epoch and forces a working leader to step down.
 
 import { assert } from '../../core/assert.ts';
-import { epochLimit } from './doubts.ts';
+import { epochLimit } from './response-validator.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type {
   BeginEpochRequest,

@@ -4,18 +4,18 @@
 //
 // The protocol guarantees that:
 // - an epoch has at most one leader, and that leader holds every committed record (elections.ts);
-// - a record is committed only once a majority of the voters has synced it (leading.ts, roles/leader.ts);
-// - a committed record is never truncated (following.ts).
+// - a record is committed only once a majority of the voters has synced it (leader-replication.ts, roles/leader.ts);
+// - a committed record is never truncated (follower-replication.ts).
 //
 // This class dispatches inputs and timeouts. Each role keeps its own state (roles/), and QuorumCore holds the shared
 // state and the transitions.
 
 import { unreachable } from '../../core/assert.ts';
-import { VoterChanges } from './changing-voters.ts';
-import { ResponseValidator } from './doubts.ts';
+import { VoterChanges } from './voter-changes.ts';
+import { ResponseValidator } from './response-validator.ts';
 import { Elections } from './elections.ts';
-import { FollowerReplication } from './following.ts';
-import { LeaderReplication } from './leading.ts';
+import { FollowerReplication } from './follower-replication.ts';
+import { LeaderReplication } from './leader-replication.ts';
 import { QuorumCore, type QuorumOptions } from './quorum-core.ts';
 import type { Effect, QuorumInput, QuorumResponse, QuorumRequest, ReplyToken } from './quorum-types.ts';
 import type { Prospective } from './roles/nominee.ts';

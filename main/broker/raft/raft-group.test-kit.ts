@@ -6,7 +6,7 @@ import { assert } from '../../core/assert.ts';
 import { toBrokerId, type BrokerId } from '../../core/ids.ts';
 import type { JournalEntry } from '../../core/journal.ts';
 import { FilePool } from '../log/file-pool.ts';
-import { DeferredWrites } from '../log/later-writes.ts';
+import { DeferredWrites } from '../log/deferred-writes.ts';
 import { TailCache } from '../log/tail-cache.ts';
 import { latestStableVersion } from '../../wire/protocol/api-keys.ts';
 import { addRaftVoterApi } from '../../wire/protocol/messages/add-raft-voter.ts';

@@ -21,7 +21,7 @@ import {
   type DynamicVoters,
 } from './control-batches.ts';
 import { readElectionFile, writeElectionFile } from './election-state-file.ts';
-import { AdaptiveTimeouts, type TimeoutChange } from './fitted-timeouts.ts';
+import { AdaptiveTimeouts, type TimeoutChange } from './adaptive-timeouts.ts';
 import { kraftUpgrade } from './kraft-upgrade.ts';
 import { Listeners, type LeaderStatus } from './listeners.ts';
 import { MetadataLog, replayVoterRecords } from './metadata-log.ts';

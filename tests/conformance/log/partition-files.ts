@@ -5,7 +5,7 @@ import { FilePool } from '../../../main/broker/log/file-pool.ts';
 import { logConfigFrom } from '../../../main/broker/log/log-config.ts';
 import type { LogEnvironment } from '../../../main/broker/log/log-environment.ts';
 import { PartitionLog } from '../../../main/broker/log/partition-log.ts';
-import { DeferredWrites } from '../../../main/broker/log/later-writes.ts';
+import { DeferredWrites } from '../../../main/broker/log/deferred-writes.ts';
 import { TailCache } from '../../../main/broker/log/tail-cache.ts';
 import type { Clock, Disk } from '../../../main/runtime/runtime.ts';
 import type { JsonObject } from '../suite.ts';

@@ -16,7 +16,7 @@ import {
   type BrokerConfigLayers,
   type ConfigSynonym,
 } from './config-schema.ts';
-import { normalizedValue } from './told-value.ts';
+import { normalizedValue } from './normalized-value.ts';
 
 export type DescribedConfig = {
   readonly name: string;

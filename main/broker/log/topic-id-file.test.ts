@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toTopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { TopicIdFile } from './topic-id-notes.ts';
+import { TopicIdFile } from './topic-id-file.ts';
 
 const ids = ['A', 'B', 'C'].map((letter) => toTopicId(letter.repeat(22)));
 const [first, second, third] = ids as [(typeof ids)[0], (typeof ids)[0], (typeof ids)[0]];

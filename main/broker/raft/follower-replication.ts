@@ -10,7 +10,7 @@
 // is the leader's, capped at the locally synced offset.
 
 import { assert, present } from '../../core/assert.ts';
-import type { VoterChanges } from './changing-voters.ts';
+import type { VoterChanges } from './voter-changes.ts';
 import type { OffsetAndEpoch } from './contract.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumFetchResponse, QuorumFetchRequest, QuorumSnapshotResponse } from './quorum-types.ts';

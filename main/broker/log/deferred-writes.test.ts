@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { DeferredWrites } from './later-writes.ts';
+import { DeferredWrites } from './deferred-writes.ts';
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1 });

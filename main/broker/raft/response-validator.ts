@@ -5,7 +5,7 @@
 // in a row, it is not random corruption: the response is accepted, and the quorum's assertions stop the node if an
 // invariant really is violated. An out-of-range epoch is never accepted.
 
-import { divergenceOffset } from './following.ts';
+import { divergenceOffset } from './follower-replication.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumResponse } from './quorum-types.ts';
 

@@ -11,7 +11,7 @@
 import { present } from '../../core/assert.ts';
 import { nextBeat } from '../../core/beat.ts';
 import type { OffsetAndEpoch } from './contract.ts';
-import type { VoterChanges } from './changing-voters.ts';
+import type { VoterChanges } from './voter-changes.ts';
 import type { QuorumCore } from './quorum-core.ts';
 import type { QuorumFetchRequest, QuorumSnapshotRequest, RaftError, ReplyToken } from './quorum-types.ts';
 import type { Leader } from './roles/leader.ts';

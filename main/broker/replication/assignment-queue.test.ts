@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toBrokerId, toLeaderEpoch, toPartitionId, type TopicId } from '../../core/ids.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { AssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-turns.ts';
+import { AssignmentQueue, changesPerChunk, changesPerIteration } from './assignment-queue.ts';
 import type { AssignmentChanges, PartitionAssignment } from './contract.ts';
 
 function assignment(topic: string, partition: number, leaderEpoch = 0): PartitionAssignment {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defaultRaftConfig } from './contract.ts';
-import { AdaptiveTimeouts } from './fitted-timeouts.ts';
+import { AdaptiveTimeouts } from './adaptive-timeouts.ts';
 
 const laptop = { ...defaultRaftConfig, electionTimeoutMs: 300, fetchTimeoutMs: 600, requestTimeoutMs: 1000 };
 

@@ -11,7 +11,7 @@ import type { ProducerSnapshots } from './producer-snapshots.ts';
 import { Segment, type SegmentOptions } from './segment.ts';
 import type { SegmentList } from './segment-list.ts';
 import { cleanedSuffix, swapSuffix } from './segment-names.ts';
-import type { UnsyncedMarkers } from './unsynced-marks.ts';
+import type { UnsyncedMarkers } from './unsynced-markers.ts';
 
 type SegmentLifecycleOptions = {
   readonly environment: LogEnvironment;

@@ -1,7 +1,7 @@
 // The expected values come from ConfigDef in Kafka 4.3.1 (`parseType`, then `convertToString`).
 
 import { expect, it } from 'vitest';
-import { normalizedValue } from './told-value.ts';
+import { normalizedValue } from './normalized-value.ts';
 
 it.each([
   ['DOUBLE', '0', '0.0'],
