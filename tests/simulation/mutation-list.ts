@@ -78,8 +78,8 @@ export const mutations: readonly Mutation[] = [
     name: 'joins-isr-too-early',
     bug: 'a leader proposes a follower for the ISR before it has all committed records',
     file: 'main/broker/replication/partition.ts',
-    from: 'const hasCaughtUp = follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;',
-    to: 'const hasCaughtUp = follower.logEndOffset >= 0;',
+    from: 'follower.logEndOffset >= this.log.highWatermark && follower.logEndOffset >= role.epochStartOffset;',
+    to: 'follower.logEndOffset >= 0;',
   },
   {
     name: 'election-outside-isr',
