@@ -419,14 +419,14 @@ export class ClientFleet {
   }
 
   /**
-   * Asks a random broker (`by`) for a partition that still depends on a replica in the failed directory of `broker`: as
-   * its leader, or as an ISR member other than the last one. `told` is that partition, null if there is none, or
-   * undefined if the request failed.
+   * Queries the next broker (`by`) for a partition that still depends on a replica in the failed directory of `broker`:
+   * as its leader, or as an ISR member other than the last one. `dependent` is that partition, null if there is none,
+   * or undefined if the request failed.
    */
   async reliedOn(
     broker: number,
     isOffline: (partition: string) => boolean,
-  ): Promise<{ readonly told: string | null | undefined; readonly by: number }> {
+  ): Promise<{ readonly dependent: string | null | undefined; readonly by: number }> {
     await this.#watcher.sleep(pollIntervalMs);
     const by = this.#watcher.anyBroker();
     const answer = await this.#watcher.ask(by, metadataApi, { topics: null });
@@ -438,9 +438,9 @@ export class ClientFleet {
           (leaderId === broker || (isrNodes.length > 1 && isrNodes.includes(broker))) &&
           isOffline(`${name}-${partitionIndex}`),
       );
-      if (relied !== undefined) return { told: `${name}-${relied.partitionIndex}`, by };
+      if (relied !== undefined) return { dependent: `${name}-${relied.partitionIndex}`, by };
     }
-    return { told: answer === null ? undefined : null, by };
+    return { dependent: answer === null ? undefined : null, by };
   }
 
   /** Whether all of a broker's log directories are online and no replica is moving between them. */

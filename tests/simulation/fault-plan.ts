@@ -32,9 +32,9 @@ export type FaultKind =
   | 'split-decision'; // The coordinator dies just after a decision that one cut-off follower lacks.
 
 /**
- * Events that can trigger a fault but appear in no broker's journal: a broker has started, a coordinator is asked to
- * end a transaction, a leader has responded to DeleteRecords, the quorum leader is asked to remove a voter, or a broker
- * has sent one of the requests in `requestTriggers`.
+ * Events that can trigger a fault but appear in no broker's journal: a broker has started, a client sends EndTxn to a
+ * coordinator, a leader has responded to DeleteRecords, a voter removal is sent to the quorum leader, or a broker has
+ * sent one of the requests in `requestTriggers`.
  */
 export type TriggerEvent =
   'broker.running' | 'transaction.ending' | 'records.deleted' | 'voter.leaving' | RequestTrigger;

@@ -297,15 +297,15 @@ class SeedRun {
     const reliedOn = () => this.#clients.reliedOn(broker, (name) => isReplicaOffline(disk, name));
     // A lagging broker may report old state. It is a violation only if a broker that has seen the failover reverts.
     const knowing = new Set<number>();
-    for (let { told, by } = await reliedOn(); knowing.size === 0; { told, by } = await reliedOn()) {
-      if (told === null) knowing.add(by);
-      this.#clients.waitingFor = `${told ?? 'anybody'} not to rely on the failed directory of broker ${broker}`;
+    for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
+      if (dependent === null) knowing.add(by);
+      this.#clients.waitingFor = `${dependent ?? 'anybody'} not to rely on the failed directory of broker ${broker}`;
     }
     for (const leftMs = this.#world.nowMs; this.#world.nowMs < leftMs + failoverWatchMs;) {
-      const { told, by } = await reliedOn();
-      if (told === null) knowing.add(by);
-      if (typeof told !== 'string' || !knowing.has(by)) continue;
-      return this.#violation('failed-directory-relied-on', `${told}, on broker ${broker}, says broker ${by}`);
+      const { dependent, by } = await reliedOn();
+      if (dependent === null) knowing.add(by);
+      if (typeof dependent !== 'string' || !knowing.has(by)) continue;
+      return this.#violation('failed-directory-relied-on', `${dependent}, on broker ${broker}, says broker ${by}`);
     }
   }
 

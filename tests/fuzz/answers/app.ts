@@ -151,10 +151,7 @@ class CorruptingCluster {
     });
   }
 
-  /**
-   * Builds a random schema-valid response. Most error codes are zero, so that the client goes on to read the other
-   * fields.
-   */
+  /** Builds a random schema-valid response. Most error codes are zero, so that the client reads the other fields. */
   #nonsense(api: Api, version: number): object {
     const clearErrors = (value: unknown): unknown => {
       if (Array.isArray(value)) return value.map(clearErrors);
