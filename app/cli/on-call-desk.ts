@@ -9,8 +9,8 @@ import {
   causes,
   repairs,
   type CauseKind,
-  type PlaceKind,
-  type Places,
+  type IncidentTargetKind,
+  type IncidentTargets,
   type RepairKind,
 } from '../../main/contract/incident-views.ts';
 import type { OnCall } from '../../main/rehearsal/incidents/on-call.ts';
@@ -125,8 +125,8 @@ ${help}
 }
 
 function choicesText(
-  choices: Readonly<Record<string, { readonly say: string; readonly at: PlaceKind }>>,
-  places: Places,
+  choices: Readonly<Record<string, { readonly say: string; readonly at: IncidentTargetKind }>>,
+  places: IncidentTargets,
 ): string {
   const rows = Object.entries(choices).map(([kind, { say, at }]) => [kind, say, places[at].join(', ')]);
   return table(['kind', 'what', 'where'], rows);

@@ -1,7 +1,7 @@
 // What happens in any cluster of the app and is worth telling somebody who looks elsewhere: brokers that die, drills
 // that end, clusters that fail. Follows workspaces as they come and go.
 
-import type { Channel, Pushed } from '../../main/contract/contract.ts';
+import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type Alert, alertsOf, drillAlert } from './cluster-watch.ts';
 
@@ -12,7 +12,7 @@ type Source = {
   subscribe<Name extends Channel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: Pushed[Name]) => void,
+    receive: (payload: PushPayloads[Name]) => void,
   ): () => void;
 };
 

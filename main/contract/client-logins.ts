@@ -103,24 +103,24 @@ export function kafkajsLogin({ mechanism, user, token, awsRegion }: ClientLogin)
   const provider = (value: string): string =>
     `{ mechanism: 'oauthbearer', oauthBearerProvider: async () => ({ value: ${value} }) }`;
   if (mechanism === 'AWS_MSK_IAM') {
-    const region = literal(awsRegion || 'REGION');
+    const region = javaScriptString(awsRegion || 'REGION');
     return {
       before: ["import { generateAuthToken } from 'aws-msk-iam-sasl-signer-js';"],
       sasl: provider(`(await generateAuthToken({ region: ${region} })).token`),
     };
   }
   if (mechanism !== 'OAUTHBEARER') {
-    const login = `username: ${literal(user)}, password: '${passwordPlaceholder}'`;
+    const login = `username: ${javaScriptString(user)}, password: '${passwordPlaceholder}'`;
     return { before: [], sasl: `{ mechanism: '${mechanism.toLowerCase()}', ${login} }` };
   }
   const { url = '', scope = '' } = token ?? {};
   if (url === '') return { before: [], sasl: provider("'TOKEN'") };
-  const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${literal(scope)}`}`;
+  const form = `grant_type: 'client_credentials'${scope === '' ? '' : `, scope: ${javaScriptString(scope)}`}`;
   return {
     before: [
       'async function askForToken() {',
-      `  const login = Buffer.from(${literal(`${user}:${passwordPlaceholder}`)}).toString('base64');`,
-      `  const answer = await fetch(${literal(url)}, {`,
+      `  const login = Buffer.from(${javaScriptString(`${user}:${passwordPlaceholder}`)}).toString('base64');`,
+      `  const answer = await fetch(${javaScriptString(url)}, {`,
       "    method: 'POST',",
       '    headers: { authorization: `Basic ${login}` },',
       `    body: new URLSearchParams({ ${form} }),`,
@@ -149,6 +149,6 @@ export function franzGoLogin({ mechanism, user, token }: ClientLogin): string {
   }
 }
 
-export function literal(text: string): string {
+export function javaScriptString(text: string): string {
   return `'${text.replaceAll(/['\\]/g, String.raw`\$&`)}'`;
 }

@@ -1,6 +1,13 @@
 // The settings that a client needs for a listener with TLS or logins, under the names of each client library.
 
-import { franzGoLogin, javaLogin, kafkajsLogin, librdkafkaLogin, literal, type ClientLogin } from './client-logins.ts';
+import {
+  franzGoLogin,
+  javaLogin,
+  kafkajsLogin,
+  librdkafkaLogin,
+  javaScriptString,
+  type ClientLogin,
+} from './client-logins.ts';
 import type { SecuredView } from './views.ts';
 
 export type ClientSecurity = {
@@ -61,7 +68,7 @@ export function librdkafkaSettings({ protocol, authorityFile, clientFile, login 
 
 /** Entries of kafkajs's options; `readFileSync` is Node's. */
 export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: ClientSecurity): string[] {
-  const read = (file: string): string => `readFileSync(${literal(file)})`;
+  const read = (file: string): string => `readFileSync(${javaScriptString(file)})`;
   const tls = [
     ...(authorityFile === null ? [] : [`ca: ${read(authorityFile)}`]),
     ...(clientFile === null ? [] : [`cert: ${read(clientFile)}`, `key: ${read(clientFile)}`]),
@@ -73,7 +80,7 @@ export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: C
 }
 
 /** Of franz-go: lines before the client is made, and options of it. */
-export function franzGo({ protocol, authorityFile, clientFile, login }: ClientSecurity): {
+export function franzGoSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): {
   readonly before: string[];
   readonly options: string[];
 } {

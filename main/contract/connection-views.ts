@@ -5,8 +5,8 @@ import type { RegistrySettings } from './registry-settings.ts';
 
 export const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
-export const encrypts = (protocol: SecurityProtocol): boolean => protocol.endsWith('SSL');
-export const logsIn = (protocol: SecurityProtocol): boolean => protocol.startsWith('SASL');
+export const usesTls = (protocol: SecurityProtocol): boolean => protocol.endsWith('SSL');
+export const usesSasl = (protocol: SecurityProtocol): boolean => protocol.startsWith('SASL');
 
 /** Those that take a user and a password. */
 export const passwordMechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
@@ -68,29 +68,33 @@ export function addressesOf(bootstrap: string): readonly string[] {
     .map((each) => (/:\d+$/.test(each) && !/^[^[]*:.*:/.test(each) ? each : `${each}:${defaultPort}`));
 }
 
-type Way = Pick<ExternalSettings, 'bootstrap' | 'mechanism' | 'token'>;
+type SecretDestination = Pick<ExternalSettings, 'bootstrap' | 'mechanism' | 'token'>;
 
 /** Whether what was saved for the one way to a cluster may go the other: a password is for the addresses it was saved for. */
-export function leadsToSameAddresses(before: Way, now: Way): boolean {
+export function leadsToSameAddresses(before: SecretDestination, now: SecretDestination): boolean {
   const known = addressesOf(before.bootstrap);
   return (
-    addressesOf(now.bootstrap).every((address) => known.includes(address)) && secretGoesTo(before) === secretGoesTo(now)
+    addressesOf(now.bootstrap).every((address) => known.includes(address)) &&
+    secretRecipient(before) === secretRecipient(now)
   );
 }
 
 /** A client secret goes to whoever gives tokens, one of AWS nowhere, and a password to the cluster. */
-function secretGoesTo({ mechanism, token }: Way): string {
+function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';
   return mechanism === 'OAUTHBEARER' ? `${token?.url.trim() ?? ''} ` : 'the cluster';
 }
 
 /** From then on others on the way can read what is said. */
-export function givesUpTls(before: ExternalSettings, now: Pick<ExternalSettings, 'protocol'>): boolean {
-  return encrypts(before.protocol) && !encrypts(now.protocol);
+export function disablesTls(before: ExternalSettings, now: Pick<ExternalSettings, 'protocol'>): boolean {
+  return usesTls(before.protocol) && !usesTls(now.protocol);
 }
 
 /** PLAIN sends the password as it is, OAUTHBEARER the token. */
-export function showsPassword({ protocol, mechanism }: Pick<ExternalSettings, 'protocol' | 'mechanism'>): boolean {
+export function sendsSecretInPlaintext({
+  protocol,
+  mechanism,
+}: Pick<ExternalSettings, 'protocol' | 'mechanism'>): boolean {
   return protocol === 'SASL_PLAINTEXT' && (mechanism === 'PLAIN' || mechanism === 'OAUTHBEARER');
 }
 
@@ -160,7 +164,7 @@ export type ConnectionProgress = {
 };
 
 /** What a test came to that learnt of no broker of the cluster. */
-export function nothingLearntText(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
+export function noBrokersFoundText(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
   const hasFailed = (stage: ConnectionStage): boolean =>
     steps.some((step) => step.stage === stage && step.outcome === 'failed');
   if (hasFailed('sasl')) return 'A Kafka broker answered, and the login failed.';

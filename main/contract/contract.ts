@@ -88,7 +88,7 @@ export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof inputs)[Name]
 export type OutputOf<Name extends Endpoint> = Outputs[Name];
 
 /** Pushed to subscribers. */
-export type Pushed = {
+export type PushPayloads = {
   readonly 'cluster.delta': ClusterDelta;
   readonly 'cluster.sample': ClusterSample;
   readonly 'drill.progress': DrillProgress;
@@ -102,7 +102,7 @@ export type Pushed = {
   /** Of the app as a whole; the other channels are a cluster's. */
   readonly 'workspaces.changed': WorkspaceList;
 };
-export type Channel = keyof Pushed;
+export type Channel = keyof PushPayloads;
 export type ClusterChannel = Exclude<Channel, 'workspaces.changed'>;
 export const channels = [
   'cluster.delta',
@@ -146,7 +146,7 @@ export type Bridge = {
   /** Returns the function that ends the subscription. */
   subscribe<Name extends Channel>(
     channel: Name,
-    receive: (payload: Pushed[Name]) => void,
+    receive: (payload: PushPayloads[Name]) => void,
     workspace?: string,
   ): () => void;
 };

@@ -14,7 +14,7 @@ import {
   type HostMessage,
   type InputOf,
   type OutputOf,
-  type Pushed,
+  type PushPayloads,
   type Refusal,
 } from './contract.ts';
 import { workspaceInputs } from './endpoints/workspaces.ts';
@@ -31,7 +31,7 @@ export type AppHandlers = {
 export type EngineApi = {
   readonly handlers: EndpointHandlers;
   /** Returns the function that ends the subscription. */
-  subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: Pushed[Name]) => void): () => void;
+  subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void;
 };
 
 /** What the shells host: the app, and through it each of its clusters. */
@@ -43,7 +43,7 @@ export type AppApi = {
   subscribe<Name extends Channel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: Pushed[Name]) => void,
+    receive: (payload: PushPayloads[Name]) => void,
   ): () => void;
 };
 

@@ -2,9 +2,9 @@
 // The lists are the same for every incident, so that they reveal nothing. Pure.
 
 /** What a cause or a repair is about: a broker, a topic, or one of the incident's own clients. */
-export type PlaceKind = 'broker' | 'topic' | 'client';
+export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
-type Choice = { readonly say: string; readonly at: PlaceKind };
+type Choice = { readonly say: string; readonly at: IncidentTargetKind };
 
 export const causes = {
   'broker-gone': { say: 'The process of a broker has ended', at: 'broker' },
@@ -26,7 +26,7 @@ export const causes = {
 export type CauseKind = keyof typeof causes;
 
 /** What whoever is on call does about each. */
-export const cures: Readonly<Record<CauseKind, string>> = {
+export const remedies: Readonly<Record<CauseKind, string>> = {
   'broker-gone': 'Start the broker again, from its menu or as a repair.',
   'broker-hangs': 'Restart the broker.',
   'clients-cut-off': 'Ask for a repair of that broker’s network.',
@@ -58,10 +58,10 @@ export type RepairKind = keyof typeof repairs;
 export const repairKinds = Object.keys(repairs) as readonly RepairKind[];
 
 /** `2` of a broker, the name of a topic or a client. */
-export type Places = Readonly<Record<PlaceKind, readonly string[]>>;
+export type IncidentTargets = Readonly<Record<IncidentTargetKind, readonly string[]>>;
 
 export type Diagnosis = { readonly atMs: number; readonly cause: CauseKind; readonly place: string };
-export type RepairDone = {
+export type RepairAttempt = {
   readonly atMs: number;
   readonly repair: RepairKind;
   readonly place: string;
@@ -72,11 +72,11 @@ export type RepairDone = {
 /** What the person on call has said and done so far. Whether it was right is told at the end. */
 export type OnCallView = {
   readonly level: 'first' | 'basic' | 'advanced';
-  readonly places: Places;
+  readonly places: IncidentTargets;
   readonly noticedAtMs: number | null;
   /** The last one counts. */
   readonly diagnoses: readonly Diagnosis[];
-  readonly repairs: readonly RepairDone[];
+  readonly repairs: readonly RepairAttempt[];
   readonly isClosed: boolean;
 };
 
@@ -111,7 +111,7 @@ export type IncidentReport = {
     | null;
 };
 
-const placeWords: Readonly<Record<PlaceKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
+const placeWords: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
 /** `The disk of a broker is slow: broker 2`. */
 export function choiceText({ say, at }: Choice, places: readonly string[]): string {
@@ -119,15 +119,15 @@ export function choiceText({ say, at }: Choice, places: readonly string[]): stri
 }
 
 /** Again, or still: who mends it before anybody feels it has done best of all. */
-export function areClientsWell({ brokeAtMs, feltAtMs, wellAtMs }: IncidentReport): boolean {
+export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentReport): boolean {
   return brokeAtMs !== null && (wellAtMs !== null || feltAtMs === null);
 }
 
 /** How it ended: what was found, what was mended. */
 export function outcomeText(report: IncidentReport): string {
   const { onCall } = report;
-  const isMended = areClientsWell(report);
-  if (onCall === null) return isMended ? 'Fixed by its own steps' : 'Not fixed';
-  if (onCall.diagnosedAtMs !== null) return isMended ? 'Found and fixed' : 'Found, not fixed';
-  return isMended ? 'Fixed, cause not found' : 'Neither found nor fixed';
+  const isFixed = areClientsHealthy(report);
+  if (onCall === null) return isFixed ? 'Fixed by its own steps' : 'Not fixed';
+  if (onCall.diagnosedAtMs !== null) return isFixed ? 'Found and fixed' : 'Found, not fixed';
+  return isFixed ? 'Fixed, cause not found' : 'Neither found nor fixed';
 }

@@ -1,8 +1,8 @@
 // The result of a probe: the moments at which a program was disturbed, and what happened to its records.
 
 /** What the program is to keep, whatever happens: no record lost, none twice, or neither. */
-export const promises = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
-export type DeliveryPromise = (typeof promises)[number];
+export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
+export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
 /** What happens at a step of the program's conversation with the cluster. */
 export const disturbances = ['kill', 'drop', 'late', 'refuse', 'broker', 'freeze', 'join'] as const;
@@ -73,7 +73,7 @@ export type ProbeReport = {
   readonly command: readonly string[];
   readonly from: string;
   readonly to: string | null;
-  readonly promise: DeliveryPromise;
+  readonly promise: DeliveryGuarantee;
   /** `kafkajs 2.2.4`, as the program's client names itself. */
   readonly clients: readonly string[];
   readonly passed: boolean;
@@ -94,7 +94,7 @@ export type ProbeView = {
   readonly command: readonly string[];
   readonly from: string;
   readonly to: string | null;
-  readonly promise: DeliveryPromise;
+  readonly promise: DeliveryGuarantee;
   readonly startedWallMs: number;
   /** Null until the cluster is there. */
   readonly progress: ProbeProgress | null;

@@ -1,12 +1,12 @@
 // The subscribers of each push channel. The engine pushes, each connected page subscribes.
 
-import type { Channel, Pushed } from './contract.ts';
+import type { Channel, PushPayloads } from './contract.ts';
 
 export class Pushes {
   readonly #receivers = new Map<Channel, Set<(payload: never) => void>>();
 
   /** Returns the function that ends the subscription. */
-  subscribe<Name extends Channel>(channel: Name, receive: (payload: Pushed[Name]) => void): () => void {
+  subscribe<Name extends Channel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void {
     const receivers = this.#receivers.get(channel) ?? new Set();
     this.#receivers.set(channel, receivers);
     receivers.add(receive);
@@ -17,7 +17,7 @@ export class Pushes {
     return (this.#receivers.get(channel)?.size ?? 0) > 0;
   }
 
-  push<Name extends Channel>(channel: Name, payload: Pushed[Name]): void {
+  push<Name extends Channel>(channel: Name, payload: PushPayloads[Name]): void {
     for (const receive of this.#receivers.get(channel) ?? []) receive(payload as never);
   }
 }

@@ -28,10 +28,10 @@ export function registryUrls(url: string): readonly string[] {
     .filter((each) => each !== '');
 }
 
-type Way = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
+type SecretDestination = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
 
 /** Whether what was saved for the one may be sent to the other: a secret is for the addresses it was saved for. */
-export function leadsToSameRegistry(before: Way, now: Way): boolean {
+export function leadsToSameRegistry(before: SecretDestination, now: SecretDestination): boolean {
   const known = registryUrls(before.url);
   return (
     now.login === before.login &&

@@ -74,7 +74,7 @@ export type RequestsPush = {
 };
 
 /** A frame as far as it was kept; `gaps` are `[from, length, …]`. */
-export type KeptFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
+export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 
 /** A field with what stands in it; `from` and `to` are places in its frame. */
 export type MessageField = FieldView & { readonly fields: readonly MessageField[] };
@@ -85,7 +85,7 @@ export type MessageTree = {
   readonly endsEarly: boolean;
   /** In all its record sets, as far as their headers were kept. */
   readonly recordCount: number;
-  readonly frame: KeptFrame;
+  readonly frame: CapturedFrame;
 };
 
 export type RequestDetails = {

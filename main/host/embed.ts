@@ -3,7 +3,7 @@
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { DrillRunRecord } from '../contract/drill-views.ts';
-import type { DeliveryPromise, ProbeReport } from '../contract/probe-views.ts';
+import type { DeliveryGuarantee, ProbeReport } from '../contract/probe-views.ts';
 import type { ClusterView } from '../contract/views.ts';
 import type { ClientAuth, SecuredAccess } from '../cluster/security/secured-access.ts';
 import type { ProfileName } from '../cluster/supervisor/profiles.ts';
@@ -132,7 +132,7 @@ export type ProbeOptions = {
   /** The topic that it writes; or `check` tells what it did. */
   readonly out?: string;
   /** Default `at-least-once`. */
-  readonly expect?: DeliveryPromise;
+  readonly expect?: DeliveryGuarantee;
   readonly env?: Readonly<Record<string, string>>;
   readonly directory?: string;
   /** Where a result has the id of its record, like `value.orderId`; its key when left out. */

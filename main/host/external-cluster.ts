@@ -5,7 +5,7 @@ import { errorMessage } from '../core/error-message.ts';
 import { effectOf } from '../contract/changes.ts';
 import { isUp } from '../contract/broker-standing.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
-import { inputs, type ClusterChannel, type Pushed } from '../contract/contract.ts';
+import { inputs, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
 import type { EndpointHandlers, EngineApi } from '../contract/host.ts';
 import { Pushes } from '../contract/pushes.ts';
 import type { WorkspaceFigures } from '../contract/workspace-views.ts';
@@ -145,7 +145,7 @@ export class ExternalCluster implements HostedCluster {
   api(): EngineApi {
     return {
       handlers: this.#handlers,
-      subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: Pushed[Name]) => void) => {
+      subscribe: <Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void) => {
         const end = this.#pushes.subscribe(channel, receive);
         if (channel === 'cluster.delta') this.#watch.soon();
         return end;

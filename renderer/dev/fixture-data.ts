@@ -7,7 +7,7 @@ import type { SegmentOutputs } from '../../main/contract/endpoints/segments.ts';
 import type { ConfigKind, ConfigView, TopicOutputs } from '../../main/contract/endpoints/topics.ts';
 import { compileFilter, FilterError } from '../../main/cluster/messages/filter-expression.ts';
 import { compileMatch } from '../../main/cluster/messages/match.ts';
-import { importAnswer } from '../../main/cluster/messages/import-records.ts';
+import { summarizeImport } from '../../main/cluster/messages/import-records.ts';
 import { messageView } from '../../main/cluster/messages/message-view.ts';
 import { InspectionError, SegmentInspector } from '../../main/cluster/inspection/segment-inspector.ts';
 import { configError } from '../../main/broker/metadata/configs/config-definition.ts';
@@ -98,7 +98,7 @@ export class FixtureData {
             return { partition: made.partition, offset: made.baseOffset ?? -1 };
           },
         );
-        return importAnswer(results, Number(input['firstTold']));
+        return summarizeImport(results, Number(input['firstTold']));
       }
       case 'messages.copy':
         return {

@@ -11,7 +11,7 @@ import {
   type HostMessage,
   type InputOf,
   type OutputOf,
-  type Pushed,
+  type PushPayloads,
 } from '../../main/contract/contract.ts';
 import { type Connection, type EngineLink, RequestRefused } from './engine-link.ts';
 
@@ -155,7 +155,7 @@ class WebSocketLink {
 
   subscribe<Name extends Channel>(
     channel: Name,
-    receive: (payload: Pushed[Name]) => void,
+    receive: (payload: PushPayloads[Name]) => void,
     workspace?: string,
   ): () => void {
     const key = channelKey(channel, workspace);

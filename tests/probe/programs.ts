@@ -3,7 +3,7 @@
 
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { DeliveryPromise } from '../../main/contract/probe-views.ts';
+import type { DeliveryGuarantee } from '../../main/contract/probe-views.ts';
 import { projectRoot } from '../benchmarks/clusters/cluster.ts';
 import { clients, need, run, type Setting } from '../compatibility/clients.ts';
 import { kafkaJars } from '../compatibility/programs/jvm.ts';
@@ -11,7 +11,7 @@ import { kafkaJars } from '../compatibility/programs/jvm.ts';
 export type KnownProgram = {
   readonly client: keyof typeof commands;
   readonly way: string;
-  readonly promise: DeliveryPromise;
+  readonly promise: DeliveryGuarantee;
   /** Null: there is nothing to find. */
   readonly cause: string | null;
 };

@@ -1,7 +1,12 @@
 // `highwater certs`: creates keys and certificates for TLS, and prints the settings that clients need.
 
 import { resolve } from 'node:path';
-import { franzGo, javaSettings, kafkajsEntries, librdkafkaSettings } from '../../../main/contract/client-security.ts';
+import {
+  franzGoSettings,
+  javaSettings,
+  kafkajsEntries,
+  librdkafkaSettings,
+} from '../../../main/contract/client-security.ts';
 import { ClusterDirectory } from '../../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import {
@@ -75,7 +80,7 @@ function textOf(directory: TlsDirectory, clients: readonly string[], isNew: bool
   const security = { protocol: 'SSL', authorityFile: directory.authorityFile, clientFile, login: null } as const;
   const equations = (settings: readonly (readonly [string, string])[]): string[] =>
     settings.map(([name, value]) => `  ${name}=${value}`);
-  const go = franzGo(security);
+  const go = franzGoSettings(security);
   return [
     ...(isNew ? [`Made in ${directory.path}, readable by you only:`, '  ca.pem, ca-key.pem, broker.pem'] : ['Made:']),
     ...clients.map((name) => `  ${directory.clientFile(name)}  User:CN=${name}`),

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import {
-  encrypts,
-  logsIn,
-  nothingLearntText,
+  usesTls,
+  usesSasl,
+  noBrokersFoundText,
   passwordMechanisms,
   securityProtocols,
   type ConnectionReport,
@@ -46,9 +46,9 @@ export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly cred
   const given = text(parsed, 'protocol') ?? meant;
   const protocol = securityProtocols.find((each) => each === given);
   if (protocol === undefined) throw new UsageError(`--protocol must be one of ${securityProtocols.join(', ')}`);
-  if (!encrypts(protocol) && files.length > 0)
+  if (!usesTls(protocol) && files.length > 0)
     throw new UsageError(`--${files[0] ?? ''} needs --protocol SSL or SASL_SSL`);
-  if (logsIn(protocol) !== (user !== undefined)) {
+  if (usesSasl(protocol) !== (user !== undefined)) {
     throw new UsageError(user === undefined ? `${protocol} needs --user` : '--user needs SASL_PLAINTEXT or SASL_SSL');
   }
   if ((text(parsed, 'cert') === undefined) !== (text(parsed, 'key') === undefined)) {
@@ -58,7 +58,7 @@ export function settingsOf(parsed: Parsed): ConnectionSettings & { readonly cred
     bootstrap: parseBootstrap(bootstrap),
     protocol,
     credentials: user === undefined ? null : credentialsOf(parsed, user),
-    tls: encrypts(protocol)
+    tls: usesTls(protocol)
       ? {
           trusted: fromFile(parsed, 'ca', certificatesOf),
           certificateChain: fromFile(parsed, 'cert', certificatesOf),
@@ -102,7 +102,7 @@ function stepText({ stage, target, outcome, tookMs, message, advice, fixes }: Co
 
 function verdictText({ ok, brokers, clusterId, steps }: ConnectionReport): string {
   if (ok) return `\nClients with these settings can use cluster ${clusterId ?? 'without an id'}.`;
-  if (brokers.length === 0) return `\n${nothingLearntText(steps)}`;
+  if (brokers.length === 0) return `\n${noBrokersFoundText(steps)}`;
   const lost = brokers.filter(({ reachable }) => !reachable).map(({ id }) => id);
   return `\nClients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
 }

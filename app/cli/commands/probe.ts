@@ -2,7 +2,7 @@
 // kept what was expected of it, 1 when not, 2 for wrong usage.
 
 import { errorMessage } from '../../../main/core/error-message.ts';
-import { promises } from '../../../main/contract/probe-views.ts';
+import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import { compileValue } from '../../../main/cluster/messages/filter-expression.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
@@ -24,8 +24,8 @@ export async function run(args: string[]): Promise<number> {
   const border = args.indexOf('--');
   const parsed = parse(border < 0 ? args : args.slice(0, border), commands.probe);
   const plan = planOf(parsed, border < 0 ? [] : args.slice(border + 1));
-  const promise = promises.find((each) => each === (text(parsed, 'expect') ?? 'at-least-once'));
-  if (promise === undefined) throw new UsageError(`--expect must be one of ${promises.join(', ')}`);
+  const promise = deliveryGuarantees.find((each) => each === (text(parsed, 'expect') ?? 'at-least-once'));
+  if (promise === undefined) throw new UsageError(`--expect must be one of ${deliveryGuarantees.join(', ')}`);
   const partitions = integer(parsed, 'partitions') ?? partitionsDefault;
   const isJson = parsed.values['json'] === true;
   const end = endSignal();

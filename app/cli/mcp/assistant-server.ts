@@ -4,7 +4,7 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
-import { promises } from '../../../main/contract/probe-views.ts';
+import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { shownName } from '../../../main/core/header-name.ts';
@@ -262,7 +262,7 @@ function addProbe(server: McpServer, { log }: AssistantOptions): void {
         command: z.array(z.string()).min(1).describe('{bootstrap} in it is the address of the cluster'),
         in: z.string().describe('the topic that the program reads'),
         out: z.string().describe('the topic that it writes'),
-        expect: z.enum(promises).default('at-least-once'),
+        expect: z.enum(deliveryGuarantees).default('at-least-once'),
         match: z.string().optional().describe('where a result has the id of its record, like value.orderId'),
         record: z.string().optional().describe('the value of the records; {id} and {number} are filled in'),
         seconds: z.number().int().min(10).max(600).default(120),

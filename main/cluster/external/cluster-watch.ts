@@ -2,7 +2,7 @@
 // while nobody looks on, and less and less often while no broker answers. Each broker is polled for itself besides.
 
 import { errorMessage } from '../../core/error-message.ts';
-import { encrypts, type ExternalSettings } from '../../contract/connection-views.ts';
+import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ClusterView, SecuredView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -295,7 +295,7 @@ function securedView(settings: ExternalSettings): SecuredView | null {
     isBetweenNodes: null,
     users: user === '' ? [] : [user],
     login: { mechanism, user, token, awsRegion },
-    tls: encrypts(protocol) ? { clientAuth, files: null, certificateEndsMs: null } : null,
+    tls: usesTls(protocol) ? { clientAuth, files: null, certificateEndsMs: null } : null,
   };
 }
 

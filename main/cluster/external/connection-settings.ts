@@ -1,7 +1,7 @@
 // The settings of a connection to an external cluster, under the names of a Kafka client's configuration.
 
 import {
-  encrypts,
+  usesTls,
   type ConnectionSecrets,
   type ExternalSettings,
   type SecurityProtocol,
@@ -37,7 +37,7 @@ export function connectionOf(
 ): ConnectionSettings {
   const { protocol, authority, certificate } = settings;
   const bootstrap = parseBootstrap(settings.bootstrap);
-  const tls = encrypts(protocol) ? clientTls({ authority, certificate, privateKey: secrets.privateKey }) : null;
+  const tls = usesTls(protocol) ? clientTls({ authority, certificate, privateKey: secrets.privateKey }) : null;
   const credentials = credentialsOf(
     settings,
     secrets,

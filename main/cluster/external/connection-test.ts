@@ -5,7 +5,7 @@
 import { lookup } from 'node:dns/promises';
 import { errorMessage } from '../../core/error-message.ts';
 import {
-  showsPassword,
+  sendsSecretInPlaintext,
   type ConnectionReport,
   type ConnectionStage,
   type ConnectionStep,
@@ -125,7 +125,7 @@ class ConnectionTest {
           const login = logIn(client, credentials, this.#options.runtime.random);
           await login.catch((error: unknown) => fail(notLoggedIn(error, credentials.mechanism)));
           const { user, mechanism } = credentials;
-          const warning = showsPassword({ protocol: settings.protocol, mechanism })
+          const warning = sendsSecretInPlaintext({ protocol: settings.protocol, mechanism })
             ? '. The password was sent unencrypted: use SASL_SSL, or SCRAM'
             : '';
           return { value: null, message: `logged in as ${user} with ${mechanism}${warning}` };

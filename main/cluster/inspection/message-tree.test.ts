@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { KeptFrame, MessageField } from '../../contract/request-views.ts';
+import type { CapturedFrame, MessageField } from '../../contract/request-views.ts';
 import { keepAnswer, keepFrame } from '../../broker/requests/kept-bytes.ts';
 import { survey } from '../../broker/requests/survey.ts';
 import { encodeRequest, encodeResponse } from '../../wire/protocol/headers.ts';
@@ -19,7 +19,7 @@ const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
   );
 
 /** As a broker keeps it. */
-function keptRequest(api: Api, version: number, body: object): KeptFrame {
+function keptRequest(api: Api, version: number, body: object): CapturedFrame {
   const { chunks } = encodeRequest(api, version, { correlationId: 5, clientId: 'shop' }, body);
   const frame = Buffer.concat(chunks).subarray(4);
   const reader = new WireReader(frame);

@@ -1,7 +1,7 @@
 // A request or an answer field by field, from its schema, each with its place in the frame. Reads frames of which only
 // a part was kept: records may be missing, and the end. Pure.
 
-import type { KeptFrame, MessageField, MessageTree } from '../../contract/request-views.ts';
+import type { CapturedFrame, MessageField, MessageTree } from '../../contract/request-views.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
 import type { Field, Fields, PrimitiveKind } from '../../wire/protocol/fields.ts';
 import { requestHeaderVersion, responseHeaderVersion } from '../../wire/protocol/headers.ts';
@@ -22,19 +22,19 @@ export type Explain = (name: string, value: string) => string | null;
 
 type List = MessageField[];
 
-export function requestTree(api: Api, apiVersion: number, frame: KeptFrame, explain: Explain): MessageTree {
+export function requestTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: Explain): MessageTree {
   const header = { message: requestHeaderMessage, version: requestHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.request, version: apiVersion }, frame, explain);
 }
 
-export function answerTree(api: Api, apiVersion: number, frame: KeptFrame, explain: Explain): MessageTree {
+export function answerTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: Explain): MessageTree {
   const header = { message: responseHeaderMessage, version: responseHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.response, version: apiVersion }, frame, explain);
 }
 
 type Part = { readonly message: Message<unknown>; readonly version: number };
 
-function treeOf(header: Part, body: Part, frame: KeptFrame, explain: Explain): MessageTree {
+function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: Explain): MessageTree {
   const fields: List = [];
   const reading = new TreeReader(frame, explain);
   let endsEarly = false;
@@ -59,7 +59,7 @@ class TreeReader {
   #missing = 0;
   #count = 0;
 
-  constructor(frame: KeptFrame, explain: Explain) {
+  constructor(frame: CapturedFrame, explain: Explain) {
     // Wide: what a client really sent, whatever a broker makes of it.
     this.#reader = new WireReader(Buffer.from(frame.bytes, 'base64'), { wide: true });
     this.#gaps = frame.gaps;

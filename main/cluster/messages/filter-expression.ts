@@ -7,9 +7,9 @@
 import { numberOf } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
 import { compileTopicRegex, InvalidRegex, type TopicRegex } from '../../wire/protocol/topic-regex.ts';
-import { compareWithSpan, spanOf } from './filter-moments.ts';
+import { compareWithSpan, parseTimeSpan } from './filter-moments.ts';
 import { FilterError, type Token, tokensOf } from './filter-tokens.ts';
-import { amountOf, arePresent, comparisons, equal, functions, memberOf, textOf } from './filter-values.ts';
+import { toNumber, arePresent, comparisons, equal, functions, memberOf, textOf } from './filter-values.ts';
 
 export type FilterScope = {
   readonly key: unknown;
@@ -200,7 +200,7 @@ class Parser {
         const [a, b] = [one(scope), other(scope)];
         if (plus && (typeof a === 'string' || typeof b === 'string'))
           return arePresent(a, b) ? textOf(a) + textOf(b) : null;
-        return plus ? amountOf(a) + amountOf(b) : amountOf(a) - amountOf(b);
+        return plus ? toNumber(a) + toNumber(b) : toNumber(a) - toNumber(b);
       };
     }
     return left;
@@ -211,7 +211,7 @@ class Parser {
     for (let sign = this.#take('*', '/', '%'); sign !== null; sign = this.#take('*', '/', '%')) {
       const [one, other, how] = [left, this.#unary(), sign];
       left = (scope) => {
-        const [a, b] = [amountOf(one(scope)), amountOf(other(scope))];
+        const [a, b] = [toNumber(one(scope)), toNumber(other(scope))];
         return how === '*' ? a * b : how === '/' ? a / b : a % b;
       };
     }
@@ -226,7 +226,7 @@ class Parser {
       const number = numberOf(`-${digits.text}`);
       return () => number;
     }
-    return (scope) => -amountOf(inner(scope));
+    return (scope) => -toNumber(inner(scope));
   }
 
   #path(): Evaluate {
@@ -299,11 +299,11 @@ function isWord(token: Token | null, word: string): boolean {
 }
 
 function comparedWithDate(operator: string, { text, at }: Token): Evaluate {
-  const span = spanOf(text);
+  const span = parseTimeSpan(text);
   if (span === null) {
     throw new FilterError(`"${text}" is not a date; write "2026-01-31" or "2026-01-31 18:30"`, at);
   }
-  return (scope) => compareWithSpan(operator, amountOf(scope.timestamp), span);
+  return (scope) => compareWithSpan(operator, toNumber(scope.timestamp), span);
 }
 
 /** Matched in linear time, anywhere in the text: JavaScript's own regular expressions can take for ever. */

@@ -2,12 +2,12 @@
 // timestamps, unless it names a zone. Pure but for that zone.
 
 /** Half-open: a day lasts until the next one begins. */
-export type Span = { readonly from: number; readonly to: number };
+export type TimeSpan = { readonly from: number; readonly to: number };
 
 const pattern = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)?\s?(Z|[+-]\d\d:?\d\d)?$/i;
 
 /** null when the text is not a date. */
-export function spanOf(text: string): Span | null {
+export function parseTimeSpan(text: string): TimeSpan | null {
   const match = pattern.exec(text.trim());
   if (match === null) return null;
   const [, year, month, day, hour, minute, second, fraction, zone] = match;
@@ -29,7 +29,7 @@ export function spanOf(text: string): Span | null {
 }
 
 /** How a timestamp is compared with it. */
-export function compareWithSpan(operator: string, timestamp: number, { from, to }: Span): boolean {
+export function compareWithSpan(operator: string, timestamp: number, { from, to }: TimeSpan): boolean {
   const isWithin = timestamp >= from && timestamp < to;
   switch (operator) {
     case '==':

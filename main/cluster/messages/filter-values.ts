@@ -64,7 +64,7 @@ export function memberOf(value: unknown, name: unknown): unknown {
 export const arePresent = (a: unknown, b: unknown): boolean => present(a) && present(b);
 
 /** For arithmetic; NaN, which is neither more nor less than anything, for what is missing. */
-export function amountOf(value: unknown): number {
+export function toNumber(value: unknown): number {
   return present(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
 }
 
@@ -72,7 +72,7 @@ export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
   if (value instanceof JsonNumber) return value.text;
   if (typeof value !== 'object' || value === null) return String(value);
-  const text = texts.get(value) ?? writtenOut(value);
+  const text = texts.get(value) ?? serialize(value);
   texts.set(value, text);
   return text;
 }
@@ -80,7 +80,7 @@ export function textOf(value: unknown): string {
 /** An expression may ask for the same large value a hundred times, and writing it out is what takes time. */
 const texts = new WeakMap<object, string>();
 
-function writtenOut(value: object): string {
+function serialize(value: object): string {
   if (Array.isArray(value)) return `[${value.map(jsonOf).join(',')}]`;
   const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${jsonOf(one)}`);
   return `{${members.join(',')}}`;

@@ -8,7 +8,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
 
 /** After a start or a failure leaders are elected within this time. */
-const patienceMs = 5000;
+const leaderWaitMs = 5000;
 
 /** Throws ClusterError while a partition can't be read: what it holds is unknown then, and not nothing. */
 export async function firstMessages(
@@ -38,7 +38,7 @@ export async function firstMessages(
         if (messages.length > 0 || atEnd) found = messages;
         return found !== null;
       },
-      patienceMs,
+      leaderWaitMs,
     );
     if (found !== null) return found;
     const advice = 'try again when it has a leader that answers';

@@ -70,13 +70,13 @@ export class GeneratedMessages {
   #generator({ plan }: GenerateInput): (index: number) => MadeMessage {
     const key = JSON.stringify(plan);
     if (this.#last?.plan === key) return this.#last.make;
-    const make = refusing(() => messageGenerator(plan, seededRandom));
-    this.#last = { plan: key, make: (index) => refusing(() => make(index)) };
+    const make = withSchemaErrors(() => messageGenerator(plan, seededRandom));
+    this.#last = { plan: key, make: (index) => withSchemaErrors(() => make(index)) };
     return this.#last.make;
   }
 }
 
-function refusing<Result>(make: () => Result): Result {
+function withSchemaErrors<Result>(make: () => Result): Result {
   try {
     return make();
   } catch (error) {

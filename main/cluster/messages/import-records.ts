@@ -3,16 +3,16 @@
 import type { InputOf } from '../../contract/contract.ts';
 import {
   type MessageOutputs,
-  openFates,
+  unknownOutcomeCodes,
   type ProducedRecord,
-  refusalsOfOne,
-  type ToldRecord,
+  perRecordErrorCodes,
+  type IndexedResult,
 } from '../../contract/endpoints/messages.ts';
 import { type PackedRecord, unpackRecords } from '../../serde/records/packed-records.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { MessageProducer } from './message-producer.ts';
 
-const refusedToldMax = 500;
+const reportedFailuresMax = 500;
 
 export async function importRecords(
   { topic, records, firstTold }: InputOf<'messages.import'>,
@@ -20,26 +20,29 @@ export async function importRecords(
   partitions: readonly number[],
 ): Promise<MessageOutputs['messages.import']> {
   const results = await producer.many({ topic, acks: -1, compression: 'lz4' }, unpacked(records), partitions);
-  return importAnswer(results, firstTold);
+  return summarizeImport(results, firstTold);
 }
 
-export function importAnswer(results: readonly ProducedRecord[], firstTold: number): MessageOutputs['messages.import'] {
-  const told: ToldRecord[] = [];
+export function summarizeImport(
+  results: readonly ProducedRecord[],
+  firstTold: number,
+): MessageOutputs['messages.import'] {
+  const told: IndexedResult[] = [];
   let [refused, unconfirmed] = [0, 0];
   for (const [index, result] of results.entries()) {
     const isWritten = 'offset' in result;
-    if (!isWritten && openFates.has(result.code)) unconfirmed += 1;
+    if (!isWritten && unknownOutcomeCodes.has(result.code)) unconfirmed += 1;
     else if (!isWritten) refused += 1;
-    if (index < firstTold || (!isWritten && refused + unconfirmed <= refusedToldMax)) told.push({ index, result });
+    if (index < firstTold || (!isWritten && refused + unconfirmed <= reportedFailuresMax)) told.push({ index, result });
   }
   const written = results.length - refused - unconfirmed;
-  return { written, refused, unconfirmed, told, refusal: refusalOfAll(results) };
+  return { written, refused, unconfirmed, told, refusal: commonError(results) };
 }
 
 /** When not one record of several is taken, the next ones fare no better. */
-function refusalOfAll(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
+function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;
-  if (first === undefined || 'offset' in first || refusalsOfOne.has(first.code)) return null;
+  if (first === undefined || 'offset' in first || perRecordErrorCodes.has(first.code)) return null;
   const isSame = results.every((result) => !('offset' in result) && result.code === first.code);
   return isSame ? { code: first.code, message: first.message } : null;
 }

@@ -2,10 +2,10 @@
 
 import { parentPort } from 'node:worker_threads';
 import { errorMessage } from '../../core/error-message.ts';
-import { judge, type JudgeAnswer, type JudgeQuestion } from './verdicts.ts';
+import { judge, type MatchResponse, type MatchRequest } from './verdicts.ts';
 
-parentPort?.on('message', (question: JudgeQuestion) => {
-  const answer = (rest: Omit<JudgeAnswer, 'id'>): void => parentPort?.postMessage({ id: question.id, ...rest });
+parentPort?.on('message', (question: MatchRequest) => {
+  const answer = (rest: Omit<MatchResponse, 'id'>): void => parentPort?.postMessage({ id: question.id, ...rest });
   judge(question, () => performance.now()).then(
     (verdicts) => answer({ verdicts, error: null }),
     (error: unknown) => answer({ verdicts: null, error: errorMessage(error) }),

@@ -2,7 +2,7 @@
 
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileFilter } from './filter-expression.ts';
-import { decodersOf, type RecordDecoders, ShownRecord } from './record-scope.ts';
+import { decodersOf, type RecordDecoders, SearchableRecord } from './record-scope.ts';
 
 type Place = { readonly topic: string; readonly partition: number };
 export type Verdict = 'yes' | 'no' | 'failed';
@@ -18,7 +18,7 @@ export function compileMatch(
   const filter = expression.trim() === '' ? null : compileFilter(expression);
   return (place, record) => {
     if (wanted === '' && filter === null) return 'yes';
-    const shown = new ShownRecord(place, record, decoders);
+    const shown = new SearchableRecord(place, record, decoders);
     if (wanted !== '' && !shown.holds(wanted)) return 'no';
     if (filter === null) return 'yes';
     try {

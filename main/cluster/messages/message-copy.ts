@@ -35,7 +35,7 @@ export async function copyMessages(
   const unread = new Map<number, UnwrittenRecord>();
   for (const [index, place] of input.places.entries()) {
     const known = unread.get(place.partition);
-    const stored = known ?? (await storedOr(reader, input.topic, place));
+    const stored = known ?? (await readStoredOrError(reader, input.topic, place));
     if (stored !== null && 'code' in stored) {
       unread.set(place.partition, stored);
       results[index] = stored;
@@ -64,7 +64,7 @@ export async function copyMessages(
 }
 
 /** What was written before stays written: one that can't be read must not take the whole answer with it. */
-async function storedOr(
+async function readStoredOrError(
   reader: MessageReader,
   topic: string,
   { partition, offset }: Place,

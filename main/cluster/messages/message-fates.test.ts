@@ -18,7 +18,7 @@ const topic = 'fates';
 const leader = 3;
 
 /** A topic on broker 3 alone, and a client that finds nobody at the port of that broker while `isRefused`. */
-async function clusterWithClosedDoor(seed: number) {
+async function clusterWithBlockableLeader(seed: number) {
   // Loading it takes real time, in which the virtual clock runs on.
   await prepareCompression();
   const cluster = new SimulatedCluster(seed, 3, { 'min.insync.replicas': '1' });
@@ -30,21 +30,21 @@ async function clusterWithClosedDoor(seed: number) {
     timeoutMs: 5000,
   });
   await cluster.until(1, topic, ([only]) => only?.leaderId === leader);
-  const door = { isClosed: false };
+  const leaderPort = { isClosed: false };
   const own = world.runtimeFor(clientNode);
   const runtime: Runtime = {
     ...own,
     network: {
       ...own.network,
       connect: (options) =>
-        door.isClosed && options.host === `node-${leader}`
+        leaderPort.isClosed && options.host === `node-${leader}`
           ? Promise.reject(new NetworkError('refused', `${options.host} refused the connection`))
           : own.network.connect(options),
     },
   };
   const bootstrap = [1, 2].map((id) => ({ host: `node-${id}`, port: 19091 + id }));
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'page' });
-  return { world, door, client, messages: new Messages(client, runtime).handlers() };
+  return { world, door: leaderPort, client, messages: new Messages(client, runtime).handlers() };
 }
 
 const one: InputOf<'messages.produce'> = {
@@ -67,8 +67,8 @@ function packed(...values: string[]): string {
 }
 
 test('what never left for a leader that refuses connections was not written, and nobody says that it may have been', async () => {
-  const { world, door, messages } = await clusterWithClosedDoor(1);
-  door.isClosed = true;
+  const { world, door: leaderPort, messages } = await clusterWithBlockableLeader(1);
+  leaderPort.isClosed = true;
   const notWritten = {
     code: 'LEADER_NOT_AVAILABLE',
     message: expect.stringContaining('nothing was written') as string,
@@ -88,10 +88,10 @@ test('what never left for a leader that refuses connections was not written, and
 });
 
 test('what was sent and has no answer may have been written, also a single message', async () => {
-  const { world, door, client, messages } = await clusterWithClosedDoor(2);
+  const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(2);
   world.network.onData = (from, to, bytes) => {
     if (from !== clientNode || bytes.length < 6 || bytes.readInt16BE(apiKeyOffset) !== produceApi.key) return;
-    door.isClosed = true;
+    leaderPort.isClosed = true;
     world.network.setDelay(to, clientNode, { minMs: 60_000, maxMs: 60_000 });
   };
   const open = { code: 'REQUEST_TIMED_OUT', message: expect.stringContaining('may have been written') as string };
@@ -101,7 +101,7 @@ test('what was sent and has no answer may have been written, also a single messa
 });
 
 test('a copy says of records whose leader is away that they could not be read, not that they are gone', async () => {
-  const { world, door, client, messages } = await clusterWithClosedDoor(3);
+  const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(3);
   await world.settle(Promise.resolve(messages['messages.produce'](one)));
   const copy = {
     topic,
@@ -111,13 +111,13 @@ test('a copy says of records whose leader is away that they could not be read, n
     sameTimestamp: true,
     origin: false,
   };
-  door.isClosed = true;
+  leaderPort.isClosed = true;
   client.noteSilent(leader, true);
   const away = { code: 'LEADER_NOT_AVAILABLE' };
   expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({ results: [away] });
   const read = messages['messages.one']({ topic, partition: 0, offset: 0 });
   await expect(world.settle(Promise.resolve(read))).rejects.toMatchObject(away);
-  door.isClosed = false;
+  leaderPort.isClosed = false;
   client.noteSilent(leader, false);
   expect(await world.settle(Promise.resolve(messages['messages.copy'](copy)))).toMatchObject({
     results: [{ offset: 1 }],

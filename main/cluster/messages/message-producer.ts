@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { bytesOfName } from '../../core/header-name.ts';
 import type { PackedRecord } from '../../serde/records/packed-records.ts';
 import type { InputOf } from '../../contract/contract.ts';
-import { type MessageOutputs, type ProducedRecord, refusalsOfOne } from '../../contract/endpoints/messages.ts';
+import { type MessageOutputs, type ProducedRecord, perRecordErrorCodes } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
 import { mayHaveAppended, sequenceErrors } from '../../wire/protocol/produce-errors.ts';
@@ -28,8 +28,8 @@ const repeatMs = 15_000;
 const batchBytesMax = 900_000;
 
 type OneInput = InputOf<'messages.produce'>;
-type How = Pick<OneInput, 'topic' | 'acks' | 'compression'>;
-type Place = How & { readonly partition: number; readonly identity: ProducerIdentity | null };
+type ProduceOptions = Pick<OneInput, 'topic' | 'acks' | 'compression'>;
+type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
 /** What is written: bytes, never a text that was shown. Without partition and key it goes to any. */
 export type OutgoingRecord = PackedRecord;
@@ -37,7 +37,7 @@ export type OutgoingRecord = PackedRecord;
 type NamedRecords = ReadonlyMap<number, string | null>;
 type Numbered = { readonly index: number; readonly record: NewRecord };
 
-type Asked =
+type ProduceAttempt =
   /** Null with acks=0. */
   | { readonly kind: 'answered'; readonly answer: ProduceResponse | null }
   /** It was sent, and no answer came: only the log tells what became of it. */
@@ -59,7 +59,7 @@ export class MessageProducer {
   async one(input: OneInput, partitions: readonly number[]): Promise<MessageOutputs['messages.produce']> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
-    const typed = outgoing({ ...input, timestamp: null });
+    const typed = decodeOutgoingRecord({ ...input, timestamp: null });
     const partition = input.partition ?? placeOf(typed.key, partitions, () => random.below(partitions.length));
     const record = newRecord(typed, clock.wallMs());
     const records = Array.from({ length: input.count }, () => record);
@@ -70,7 +70,7 @@ export class MessageProducer {
 
   /** What became of each, in their order. */
   async many(
-    how: How,
+    how: ProduceOptions,
     records: readonly OutgoingRecord[],
     partitions: readonly number[],
   ): Promise<readonly ProducedRecord[]> {
@@ -106,7 +106,7 @@ export class MessageProducer {
     return results;
   }
 
-  async #sendBatch(place: Place, own: readonly Numbered[], results: ProducedRecord[]): Promise<void> {
+  async #sendBatch(place: Destination, own: readonly Numbered[], results: ProducedRecord[]): Promise<void> {
     const { partition } = place;
     try {
       const baseOffset = await this.#send(
@@ -118,7 +118,7 @@ export class MessageProducer {
       }
     } catch (error) {
       const code = error instanceof ClusterError ? error.code : 'FAILED';
-      const isOfSome = own.length > 1 && refusalsOfOne.has(code);
+      const isOfSome = own.length > 1 && perRecordErrorCodes.has(code);
       const named: NamedRecords = error instanceof BatchRefused ? error.named : new Map();
       const message = errorMessage(error);
       const others = isOfSome ? own.filter((_, at) => !named.has(at)) : [];
@@ -134,7 +134,7 @@ export class MessageProducer {
   }
 
   /** The base offset, or null with acks=0. */
-  async #send(place: Place, list: readonly NewRecord[]): Promise<number | null> {
+  async #send(place: Destination, list: readonly NewRecord[]): Promise<number | null> {
     const { topic, acks, compression, partition } = place;
     const { clock } = this.#runtime;
     const identity = place.identity?.isSpent === false ? place.identity : null;
@@ -142,7 +142,7 @@ export class MessageProducer {
     const records = buildBatch({ compression, ...numbered(identity, log) }, list);
     const startedMs = clock.monotonicMs();
     /** An attempt may have written it. */
-    let isOpen = false;
+    let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
       const topicId = this.#client.topic(topic)?.topicId ?? '';
@@ -155,17 +155,17 @@ export class MessageProducer {
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
-      isOpen ||= asked.kind === 'lost' || mayHaveAppended.has(code);
+      mayBeWritten ||= asked.kind === 'lost' || mayHaveAppended.has(code);
       const isForgotten = identity !== null && sequenceErrors.has(code);
-      const isForItself = refusalsOfOne.has(errorName(code));
+      const isRecordError = perRecordErrorCodes.has(errorName(code));
       // Known by its number, the batch can't be written twice. Without one it goes again only where it was not appended.
-      const mayRepeat = isOpen
-        ? identity !== null && !isForgotten && !isForItself
+      const mayRepeat = mayBeWritten
+        ? identity !== null && !isForgotten && !isRecordError
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
-      if (!mayRepeat || clock.monotonicMs() - startedMs > (isOpen ? repeatMs : timeoutMs)) {
-        const isUnknown = isOpen && !isForItself;
+      if (!mayRepeat || clock.monotonicMs() - startedMs > (mayBeWritten ? repeatMs : timeoutMs)) {
+        const isUnknown = mayBeWritten && !isRecordError;
         if (identity !== null && (isUnknown || isForgotten)) identity.isSpent = true;
-        if (isUnknown) throw fateUnknown(code, topic, partition);
+        if (isUnknown) throw unknownOutcomeError(code, topic, partition);
         if (asked.kind === 'unsent') throw notSent(asked.reason, { topic, partition, leader });
         // The broker knows the id no more, and has nothing of this batch: it goes without one.
         if (isForgotten) return this.#send({ ...place, identity: null }, list);
@@ -178,12 +178,12 @@ export class MessageProducer {
       await new Promise<void>((resolve) => clock.at(clock.monotonicMs() + retryMs, resolve));
       // Nobody may be there just now.
       await this.#client.refresh([topic]).catch((error: unknown) => {
-        if (!isOpen) throw error;
+        if (!mayBeWritten) throw error;
       });
     }
   }
 
-  async #ask(leader: number, request: Writable<ProduceRequest>): Promise<Asked> {
+  async #ask(leader: number, request: Writable<ProduceRequest>): Promise<ProduceAttempt> {
     if (leader < 0) return { kind: 'unsent', reason: 'it has no leader' };
     const body = new WatchedBody<ProduceRequest>(request);
     try {
@@ -206,7 +206,7 @@ function numbered(identity: ProducerIdentity | null, log: string): BatchOptions 
 }
 
 /** `code`: the last answer; it may be one that says nothing of the attempt before. */
-function fateUnknown(code: number, topic: string, partition: number): ClusterError {
+function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
   const where = `${topic}-${partition}`;
   const advice = `Look at the end of ${topic} before you go on.`;
   if (code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
@@ -286,7 +286,7 @@ function placeOf(key: Uint8Array | null, partitions: readonly number[], any: () 
 }
 
 /** From what a page sends: Base64. */
-export function outgoing(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
+export function decodeOutgoingRecord(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,
     key: decoded(record.key),

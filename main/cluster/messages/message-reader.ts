@@ -4,7 +4,7 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
-  answerBytesMax,
+  readResponseBytesMax,
   type MessageOutputs,
   type MessageView,
   type PartitionBounds,
@@ -22,7 +22,7 @@ import { ClusterError, refusalOf } from '../cluster-error.ts';
 import { compileFilter } from './filter-expression.ts';
 import type { Verdict } from './match.ts';
 import { messageView, type MessagePlace } from './message-view.ts';
-import { RecordJudge } from './record-judge.ts';
+import { RecordMatcher } from './record-judge.ts';
 import { transactionsIn, type Transactions } from './transactions.ts';
 import type { Verdicts } from './verdicts.ts';
 
@@ -46,13 +46,13 @@ type FetchedPartition = FetchResponse['responses'][number]['partitions'][number]
 const partitionBytesMax = 512 * 1024;
 const fetchBytesMax = 8 * 1_048_576;
 /** One question ends after this, whatever it found, so that the screen can show how far it came. */
-const questionMs = 700;
+const readBudgetMs = 700;
 /** To find one record. */
 const findAttempts = 2;
 /** A fetch waits in the broker at most so long: the next one of the same connection stands behind it. */
 const fetchWaitMs = 250;
 
-type Reading = {
+type ReadState = {
   rounds: number;
   readonly input: ReadInput;
   /** Of what was fetched last; null: every record is wanted. */
@@ -71,19 +71,19 @@ type Reading = {
 export class MessageReader {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #judge: RecordJudge;
+  readonly #judge: RecordMatcher;
 
   constructor(client: ClusterClient, clock: Clock) {
     this.#client = client;
     this.#clock = clock;
-    this.#judge = new RecordJudge(clock);
+    this.#judge = new RecordMatcher(clock);
   }
 
   async read(input: ReadInput): Promise<MessageOutputs['messages.read']> {
     await prepareCompression();
     // Throws FilterError before anything is read.
     if (input.expression.trim() !== '') compileFilter(input.expression);
-    const reading: Reading = {
+    const reading: ReadState = {
       rounds: 0,
       input,
       verdicts: null,
@@ -111,7 +111,7 @@ export class MessageReader {
       const waitMs = waiting ? Math.min(fetchWaitMs, waitUntilMs - nowMs) : 0;
       waited ||= waiting;
       await this.#round(reading, asked, Math.ceil(waitMs));
-      const over = this.#clock.monotonicMs() - startedMs > questionMs && !waiting;
+      const over = this.#clock.monotonicMs() - startedMs > readBudgetMs && !waiting;
       const enough = reading.messages.length >= input.limit || isFull(reading);
       if (over || enough || (reading.problems.size > 0 && !waiting)) break;
       if (reading.problems.size > 0) await pause(this.#clock, fetchWaitMs);
@@ -157,7 +157,7 @@ export class MessageReader {
     }
   }
 
-  async #round(reading: Reading, partitions: readonly number[], waitMs: number): Promise<void> {
+  async #round(reading: ReadState, partitions: readonly number[], waitMs: number): Promise<void> {
     const { input } = reading;
     const answers = await this.#fetch(input.topic, reading.positions, partitions, waitMs, input.isolation);
     const answered = new Set(answers.map((answer) => answer.partitionIndex));
@@ -237,7 +237,7 @@ export class MessageReader {
   }
 
   async #verdicts(
-    { input, positions }: Reading,
+    { input, positions }: ReadState,
     answers: readonly FetchedPartition[],
     wantedMax: number,
   ): Promise<Verdicts | null> {
@@ -265,7 +265,7 @@ function unread(topic: string, partition: number, answer: FetchedPartition | und
 }
 
 /** Moves the partition's position over what its answer holds, up to the share of the page that it may fill. */
-function take(reading: Reading, answer: FetchedPartition, share: number, transactions: Transactions): void {
+function take(reading: ReadState, answer: FetchedPartition, share: number, transactions: Transactions): void {
   const { input } = reading;
   const partition = answer.partitionIndex;
   if (answer.errorCode === ErrorCode.OFFSET_OUT_OF_RANGE) {
@@ -307,7 +307,7 @@ function take(reading: Reading, answer: FetchedPartition, share: number, transac
         return;
       }
       const place = { topic: input.topic, partition, transaction: state };
-      matched += look(reading, place, batch, record, verdict ?? 'no');
+      matched += collectRecord(reading, place, batch, record, verdict ?? 'no');
     }
     // Also over what compaction left out at the end of a batch.
     reading.positions.set(partition, Math.min(until, batch.nextOffset));
@@ -315,8 +315,8 @@ function take(reading: Reading, answer: FetchedPartition, share: number, transac
 }
 
 /** Counts 1 when the record is shown. */
-function look(
-  reading: Reading,
+function collectRecord(
+  reading: ReadState,
   place: MessagePlace,
   batch: RecordBatch,
   record: StoredRecord,
@@ -336,19 +336,19 @@ function look(
   return 1;
 }
 
-function isFull({ scanned, answerBytes, input }: Reading): boolean {
-  return scanned >= input.scanMax || answerBytes >= answerBytesMax;
+function isFull({ scanned, answerBytes, input }: ReadState): boolean {
+  return scanned >= input.scanMax || answerBytes >= readResponseBytesMax;
 }
 
 /** Records before the log start were deleted; an offset behind the end is one that truncation took back. */
-function skipToRange(reading: Reading, answer: FetchedPartition): void {
+function skipToRange(reading: ReadState, answer: FetchedPartition): void {
   const position = reading.positions.get(answer.partitionIndex) ?? 0;
   if (answer.logStartOffset > position) reading.positions.set(answer.partitionIndex, answer.logStartOffset);
   else if (answer.highWatermark >= 0) reading.positions.set(answer.partitionIndex, answer.highWatermark);
   else reading.problems.set(answer.partitionIndex, errorName(answer.errorCode));
 }
 
-function isAtEnd(reading: Reading, partition: number): boolean {
+function isAtEnd(reading: ReadState, partition: number): boolean {
   const position = reading.positions.get(partition) ?? 0;
   const bounds = reading.bounds.get(partition);
   return (
@@ -356,7 +356,7 @@ function isAtEnd(reading: Reading, partition: number): boolean {
   );
 }
 
-function answerOf(reading: Reading): MessageOutputs['messages.read'] {
+function answerOf(reading: ReadState): MessageOutputs['messages.read'] {
   const byPartition = (a: { partition: number }, b: { partition: number }): number => a.partition - b.partition;
   return {
     messages: reading.messages.sort(

@@ -12,7 +12,7 @@ import { compileFilter, FilterError } from './filter-expression.ts';
 import type { GeneratedMessages } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
 import { copyMessages } from './message-copy.ts';
-import { MessageProducer, outgoing } from './message-producer.ts';
+import { MessageProducer, decodeOutgoingRecord } from './message-producer.ts';
 import { MessageReader } from './message-reader.ts';
 import { newestPositions } from './newest-positions.ts';
 
@@ -43,7 +43,7 @@ export class Messages {
       'messages.produceMany': async (input) => ({
         results: await this.#producer.many(
           input,
-          input.records.map(outgoing),
+          input.records.map(decodeOutgoingRecord),
           await partitionsOf(this.#client, input.topic),
         ),
       }),

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { RecordJudge } from './record-judge.ts';
+import { RecordMatcher } from './record-judge.ts';
 
 const records = Buffer.from(buildBatch({}, [{ key: null, value: Buffer.from('a'), timestamp: 1 }]));
 const question = {
@@ -19,6 +19,6 @@ test.each([
   ['from the sources', null],
   ['whose program for it does not start', '/nowhere/judge.cjs'],
 ])('an installation %s judges records itself', async (_, script) => {
-  const judge = new RecordJudge(nodeClock(), script);
+  const judge = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await judge.judge(question)).toEqual(new Map([[0, new Map([[0, 'yes']])]]));
 });

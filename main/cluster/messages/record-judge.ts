@@ -6,20 +6,20 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { judge, type JudgeAnswer, type JudgeQuestion, type Verdicts } from './verdicts.ts';
+import { judge, type MatchResponse, type MatchRequest, type Verdicts } from './verdicts.ts';
 
 /** Answers come after this, with what was judged by then. */
-const threadTurnMs = 500;
+const workerBudgetMs = 500;
 /** The same where the rest of the app waits meanwhile. */
-const ownTurnMs = 50;
+const mainThreadBudgetMs = 50;
 /** A thread that is still busy with one record is given up. */
-const patienceMs = 5000;
+const recordTimeoutMs = 5000;
 /** It holds 15 MB, and starts in 50 ms. */
 const idleMs = 60_000;
 
 type Waiting = { readonly resolve: (verdicts: Verdicts) => void; readonly reject: (error: unknown) => void };
 
-export class RecordJudge {
+export class RecordMatcher {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
   /** Null: there are no threads. */
@@ -35,18 +35,18 @@ export class RecordJudge {
   }
 
   /** Of the records at the beginning of each piece, at least of one. Throws ClusterError when a single one takes too long. */
-  async judge(question: Omit<JudgeQuestion, 'id' | 'turnMs'>): Promise<Verdicts> {
+  async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<Verdicts> {
     const id = ++this.#asked;
     const nowMs = (): number => this.#clock.monotonicMs();
-    const judgeHere = (): Promise<Verdicts> => judge({ ...question, id, turnMs: ownTurnMs }, nowMs);
+    const judgeHere = (): Promise<Verdicts> => judge({ ...question, id, turnMs: mainThreadBudgetMs }, nowMs);
     if (this.#script === null) return judgeHere();
     this.#idle?.cancel();
     const thread = (this.#thread ??= this.#start(this.#script));
-    const late = this.#clock.at(nowMs() + threadTurnMs + patienceMs, () => this.#giveUp(thread, tooSlow()));
+    const late = this.#clock.at(nowMs() + workerBudgetMs + recordTimeoutMs, () => this.#giveUp(thread, tooSlow()));
     try {
       return await new Promise<Verdicts>((resolve, reject) => {
         this.#waiting.set(id, { resolve, reject });
-        thread.postMessage({ ...question, id, turnMs: threadTurnMs } satisfies JudgeQuestion);
+        thread.postMessage({ ...question, id, turnMs: workerBudgetMs } satisfies MatchRequest);
       });
     } catch (error) {
       if (this.#script !== null) throw error;
@@ -62,7 +62,7 @@ export class RecordJudge {
     const thread = new Worker(script);
     // Nobody waits for its end.
     thread.unref();
-    thread.on('message', ({ id, verdicts, error }: JudgeAnswer) => {
+    thread.on('message', ({ id, verdicts, error }: MatchResponse) => {
       this.#hasAnswered = true;
       const waiting = this.#waiting.get(id);
       if (verdicts === null) waiting?.reject(new Error(error ?? ''));
@@ -103,7 +103,7 @@ function threadScript(): string | null {
 function tooSlow(): ClusterError {
   return new ClusterError(
     'FILTER_TOO_SLOW',
-    `the filter took more than ${patienceMs / 1000} s over one message`,
+    `the filter took more than ${recordTimeoutMs / 1000} s over one message`,
     'use a simpler expression, or begin behind that message',
   );
 }

@@ -36,10 +36,10 @@ export function decodersOf(chosen: ChosenDecoders | undefined): RecordDecoders {
 
 /** As expressions see a record that nobody chose a decoder for. */
 export function recordScope(partition: number, record: StoredRecord): FilterScope {
-  return new ShownRecord({ topic: '', partition }, record, decodersOf(undefined));
+  return new SearchableRecord({ topic: '', partition }, record, decodersOf(undefined));
 }
 
-export class ShownRecord implements FilterScope {
+export class SearchableRecord implements FilterScope {
   readonly #topic: string;
   readonly #record: StoredRecord;
   readonly #decoders: RecordDecoders;

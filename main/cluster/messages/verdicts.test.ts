@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { judge, type JudgeQuestion } from './verdicts.ts';
+import { judge, type MatchRequest } from './verdicts.ts';
 
 const records = Buffer.from(
   buildBatch(
@@ -10,7 +10,7 @@ const records = Buffer.from(
     ['a', 'b', 'a', 'a'].map((text) => ({ key: null, value: Buffer.from(text), timestamp: 1 })),
   ),
 );
-const question: JudgeQuestion = {
+const question: MatchRequest = {
   id: 1,
   topic: 'orders',
   text: '',
@@ -23,7 +23,7 @@ const question: JudgeQuestion = {
     { partition: 1, fromOffset: 10, records },
   ],
 };
-const shown = async (changes: Partial<JudgeQuestion>, nowMs: () => number = () => 0) =>
+const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
   [...(await judge({ ...question, ...changes }, nowMs))].map(([partition, verdicts]) => [partition, ...verdicts]);
 
 test('each record from the position on gets a verdict, until enough are found', async () => {

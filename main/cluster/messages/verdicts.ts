@@ -7,15 +7,19 @@ import { compileMatch, type Verdict } from './match.ts';
 import { type ChosenDecoders, decodersOf } from './record-scope.ts';
 
 /** Whole batches of a partition, from the one that holds `fromOffset` on. */
-export type JudgedPiece = { readonly partition: number; readonly fromOffset: number; readonly records: Uint8Array };
+export type PartitionBatches = {
+  readonly partition: number;
+  readonly fromOffset: number;
+  readonly records: Uint8Array;
+};
 
-export type JudgeQuestion = {
+export type MatchRequest = {
   readonly id: number;
   readonly topic: string;
   readonly text: string;
   readonly expression: string;
   readonly decoders: ChosenDecoders | undefined;
-  readonly pieces: readonly JudgedPiece[];
+  readonly pieces: readonly PartitionBatches[];
   /** So many records of a piece are enough. */
   readonly wantedMax: number;
   readonly turnMs: number;
@@ -24,10 +28,10 @@ export type JudgeQuestion = {
 /** By partition and offset; records without one were not looked at. */
 export type Verdicts = ReadonlyMap<number, ReadonlyMap<number, Verdict>>;
 
-export type JudgeAnswer = { readonly id: number; readonly verdicts: Verdicts | null; readonly error: string | null };
+export type MatchResponse = { readonly id: number; readonly verdicts: Verdicts | null; readonly error: string | null };
 
 /** Throws FilterError when the expression is not one. */
-export async function judge(question: JudgeQuestion, nowMs: () => number): Promise<Verdicts> {
+export async function judge(question: MatchRequest, nowMs: () => number): Promise<Verdicts> {
   const { topic, text, expression, decoders, pieces, wantedMax, turnMs } = question;
   await prepareCompression();
   const match = compileMatch(text, expression, decodersOf(decoders));

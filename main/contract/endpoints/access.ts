@@ -45,23 +45,23 @@ export const quotaKeys = [
 export type QuotaKey = (typeof quotaKeys)[number];
 
 /** As Kafka has it, spaces at the ends included: without them it may be somebody else’s name. */
-const filled = v.pipe(v.string(), v.minLength(1));
+const nonEmptyString = v.pipe(v.string(), v.minLength(1));
 const acl = v.object({
   resourceType: v.pipe(v.picklist(resourceTypes), v.minLength(1)),
-  resourceName: filled,
+  resourceName: nonEmptyString,
   patternType: v.pipe(v.picklist(patternTypes), v.minLength(1)),
   /** `User:alice` or `User:*`. */
-  principal: filled,
+  principal: nonEmptyString,
   /** An address, or `*`. */
-  host: filled,
+  host: nonEmptyString,
   operation: v.pipe(v.picklist(aclOperations), v.minLength(1)),
   permission: v.pipe(v.picklist(permissionTypes), v.minLength(1)),
 });
 /** Null as name: the default for all that have no quota of their own. A missing part: any. */
 const quotaEntity = v.object({
-  user: v.optional(v.nullable(filled)),
-  clientId: v.optional(v.nullable(filled)),
-  ip: v.optional(v.nullable(filled)),
+  user: v.optional(v.nullable(nonEmptyString)),
+  clientId: v.optional(v.nullable(nonEmptyString)),
+  ip: v.optional(v.nullable(nonEmptyString)),
 });
 
 export const accessInputs = {
@@ -71,11 +71,11 @@ export const accessInputs = {
   'access.users': v.object({}),
   /** Makes the user, with all mechanisms, or gives it another password for those that it has; `isNew`: only the first. */
   'access.setPassword': v.object({
-    user: filled,
+    user: nonEmptyString,
     password: v.pipe(v.string(), v.minLength(1)),
     isNew: v.optional(v.boolean()),
   }),
-  'access.deleteUser': v.object({ user: filled }),
+  'access.deleteUser': v.object({ user: nonEmptyString }),
   'access.quotas': v.object({}),
   /** Null as value: no limit any more. */
   'access.setQuota': v.object({

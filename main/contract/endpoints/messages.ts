@@ -34,7 +34,7 @@ const decoderChoice = v.object({
   ),
 });
 
-export const registeredMax = 200;
+export const registeredSchemasMax = 200;
 const registeredSchema = v.object({
   id: v.number(),
   kind: v.picklist(['AVRO', 'PROTOBUF', 'JSON']),
@@ -75,11 +75,11 @@ const messagePlan = v.object({
 
 export const messagesLimitMax = 1000;
 export const produceRecordsMax = 1000;
-export const copiedMax = 1000;
+export const copiedRecordsMax = 1000;
 /** As a preview: whole records. Nothing that Kafka takes is longer. */
 export const wholeRecordBytes = 0x7fff_ffff;
 /** An answer ends with the record that reaches this. */
-export const answerBytesMax = 8 * 1024 * 1024;
+export const readResponseBytesMax = 8 * 1024 * 1024;
 
 /** Input schemas. */
 export const messageInputs = {
@@ -121,7 +121,7 @@ export const messageInputs = {
         key: decoderChoice,
         value: decoderChoice,
         /** Schemas of a registry that messages named so far, by their ids. */
-        registered: v.pipe(v.array(registeredSchema), v.maxLength(registeredMax)),
+        registered: v.pipe(v.array(registeredSchema), v.maxLength(registeredSchemasMax)),
       }),
     ),
     control: v.boolean(),
@@ -184,7 +184,7 @@ export const messageInputs = {
   /** Records once more, into another topic or the same one. Their bytes stay in the engine. */
   'messages.copy': v.object({
     topic,
-    places: v.pipe(v.array(v.object({ partition, offset })), v.minLength(1), v.maxLength(copiedMax)),
+    places: v.pipe(v.array(v.object({ partition, offset })), v.minLength(1), v.maxLength(copiedRecordsMax)),
     target: topic,
     /** Else by the key. */
     samePartition: v.boolean(),
@@ -238,15 +238,22 @@ export type MessageView = {
 };
 
 /** Refusals for what a single record is: others of its batch may be taken. */
-export const refusalsOfOne: ReadonlySet<string> = new Set(['INVALID_RECORD', 'INVALID_TIMESTAMP', 'MESSAGE_TOO_LARGE']);
+export const perRecordErrorCodes: ReadonlySet<string> = new Set([
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+  'MESSAGE_TOO_LARGE',
+]);
 /** After these a record may have been written all the same. */
-export const openFates: ReadonlySet<string> = new Set(['REQUEST_TIMED_OUT', 'NOT_ENOUGH_REPLICAS_AFTER_APPEND']);
+export const unknownOutcomeCodes: ReadonlySet<string> = new Set([
+  'REQUEST_TIMED_OUT',
+  'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
+]);
 
 export type UnwrittenRecord = { readonly partition: number | null; readonly code: string; readonly message: string };
 /** What became of one of many records. */
 export type ProducedRecord = { readonly partition: number; readonly offset: number } | UnwrittenRecord;
 
-export type ToldRecord = {
+export type IndexedResult = {
   /** Among those of the request. */
   readonly index: number;
   readonly result: ProducedRecord;
@@ -285,7 +292,7 @@ export type MessageOutputs = {
     /** They may have been written, and nobody knows. */
     readonly unconfirmed: number;
     /** The first ones as asked for, and the first that were refused. */
-    readonly told: readonly ToldRecord[];
+    readonly told: readonly IndexedResult[];
     /** Why none was taken, where all were refused for the same reason. */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };

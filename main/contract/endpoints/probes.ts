@@ -1,7 +1,7 @@
 // Endpoints for the probe of a person's own program: one at a time, on a cluster made for it; the reports that were kept.
 
 import * as v from 'valibot';
-import { promises, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
+import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
 
 const words = v.pipe(v.string(), v.minLength(1), v.maxLength(4096));
 const topic = v.pipe(
@@ -25,7 +25,7 @@ export const probeInputs = {
     check: v.optional(v.pipe(v.array(v.string()), v.minLength(1))),
     record: v.optional(words),
     ready: v.optional(words),
-    promise: v.picklist(promises),
+    promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
     /** No moment is begun after this time. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),

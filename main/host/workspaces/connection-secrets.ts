@@ -3,10 +3,10 @@
 
 import * as v from 'valibot';
 import {
-  encrypts,
-  givesUpTls,
+  usesTls,
+  disablesTls,
   leadsToSameAddresses,
-  logsIn,
+  usesSasl,
   type ConnectionSecrets,
   type ExternalSettings,
 } from '../../contract/connection-views.ts';
@@ -60,15 +60,15 @@ export function secretsFor(
   const ofRegistry = registrySecrets(now, given, registry);
   if (kept === null) return { ...none, ...defined(given), ...ofRegistry };
   const { settings: before, secrets } = kept;
-  if (givesUpTls(before, now) && !isWithoutTlsAgreed) {
+  if (disablesTls(before, now) && !isWithoutTlsAgreed) {
     const message = `${now.protocol} does not encrypt, and this connection did`;
     throw new ClusterError('ENDS_ENCRYPTION', message, `choose ${before.protocol}, or agree to go on without TLS`);
   }
   if (leadsToSameAddresses(before, now)) return { ...secrets, ...defined(given), ...ofRegistry };
   const isMissing = (name: keyof ConnectionSecrets) => given[name] === undefined && secrets[name] !== null;
   const isEnteredHere = (now.loginFrom?.from ?? 'form') === 'form';
-  if (logsIn(now.protocol) && isEnteredHere && isMissing('password')) throw savedForOthers('password', before);
-  if (encrypts(now.protocol) && isMissing('privateKey')) throw savedForOthers('private key', before);
+  if (usesSasl(now.protocol) && isEnteredHere && isMissing('password')) throw savedForOthers('password', before);
+  if (usesTls(now.protocol) && isMissing('privateKey')) throw savedForOthers('private key', before);
   return { ...none, ...defined(given), ...ofRegistry };
 }
 

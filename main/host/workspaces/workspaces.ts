@@ -1,7 +1,7 @@
 // The app's workspaces, each with a cluster that may be running: the endpoints that list, change, start and stop them. Finds the
 // cluster that a request addresses.
 
-import type { Channel, ClusterChannel, Pushed } from '../../contract/contract.ts';
+import type { Channel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
 import type { AppApi, AppHandlers, EngineApi } from '../../contract/host.ts';
 import { Pushes } from '../../contract/pushes.ts';
@@ -121,11 +121,11 @@ export class Workspaces implements AppApi {
   subscribe<Name extends Channel>(
     channel: Name,
     workspace: string | null,
-    receive: (payload: Pushed[Name]) => void,
+    receive: (payload: PushPayloads[Name]) => void,
   ): () => void {
     if (channel === 'workspaces.changed') return this.#pushes.subscribe(channel, receive);
     return this.#workspace(workspace ?? this.homeId).follow((api) =>
-      api.subscribe<ClusterChannel>(channel, receive as (payload: Pushed[ClusterChannel]) => void),
+      api.subscribe<ClusterChannel>(channel, receive as (payload: PushPayloads[ClusterChannel]) => void),
     );
   }
 

@@ -1,7 +1,7 @@
 // The verdict on an incident that is closed before its fix has taken effect, on a virtual clock.
 
 import { expect, test } from 'vitest';
-import { areClientsWell } from '../../contract/incident-views.ts';
+import { areClientsHealthy } from '../../contract/incident-views.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { noBaseline, type Facts } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
@@ -67,7 +67,7 @@ async function close({ isAnswered = () => true, lag = () => 0, isRepairing = () 
     watch.untilDecided(clock, () => isRepairing(seconds())),
     200_000,
   );
-  return { isFixed: areClientsWell(watch.report(null)), afterSeconds: Math.round(seconds()) };
+  return { isFixed: areClientsHealthy(watch.report(null)), afterSeconds: Math.round(seconds()) };
 }
 
 test.each<[string, Scenario, number]>([

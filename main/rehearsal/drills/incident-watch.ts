@@ -1,7 +1,7 @@
 // Watches an incident from its clients' side: when they suffered, and from when on each sign could be read. Its report
 // sets beside it what the person on call said and did. Pure.
 
-import { cures, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
+import { remedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
 import { checkWait, type Facts } from './conditions.ts';
 import type { IncidentPlan } from './drill-plan.ts';
 import type { RunClock } from './run-clock.ts';
@@ -79,7 +79,7 @@ export class IncidentWatch {
       cause,
       at: this.#places,
       why,
-      cure: cures[cause],
+      cure: remedies[cause],
       brokeAtMs: sinceStart(this.#brokeMs),
       feltAtMs: sinceStart(this.#symptoms.feltSince(sinceMs)),
       wellAtMs: sinceStart(this.#symptoms.wellAgain(sinceMs)),

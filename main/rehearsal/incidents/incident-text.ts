@@ -1,6 +1,6 @@
 // What an incident was and how whoever was on call did, as text for a terminal and for reports. Pure.
 
-import { areClientsWell, causes, choiceText, repairs, type IncidentReport } from '../../contract/incident-views.ts';
+import { areClientsHealthy, causes, choiceText, repairs, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';
 import { lessonOf } from '../timeline/incident-lesson.ts';
 
@@ -8,7 +8,7 @@ export function incidentText(report: IncidentReport): string {
   const { cause, at, why, cure, brokeAtMs, feltAtMs, wellAtMs, onCall } = report;
   const after = (atMs: number | null) =>
     atMs === null || brokeAtMs === null ? 'never' : `after ${formatDuration(Math.max(0, atMs - brokeAtMs))}`;
-  const isInTime = feltAtMs === null && areClientsWell(report);
+  const isInTime = feltAtMs === null && areClientsHealthy(report);
   const mended = isInTime ? 'before clients were affected' : after(wellAtMs);
   const lesson = lessonOf(report);
   const lines = [

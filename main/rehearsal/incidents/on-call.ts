@@ -9,16 +9,16 @@ import {
   type CauseKind,
   type Diagnosis,
   type OnCallView,
-  type PlaceKind,
-  type Places,
-  type RepairDone,
+  type IncidentTargetKind,
+  type IncidentTargets,
+  type RepairAttempt,
   type RepairKind,
 } from '../../contract/incident-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 
 export type OnCallOptions = {
   readonly level: OnCallView['level'];
-  readonly places: Places;
+  readonly places: IncidentTargets;
   /** Since the start of the run. */
   nowMs(): number;
   /** Into the person's lane of the timeline. */
@@ -32,7 +32,7 @@ const entriesMax = 100;
 export class OnCall {
   readonly #options: OnCallOptions;
   readonly #diagnoses: Diagnosis[] = [];
-  readonly #repairs: RepairDone[] = [];
+  readonly #repairs: RepairAttempt[] = [];
   #noticedAtMs: number | null = null;
   #isClosed = false;
   #repairsInProgress = 0;
@@ -107,7 +107,7 @@ export class OnCall {
     if (this.#isClosed) throw new ClusterError('INCIDENT_CLOSED', 'the incident is closed already');
   }
 
-  #requirePlace(kind: PlaceKind, place: string): void {
+  #requirePlace(kind: IncidentTargetKind, place: string): void {
     this.#requireOpen();
     const known = this.#options.places[kind];
     if (known.includes(place)) return;

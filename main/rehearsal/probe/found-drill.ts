@@ -1,11 +1,11 @@
 // The case that broke a program as a drill file: the regression test for the program. Pure.
 
 import { stringify } from 'yaml';
-import type { DeliveryPromise, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { recordDefault, type ProgramPlan } from '../program/program-plan.ts';
 
-export const promisedBounds: Readonly<Record<DeliveryPromise, Readonly<Record<string, number>>>> = {
+export const promisedBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record<string, number>>>> = {
   'at-least-once': { recordsLost: 0, standstills: 0 },
   'exactly-once': { recordsLost: 0, recordsTwice: 0, standstills: 0 },
   'at-most-once': { recordsTwice: 0, standstills: 0 },

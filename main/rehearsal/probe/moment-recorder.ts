@@ -9,7 +9,7 @@ import type {
   ExpectationResult,
   Gap,
 } from '../../contract/drill-views.ts';
-import type { DeliveryPromise, MomentResult } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, MomentResult } from '../../contract/probe-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
 import { ClusterRecording } from '../drills/cluster-recording.ts';
 import type { DrillWorld } from '../drill-world.ts';
@@ -23,7 +23,7 @@ import type { Subject } from '../program/subject.ts';
 export type MomentRecorderOptions = {
   readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
-  readonly promise: DeliveryPromise;
+  readonly promise: DeliveryGuarantee;
   /** Gets every run, in order. */
   readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };

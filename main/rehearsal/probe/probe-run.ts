@@ -3,7 +3,7 @@
 import { errorMessage } from '../../core/error-message.ts';
 import type {
   ConversationStep,
-  DeliveryPromise,
+  DeliveryGuarantee,
   Moment,
   MomentResult,
   ProbeProgress,
@@ -21,7 +21,7 @@ import { untriedReason } from './untried.ts';
 export type ProbeRunOptions = {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
-  readonly promise: DeliveryPromise;
+  readonly promise: DeliveryGuarantee;
   /** No moment is begun after this time. */
   readonly forMs: number;
   /** Only moments whose description has these words; null: all. */

@@ -1,6 +1,6 @@
 // What became of each record that was written while something was tried. Pure.
 
-import type { DeliveryPromise, RecordFate } from '../../contract/probe-views.ts';
+import type { DeliveryGuarantee, RecordFate } from '../../contract/probe-views.ts';
 import type { FedRecord } from './record-feed.ts';
 import type { Copy } from './results.ts';
 
@@ -62,7 +62,7 @@ function outOfOrder(
   return count;
 }
 
-export function keeps(promise: DeliveryPromise, { lost, twice }: Pick<Counts, 'lost' | 'twice'>): boolean {
+export function keeps(promise: DeliveryGuarantee, { lost, twice }: Pick<Counts, 'lost' | 'twice'>): boolean {
   if (promise !== 'at-most-once' && lost.length > 0) return false;
   return promise === 'at-least-once' || twice.length === 0;
 }

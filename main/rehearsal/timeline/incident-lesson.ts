@@ -1,6 +1,6 @@
 // What whoever was on call can take from an incident, in a sentence. Pure.
 
-import { areClientsWell, type IncidentReport } from '../../contract/incident-views.ts';
+import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from './format.ts';
 
 /** Where the time of whoever was on call went, and what would have saved it. Null: nobody was. */
@@ -12,7 +12,7 @@ export function lessonOf(report: IncidentReport): string | null {
   const seen = sign === undefined ? '' : ` Visible sign: ${sign.sees}.`;
   if (noticedAtMs === null) return `You did not report a problem.${seen}`;
   if (diagnosedAtMs === null) return `You did not find the cause.${seen}`;
-  if (!areClientsWell(report)) return 'You found the cause, but the clients did not recover.';
+  if (!areClientsHealthy(report)) return 'You found the cause, but the clients did not recover.';
   const parts = [
     { ms: noticedAtMs - brokeAtMs, text: `noticing it.${seen}` },
     { ms: diagnosedAtMs - noticedAtMs, text: 'finding the cause. The signs named here lead to it.' },

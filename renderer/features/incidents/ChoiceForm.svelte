@@ -1,6 +1,6 @@
 <!-- What, and where: one of a list of choices with a place that fits it. For diagnoses and for repairs. -->
 <script lang="ts" generics="Kind extends string">
-  import type { PlaceKind, Places } from '../../../main/contract/incident-views.ts';
+  import type { IncidentTargetKind, IncidentTargets } from '../../../main/contract/incident-views.ts';
   import { placeText } from './incident-words.ts';
   import Button from '../../ui/Button.svelte';
   import Field from '../../ui/Field.svelte';
@@ -8,8 +8,8 @@
   type Props = {
     what: string;
     where: string;
-    choices: Readonly<Record<Kind, { readonly say: string; readonly at: PlaceKind }>>;
-    places: Places;
+    choices: Readonly<Record<Kind, { readonly say: string; readonly at: IncidentTargetKind }>>;
+    places: IncidentTargets;
     button: string;
     disabled: boolean;
     onchoose: (kind: Kind, place: string) => Promise<void>;

@@ -1,7 +1,7 @@
 <!-- After an incident: what it was, how long each part took, and what would have told sooner. -->
 <script lang="ts">
   import {
-    areClientsWell,
+    areClientsHealthy,
     causes,
     choiceText,
     type IncidentReport,
@@ -17,7 +17,7 @@
 
   const { onCall } = $derived(report);
   const said = $derived(onCall?.diagnoses.at(-1));
-  const isWell = $derived(areClientsWell(report) && (onCall === null || onCall.diagnosedAtMs !== null));
+  const isWell = $derived(areClientsHealthy(report) && (onCall === null || onCall.diagnosedAtMs !== null));
   const lesson = $derived(lessonOf(report));
   const after = (atMs: number | null | undefined): string | null => afterText(report, atMs ?? null);
   const tiles = $derived<readonly Tile[]>([
@@ -34,7 +34,7 @@
         ]),
     {
       label: 'Fixed',
-      value: after(report.wellAtMs) ?? (areClientsWell(report) ? 'in time' : 'never'),
+      value: after(report.wellAtMs) ?? (areClientsHealthy(report) ? 'in time' : 'never'),
       tip: 'When the clients had recovered for good, by their own records',
     },
   ]);

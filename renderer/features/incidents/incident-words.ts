@@ -1,13 +1,13 @@
 // Texts of incidents: places, times and results.
 
 import type { ClientMark } from '../../../main/contract/drill-views.ts';
-import type { IncidentReport, PlaceKind } from '../../../main/contract/incident-views.ts';
+import type { IncidentReport, IncidentTargetKind } from '../../../main/contract/incident-views.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 
 export const gradeWords = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
 /** `broker 2`; topics and clients have names. */
-export function placeText(kind: PlaceKind, place: string): string {
+export function placeText(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
 }
 

@@ -7,7 +7,7 @@
   import Play from '@lucide/svelte/icons/play';
   import Send from '@lucide/svelte/icons/send';
   import Upload from '@lucide/svelte/icons/upload';
-  import { type MessageView, registeredMax } from '../../../main/contract/endpoints/messages.ts';
+  import { type MessageView, registeredSchemasMax } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { type FeedFrom, type FeedQuestion, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
@@ -115,7 +115,7 @@
   const searchedBy = $derived({
     key: choiceOf(keyDecoder, schemas.list),
     value: choiceOf(valueDecoder, schemas.list),
-    registered: registered.known.slice(-registeredMax),
+    registered: registered.known.slice(-registeredSchemasMax),
   });
   const schemaPreviewBytes = 65_536;
   const question = $derived.by((): FeedQuestion => {

@@ -1,7 +1,11 @@
 <!-- Chosen messages once more, into another topic: as a dead-letter queue is emptied, with where they came from. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { copiedMax, type MessageView, type ProducedRecord } from '../../../main/contract/endpoints/messages.ts';
+  import {
+    copiedRecordsMax,
+    type MessageView,
+    type ProducedRecord,
+  } from '../../../main/contract/endpoints/messages.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';
   import Button from '../../ui/Button.svelte';
@@ -69,7 +73,7 @@
   function portionFrom(all: readonly MessageView[], from: number): readonly MessageView[] {
     let bytes = 0;
     let end = from;
-    while (end < all.length && end - from < copiedMax && bytes < portionBytesMax) {
+    while (end < all.length && end - from < copiedRecordsMax && bytes < portionBytesMax) {
       bytes += (all[end]?.keyBytes ?? 0) + (all[end]?.valueBytes ?? 0);
       end += 1;
     }

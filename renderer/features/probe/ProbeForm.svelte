@@ -2,7 +2,7 @@
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';
-  import { promises, type DeliveryPromise } from '../../../main/contract/probe-views.ts';
+  import { deliveryGuarantees, type DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
   import { splitCommand } from './command-line.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getPage } from '../../state/context.ts';
@@ -23,7 +23,7 @@
   let check = $state('');
   let record = $state('');
   let environment = $state('');
-  let promise = $state<DeliveryPromise>('at-least-once');
+  let promise = $state<DeliveryGuarantee>('at-least-once');
   let minutes = $state<number | null>(5);
   let partitions = $state<number | null>(2);
   let wasSent = $state(false);
@@ -93,9 +93,9 @@
   <div class="wide">
     <ChoiceField
       label="It must handle each record"
-      choices={promises.map((value) => ({ value, label: promiseWords[value].label }))}
+      choices={deliveryGuarantees.map((value) => ({ value, label: promiseWords[value].label }))}
       value={promise}
-      onchange={(next: DeliveryPromise) => (promise = next)}
+      onchange={(next: DeliveryGuarantee) => (promise = next)}
       meaning={promiseWords[promise].meaning}
     />
   </div>

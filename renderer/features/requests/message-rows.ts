@@ -1,6 +1,6 @@
 // A decoded message as rows: what is open shows what it holds. And its bytes, with the places that were not kept. Pure.
 
-import type { KeptFrame, MessageField } from '../../../main/contract/request-views.ts';
+import type { CapturedFrame, MessageField } from '../../../main/contract/request-views.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
 
 export type FieldRow = {
@@ -36,7 +36,7 @@ export type FrameBytes = {
 };
 
 /** In their places, up to `bytesMax`; what was not kept is 0 and says so. */
-export function frameBytes({ size, bytes, gaps }: KeptFrame, bytesMax: number): FrameBytes {
+export function frameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
   const kept = bytesOfBase64(bytes);
   const whole = new Uint8Array(Math.min(size, bytesMax));
   const missing: { readonly from: number; readonly to: number }[] = [];

@@ -2,7 +2,7 @@
 // are those of each library; what a library can not do is said in a comment.
 
 import {
-  franzGo,
+  franzGoSettings,
   javaSettings,
   kafkajsEntries,
   librdkafkaSettings,
@@ -223,7 +223,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetSubject): s
     zstd: 'kgo.ZstdCompression()',
   };
   const inFlight = valueOf(preset, 'max.in.flight.requests.per.connection');
-  const { before, options } = security === null ? { before: [], options: [] } : franzGo(security);
+  const { before, options } = security === null ? { before: [], options: [] } : franzGoSettings(security);
   return [
     ...before,
     ...topicNote(preset, '//'),

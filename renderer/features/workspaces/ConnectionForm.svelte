@@ -1,6 +1,6 @@
 <!-- The settings of a connection to an external cluster, with a test. Existing ones can be changed while disconnected. -->
 <script lang="ts">
-  import { encrypts, environments, logsIn, securityProtocols } from '../../../main/contract/connection-views.ts';
+  import { usesTls, environments, usesSasl, securityProtocols } from '../../../main/contract/connection-views.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { ConnectionTesting } from './connection-test.svelte.ts';
@@ -146,8 +146,8 @@
         />
       </div>
     {/if}
-    {#if logsIn(draft.protocol)}<LoginFields {draft} />{/if}
-    {#if encrypts(draft.protocol)}
+    {#if usesSasl(draft.protocol)}<LoginFields {draft} />{/if}
+    {#if usesTls(draft.protocol)}
       <PemField
         label="Authority"
         hint="PEM, PKCS #12 or JKS; empty: this machine’s"

@@ -1,7 +1,7 @@
 <!-- The staged test of a connection, live: each stage as it ends, and for a failed one the way out, with lines to copy. -->
 <script lang="ts">
   import {
-    nothingLearntText,
+    noBrokersFoundText,
     type ConnectionReport,
     type ConnectionStep,
   } from '../../../main/contract/connection-views.ts';
@@ -47,7 +47,7 @@
       const but = isRegistryLost ? ', but not the schema registry' : '';
       return `Clients with these settings can use cluster ${report.clusterId ?? 'without an id'}${but}.`;
     }
-    if (report.brokers.length === 0) return nothingLearntText(report.steps);
+    if (report.brokers.length === 0) return noBrokersFoundText(report.steps);
     return `Clients connect and then hang. Not reachable from here: broker ${lost.join(', ')}.`;
   });
 </script>

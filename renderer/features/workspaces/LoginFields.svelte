@@ -1,6 +1,6 @@
 <!-- As whom a connection logs in: the mechanism, what it needs, and where the secret comes from. -->
 <script lang="ts">
-  import { saslMechanisms, showsPassword } from '../../../main/contract/connection-views.ts';
+  import { saslMechanisms, sendsSecretInPlaintext } from '../../../main/contract/connection-views.ts';
   import { loginSources, mechanismWords } from '../../text/external-words.ts';
   import ChoiceField from '../../ui/ChoiceField.svelte';
   import Field from '../../ui/Field.svelte';
@@ -133,7 +133,7 @@
     {/snippet}
   </Field>
 {/if}
-{#if showsPassword(draft)}
+{#if sendsSecretInPlaintext(draft)}
   <p class="note warning wide">
     This sends the {words.secret.toLowerCase()} unencrypted. Use SASL_SSL, or a SCRAM mechanism.
   </p>

@@ -4,7 +4,7 @@
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
-  import { logsIn, type ExternalSettings } from '../../../main/contract/connection-views.ts';
+  import { usesSasl, type ExternalSettings } from '../../../main/contract/connection-views.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';
   import { formatByteRate, formatBytes, plural } from '../../text/format.ts';
@@ -36,7 +36,7 @@
     return [
       { key: 'Bootstrap', value: asked, mono: true },
       { key: 'Security', value: protocol, tip: protocolMeanings[protocol] },
-      ...(logsIn(protocol) ? [{ key: 'Login', value: `${user}, ${mechanism}` }] : []),
+      ...(usesSasl(protocol) ? [{ key: 'Login', value: `${user}, ${mechanism}` }] : []),
       ...(registry === undefined
         ? []
         : [{ key: 'Schema registry', value: registry.name ?? registry.url, mono: registry.name === undefined }]),

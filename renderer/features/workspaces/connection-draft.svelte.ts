@@ -1,10 +1,10 @@
 // A connection as it stands in the form: what was saved, typed, pasted or dropped there, and what is still missing.
 
 import {
-  encrypts,
-  givesUpTls,
+  usesTls,
+  disablesTls,
   leadsToSameAddresses,
-  logsIn,
+  usesSasl,
   type Environment,
   type ExternalSettings,
   type LoginSource,
@@ -66,7 +66,7 @@ export class ConnectionDraft {
       protocol: this.protocol,
       mechanism: this.mechanism,
       user: this.user,
-      ...(this.source === 'form' || !logsIn(this.protocol) ? {} : { loginFrom: this.#loginFrom() }),
+      ...(this.source === 'form' || !usesSasl(this.protocol) ? {} : { loginFrom: this.#loginFrom() }),
       ...(this.mechanism === 'OAUTHBEARER' ? { token } : {}),
       ...(this.mechanism === 'AWS_MSK_IAM' && this.awsRegion.trim() !== '' ? { awsRegion: this.awsRegion.trim() } : {}),
       authority: this.authority.trim() || null,
@@ -80,7 +80,7 @@ export class ConnectionDraft {
   readonly kept = $derived.by(() =>
     this.before !== null && leadsToSameAddresses(this.before, this.settings) ? this.saved : [],
   );
-  readonly asksForPlainText = $derived.by(() => this.before !== null && givesUpTls(this.before, this.settings));
+  readonly asksForPlainText = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
   /** What is left empty stays as it is kept; a key goes with its certificate. */
   readonly secrets = $derived.by(() => ({
     ...(this.password === '' ? {} : { password: this.password }),
@@ -96,7 +96,7 @@ export class ConnectionDraft {
   /** The token itself is given, not who may ask for one. */
   readonly isFixedToken = $derived(this.mechanism === 'OAUTHBEARER' && this.tokenUrl.trim() === '');
   readonly #hasLogin = $derived.by(() => {
-    if (!logsIn(this.protocol)) return true;
+    if (!usesSasl(this.protocol)) return true;
     const needsUser = !this.isFixedToken && !(this.mechanism === 'AWS_MSK_IAM' && this.source !== 'form');
     if (this.source === 'file') return this.path.trim() !== '';
     if (needsUser && this.user === '') return false;
@@ -109,7 +109,7 @@ export class ConnectionDraft {
     () =>
       this.settings.bootstrap !== '' &&
       this.#hasLogin &&
-      (!encrypts(this.protocol) || this.#hasKey) &&
+      (!usesTls(this.protocol) || this.#hasKey) &&
       this.registry.isWhole &&
       (!this.asksForPlainText || this.withoutTls),
   );

@@ -1,7 +1,7 @@
 // As whom a connection logs in: from what a form gave, from the environment, or from a file that the person named. Nothing
 // else is looked at, and no cloud machine is asked who it is.
 
-import { logsIn, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
+import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
 import { readClientConfig } from '../../../serde/client-config/client-config.ts';
 import { errorMessage } from '../../../core/error-message.ts';
 import { textOfFile } from '../../../serde/file-text.ts';
@@ -32,7 +32,7 @@ export function credentialsOf(
   places: LoginPlaces,
 ): SaslCredentials | null {
   const { protocol, mechanism } = settings;
-  if (!logsIn(protocol)) return null;
+  if (!usesSasl(protocol)) return null;
   if (mechanism === 'AWS_MSK_IAM') return awsLogin(settings, secrets, host, places);
   const { user, password } = loginOf(settings, secrets, places);
   if (mechanism !== 'OAUTHBEARER') return { mechanism, user, password };

@@ -1,7 +1,7 @@
 // What a drill's file expected, and what a person answered, against the figures. Pure.
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
-import { areClientsWell, type IncidentReport } from '../../../contract/incident-views.ts';
+import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';
 import { measureLabel, measureText } from '../../timeline/measure-words.ts';
 import type { Bound } from '../drill-file.ts';
 import type { Evidence } from './evidence.ts';
@@ -27,7 +27,7 @@ export function incidentExpectations(report: IncidentReport, measures: Figures):
   };
   const { onCall } = report;
   const isFound = onCall === null ? [] : [expect('diagnosisMs', 'the correct cause', onCall.diagnosedAtMs !== null)];
-  return [...isFound, expect('repairMs', 'clients are well', areClientsWell(report))];
+  return [...isFound, expect('repairMs', 'clients are well', areClientsHealthy(report))];
 }
 
 export function answerQuestions({ plan, predictions }: Evidence, measures: Figures): AnsweredQuestion[] {

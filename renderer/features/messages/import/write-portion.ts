@@ -1,7 +1,7 @@
 // Records of a file are written in portions: how large one is, and what became of it.
 
 import type { Bridge, OutputOf } from '../../../../main/contract/contract.ts';
-import { openFates } from '../../../../main/contract/endpoints/messages.ts';
+import { unknownOutcomeCodes } from '../../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { Portion, PortionLimits } from '../../../../main/serde/import/import-job.ts';
@@ -18,7 +18,7 @@ const unheard: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT']);
 
 /** Why the import stopped, and what going on would do. */
 export function reasonOf({ code, message }: NonNullable<PortionOutcome['refusal']>, count: number): string {
-  const isOpen = openFates.has(code) || unheard.has(code);
+  const isOpen = unknownOutcomeCodes.has(code) || unheard.has(code);
   const words = `${code}: ${message}`;
   if (!isOpen) return words;
   return `${words.replace(/\.$/, '')}. Continue sends ${count === 1 ? 'this record' : `these ${formatCount(count)} records`} again.`;
