@@ -1,8 +1,8 @@
-// What "up" means for a broker, on every screen and in every list. Pure.
+// Defines when a broker counts as "up", so that every screen and list agrees. Pure.
 
 import type { BrokerView } from './views.ts';
 
-/** It answers, and the cluster lets it lead. */
+/** A broker is up if its process is running and its registration is active (neither fenced nor shutting down). */
 export function isUp({ process, registration }: Pick<BrokerView, 'process' | 'registration'>): boolean {
   return process === 'running' && registration === 'active';
 }

@@ -1,12 +1,15 @@
-// The effect of each request on a cluster: whether it only reads, changes something, or causes a loss. A read-only
-// connection serves only requests that read, and the page asks for confirmation before a loss in production. Pure.
+// Classifies every cluster endpoint as reading, changing, or possibly causing a loss. Pure.
+//
+// Two safeguards depend on this table. A read-only connection serves only requests whose effect is `none`, and the page
+// asks for confirmation before a `loss` on a production cluster. An endpoint that is classified too mildly bypasses
+// both.
 
 import type { ClusterEndpoint } from './contract.ts';
 
-/** loss: data, offsets, access or availability are at stake. */
+/** `loss` means that the request can cost data, offsets, access or availability. */
 export type Effect = 'none' | 'change' | 'loss';
 
-/** Every endpoint: one that was forgotten would be refused by read-only connections. */
+/** The type requires an entry for every endpoint. Read-only connections would reject an endpoint that had none. */
 const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
   'cluster.snapshot': 'none',
   'topic.create': 'change',
@@ -74,7 +77,7 @@ const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
   'samples.group': 'none',
   'producers.presets': 'none',
   'producers.measurements': 'none',
-  // Of local clusters only. Breaking those is what they are for: nothing there counts as a loss.
+  // The remaining endpoints exist only on local clusters. Those are meant to be broken, so nothing counts as a loss.
   'broker.logTail': 'none',
   'drill.list': 'none',
   'drill.check': 'none',
@@ -129,7 +132,10 @@ const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
   'producers.cancel': 'change',
 };
 
-/** Null: there is no such endpoint. */
+/**
+ * Returns the effect of a request, or null for an unknown endpoint. The inputs `validateOnly` and `unclean` override
+ * the table.
+ */
 export function effectOf(endpoint: string, input: unknown): Effect | null {
   const { validateOnly, unclean } = (input ?? {}) as { validateOnly?: unknown; unclean?: unknown };
   if (validateOnly === true) return 'none';

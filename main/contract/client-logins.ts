@@ -1,4 +1,4 @@
-// How each client library logs in, in its own names: passwords, tokens, AWS's keys. The secret is a placeholder everywhere.
+// Generates SASL settings (password, OAuth or AWS IAM) for each client library. Secrets always appear as a placeholder.
 
 import type { ExternalSettings, TokenSettings } from './connection-views.ts';
 
@@ -11,13 +11,13 @@ export type ClientLogin = {
 
 type Setting = readonly [name: string, value: string];
 
-/** Stands for what nobody shows. */
+/** Appears in generated settings in place of the real secret. */
 export const passwordPlaceholder = 'PASSWORD';
 const security = 'org.apache.kafka.common.security';
 const iam = 'software.amazon.msk.auth.iam';
 const callback = `${security}.oauthbearer.OAuthBearerLoginCallbackHandler`;
 
-/** Of the Java client and Kafka's own tools. */
+/** Returns the SASL properties for the Java client and Kafka's command-line tools. */
 export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
   const jaas = (module: string, options: Readonly<Record<string, string>>): Setting => {
     const given = Object.entries(options).map(
@@ -27,7 +27,7 @@ export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
   };
   switch (mechanism) {
     case 'AWS_MSK_IAM':
-      // From the library aws-msk-iam-auth, which finds the keys itself.
+      // These classes come from aws-msk-iam-auth, which locates the AWS credentials itself.
       return [
         ['sasl.mechanism', mechanism],
         jaas(`${iam}.IAMLoginModule`, {}),
@@ -39,7 +39,7 @@ export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
       const asking = url === '' ? {} : { clientId: user, clientSecret: passwordPlaceholder, ...(scope && { scope }) };
       return [
         ['sasl.mechanism', mechanism],
-        // A token that somebody has lies in a file.
+        // Without a token endpoint, the Java client reads a static token from a file.
         ['sasl.oauthbearer.token.endpoint.url', url === '' ? 'file:///PATH/TO/TOKEN' : url],
         ['sasl.login.callback.handler.class', callback],
         jaas(`${security}.oauthbearer.OAuthBearerLoginModule`, { ...asking, ...named }),
@@ -55,9 +55,12 @@ export function javaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
   }
 }
 
-/** Of librdkafka and what stands on it: kcat, confluent-kafka for Python, Go and .NET. */
+/**
+ * Returns the SASL settings for librdkafka and the clients built on it: kcat, and confluent-kafka for Python, Go and
+ * .NET.
+ */
 export function librdkafkaLogin({ mechanism, user, token }: ClientLogin): Setting[] {
-  // Its tokens come from the program: see the note.
+  // The application must supply the tokens through a callback. See `loginNote`.
   if (mechanism === 'AWS_MSK_IAM') return [['sasl.mechanism', 'OAUTHBEARER']];
   if (mechanism !== 'OAUTHBEARER') {
     return [
@@ -80,7 +83,7 @@ export function librdkafkaLogin({ mechanism, user, token }: ClientLogin): Settin
   ];
 }
 
-/** What a library needs besides its settings; null: nothing. */
+/** Describes what the library needs in addition to its settings, or returns null if it needs nothing. */
 export function loginNote(login: ClientLogin, library: 'java' | 'librdkafka'): string | null {
   const { mechanism, token } = login;
   if (mechanism === 'AWS_MSK_IAM') {
@@ -95,7 +98,7 @@ export function loginNote(login: ClientLogin, library: 'java' | 'librdkafka'): s
   return (token?.url ?? '') === '' ? 'Needs oauth_cb, which gives the token; kcat can’t log in this way.' : null;
 }
 
-/** Of kafkajs: lines before the client is made, and the value of `sasl`. */
+/** Returns kafkajs code: the lines that precede the client's construction, and the value of its `sasl` option. */
 export function kafkajsLogin({ mechanism, user, token, awsRegion }: ClientLogin): {
   readonly before: readonly string[];
   readonly sasl: string;
@@ -132,7 +135,7 @@ export function kafkajsLogin({ mechanism, user, token, awsRegion }: ClientLogin)
   };
 }
 
-/** Of franz-go: an option of its client. */
+/** Returns the SASL client option for franz-go. */
 export function franzGoLogin({ mechanism, user, token }: ClientLogin): string {
   const [name, secret] = [JSON.stringify(user), JSON.stringify(passwordPlaceholder)];
   switch (mechanism) {

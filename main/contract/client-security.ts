@@ -1,4 +1,4 @@
-// The settings that a client needs for a listener with TLS or logins, under the names of each client library.
+// Generates each client library's settings for a listener that uses TLS or SASL.
 
 import {
   franzGoLogin,
@@ -12,17 +12,19 @@ import type { SecuredView } from './views.ts';
 
 export type ClientSecurity = {
   readonly protocol: SecuredView['protocol'];
-  /** PEM of what it trusts; null: what its platform trusts, or no TLS. */
+  /** Path of the CA certificate (PEM). Null if the client uses the platform's trust store or no TLS. */
   readonly authorityFile: string | null;
-  /** PEM of its key and certificate; null: it shows none. */
+  /** Path of the client's key and certificate (PEM). Null if it presents no certificate. */
   readonly clientFile: string | null;
-  /** Null: it does not log in. */
+  /** Null if the client does not use SASL. */
   readonly login: ClientLogin | null;
 };
 
 type Setting = readonly [name: string, value: string];
 
-/** What the first client to come needs; a certificate only where one is asked for. */
+/**
+ * Derives default client settings for a listener. A client certificate is included only if the listener requests one.
+ */
 export function securityOf({ protocol, users, tls, login }: SecuredView): ClientSecurity {
   return {
     protocol,
@@ -32,7 +34,7 @@ export function securityOf({ protocol, users, tls, login }: SecuredView): Client
   };
 }
 
-/** Of the Java client and Kafka's own tools. */
+/** Returns the properties for the Java client and Kafka's command-line tools. */
 export function javaSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
   return [
     ['security.protocol', protocol],
@@ -51,7 +53,9 @@ function store(name: string, file: string | null): Setting[] {
       ];
 }
 
-/** Of librdkafka and what stands on it: kcat, confluent-kafka for Python, Go and .NET. */
+/**
+ * Returns the settings for librdkafka and the clients built on it: kcat, and confluent-kafka for Python, Go and .NET.
+ */
 export function librdkafkaSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): Setting[] {
   return [
     ['security.protocol', protocol],
@@ -66,7 +70,7 @@ export function librdkafkaSettings({ protocol, authorityFile, clientFile, login 
   ];
 }
 
-/** Entries of kafkajs's options; `readFileSync` is Node's. */
+/** Returns entries for the kafkajs options object. They may call `readFileSync` from node:fs. */
 export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: ClientSecurity): string[] {
   const read = (file: string): string => `readFileSync(${javaScriptString(file)})`;
   const tls = [
@@ -79,7 +83,7 @@ export function kafkajsEntries({ protocol, authorityFile, clientFile, login }: C
   ];
 }
 
-/** Of franz-go: lines before the client is made, and options of it. */
+/** Returns franz-go code: the lines that precede the client's construction, and the client options. */
 export function franzGoSettings({ protocol, authorityFile, clientFile, login }: ClientSecurity): {
   readonly before: string[];
   readonly options: string[];

@@ -1,5 +1,7 @@
-// Connections to external clusters as data: the settings of a connection, and the result of a test, stage by stage.
-// Only `ConnectionSecrets` holds a password or a key. It is sent from the page to the engine, never back.
+// Settings of a connection to an external cluster, and the stage-by-stage results of testing it.
+//
+// Only `ConnectionSecrets` holds passwords and keys. Secrets are sent from the page to the engine and are not part of
+// any view, so settings can be displayed and exported without exposing them.
 
 import type { RegistrySettings } from './registry-settings.ts';
 
@@ -8,21 +10,26 @@ export type SecurityProtocol = (typeof securityProtocols)[number];
 export const usesTls = (protocol: SecurityProtocol): boolean => protocol.endsWith('SSL');
 export const usesSasl = (protocol: SecurityProtocol): boolean => protocol.startsWith('SASL');
 
-/** Those that take a user and a password. */
+/** SASL mechanisms that take a user name and password. */
 export const passwordMechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 export const saslMechanisms = [...passwordMechanisms, 'OAUTHBEARER', 'AWS_MSK_IAM'] as const;
 export const environments = ['local', 'test', 'production'] as const;
 export type Environment = (typeof environments)[number];
 
-/** Where a login's secret comes from. Of AWS the environment's own variables are meant, and a profile of a file. */
+/**
+ * The source of the SASL secret. For AWS, `environment` means the standard AWS variables and `profile` selects a
+ * profile in the file.
+ */
 export type LoginSource =
   | { readonly from: 'form' }
   | { readonly from: 'environment'; readonly variable: string }
   | { readonly from: 'file'; readonly path: string; readonly profile: string };
 
-/** How OAUTHBEARER comes by its token. */
+/** How OAUTHBEARER obtains its token. */
 export type TokenSettings = {
-  /** Gives one for client id and secret. Empty: the secret is the token. */
+  /**
+   * The token endpoint, which exchanges the client id and secret for a token. If empty, the secret itself is the token.
+   */
   readonly url: string;
   readonly scope: string;
   /** SASL extensions, by name. */
@@ -30,31 +37,36 @@ export type TokenSettings = {
 };
 
 export type ExternalSettings = {
-  /** `host:port,host:port`. */
+  /** Bootstrap servers, as `host:port,host:port`. */
   readonly bootstrap: string;
   readonly protocol: SecurityProtocol;
-  /** Means something where the protocol logs in. */
+  /** Ignored unless the protocol uses SASL. */
   readonly mechanism: (typeof saslMechanisms)[number];
-  /** Or client id, or access key id. */
+  /** The user name, OAuth client id or AWS access key id. */
   readonly user: string;
-  /** Absent: from the form. */
+  /** If absent, the secret is the one entered in the connection form. */
   readonly loginFrom?: LoginSource | undefined;
   readonly token?: TokenSettings | undefined;
-  /** Absent or empty: as the address says. */
+  /** If absent or empty, the region is derived from the broker address. */
   readonly awsRegion?: string | undefined;
-  /** PEM texts, where the protocol encrypts. Null: the authorities of this platform; no certificate of ours. */
+  /**
+   * The CA and client certificates as PEM text, used with TLS. A null `authority` means the platform's trust store, and
+   * a null `certificate` means no client certificate.
+   */
   readonly authority: string | null;
   readonly certificate: string | null;
-  /** Absent: none is known. */
+  /** Absent if no schema registry is configured. */
   readonly registry?: RegistrySettings | undefined;
   readonly environment: Environment;
-  /** Highwater refuses to change anything there. */
+  /** If true, Highwater rejects every request that would change the cluster. */
   readonly readOnly: boolean;
 };
 
 const defaultPort = 9092;
 
-/** `host:port` of each, as they are compared: without a protocol in front, with Kafka's port where there is none. */
+/**
+ * Normalizes bootstrap servers for comparison: lower-case `host:port` without a scheme, with 9092 as the default port.
+ */
 export function addressesOf(bootstrap: string): readonly string[] {
   return bootstrap
     .split(',')
@@ -70,7 +82,12 @@ export function addressesOf(bootstrap: string): readonly string[] {
 
 type SecretDestination = Pick<ExternalSettings, 'bootstrap' | 'mechanism' | 'token'>;
 
-/** Whether what was saved for the one way to a cluster may go the other: a password is for the addresses it was saved for. */
+/**
+ * Whether secrets saved with the settings `before` may be reused with the settings `now`.
+ *
+ * A saved secret may be sent only to the addresses it was saved for. Otherwise, editing the bootstrap servers or the
+ * token endpoint would send the stored password to a different host without the user entering it again.
+ */
 export function leadsToSameAddresses(before: SecretDestination, now: SecretDestination): boolean {
   const known = addressesOf(before.bootstrap);
   return (
@@ -79,18 +96,20 @@ export function leadsToSameAddresses(before: SecretDestination, now: SecretDesti
   );
 }
 
-/** A client secret goes to whoever gives tokens, one of AWS nowhere, and a password to the cluster. */
+/**
+ * An OAuth client secret is sent to the token endpoint and a password to the cluster. An AWS secret key is never sent.
+ */
 function secretRecipient({ mechanism, token }: SecretDestination): string {
   if (mechanism === 'AWS_MSK_IAM') return 'nowhere';
   return mechanism === 'OAUTHBEARER' ? `${token?.url.trim() ?? ''} ` : 'the cluster';
 }
 
-/** From then on others on the way can read what is said. */
+/** Whether the new settings turn off TLS, which exposes the traffic to the network. */
 export function disablesTls(before: ExternalSettings, now: Pick<ExternalSettings, 'protocol'>): boolean {
   return usesTls(before.protocol) && !usesTls(now.protocol);
 }
 
-/** PLAIN sends the password as it is, OAUTHBEARER the token. */
+/** Without TLS, PLAIN exposes the password and OAUTHBEARER exposes the token. */
 export function sendsSecretInPlaintext({
   protocol,
   mechanism,
@@ -98,17 +117,17 @@ export function sendsSecretInPlaintext({
   return protocol === 'SASL_PLAINTEXT' && (mechanism === 'PLAIN' || mechanism === 'OAUTHBEARER');
 }
 
-/** Null: there is none. */
+/** The secrets of a connection. A null field means that the secret is not set. */
 export type ConnectionSecrets = {
-  /** Or client secret, token, secret access key. */
+  /** The password, OAuth client secret, token or AWS secret access key. */
   readonly password: string | null;
-  /** PEM of the key that belongs to `certificate`. */
+  /** The private key for `certificate`, as PEM text. */
   readonly privateKey: string | null;
-  /** Of temporary credentials of AWS. */
+  /** The session token of temporary AWS credentials. */
   readonly sessionToken?: string | null | undefined;
-  /** Or its token, or client secret. */
+  /** The schema registry's password, token or OAuth client secret. */
   readonly registryPassword?: string | null | undefined;
-  /** PEM of the key that belongs to the certificate for the registry. */
+  /** The private key for the schema registry's client certificate, as PEM text. */
   readonly registryKey?: string | null | undefined;
 };
 
@@ -126,24 +145,26 @@ export const connectionStages = [
 ] as const;
 export type ConnectionStage = (typeof connectionStages)[number];
 
-/** A line to paste, and where. */
+/** A suggested fix: a line to paste, and where to paste it. */
 export type ConnectionFix = { readonly where: string; readonly line: string };
 
 export type ConnectionStep = {
   readonly stage: ConnectionStage;
-  /** `host:port`. */
+  /** The address tested, as `host:port`. */
   readonly target: string;
   readonly outcome: 'ok' | 'failed';
   readonly tookMs: number;
-  /** What happened. */
   readonly message: string;
-  /** The way out; null when it went well. */
+  /** How to fix the failure. Null if the step succeeded. */
   readonly advice: string | null;
   readonly fixes: readonly ConnectionFix[];
 };
 
 export type ConnectionReport = {
-  /** A client with these settings could work: some bootstrap address leads to a cluster all of whose brokers it reaches. */
+  /**
+   * True if a client with these settings could work: a bootstrap server responded and all of its cluster's brokers are
+   * reachable.
+   */
   readonly ok: boolean;
   readonly steps: readonly ConnectionStep[];
   readonly clusterId: string | null;
@@ -156,14 +177,14 @@ export type ConnectionReport = {
   }[];
 };
 
-/** A test under way: what came after the steps that were seen. */
+/** Progress of a connection test. `steps` contains only the steps that the caller has not seen yet. */
 export type ConnectionProgress = {
   readonly steps: readonly ConnectionStep[];
-  /** Null: it goes on. */
+  /** Null while the test is running. */
   readonly report: ConnectionReport | null;
 };
 
-/** What a test came to that learnt of no broker of the cluster. */
+/** Summarizes a connection test that discovered no brokers. */
 export function noBrokersFoundText(steps: readonly Pick<ConnectionStep, 'stage' | 'outcome'>[]): string {
   const hasFailed = (stage: ConnectionStage): boolean =>
     steps.some((step) => step.stage === stage && step.outcome === 'failed');

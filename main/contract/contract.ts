@@ -1,7 +1,11 @@
-// The list of all endpoints of the page. Endpoints `workspaces.*` address the app, all others the cluster of the
-// workspace that the message names (by default the one that the app was started with). Client and host types are
-// derived from it, so a difference is a compile error. The host validates every input. Each feature's endpoints are in
-// endpoints/. Used over Electron IPC and over a WebSocket.
+// The contract between the engine and its clients: every endpoint and push channel. It is used over Electron IPC and
+// over a WebSocket. Each feature declares its endpoints in endpoints/.
+//
+// Client and host types are both derived from these lists, so a mismatch is a compile error. Types do not protect
+// against what arrives at run time, so the host also validates every input against its schema before calling a handler.
+//
+// The `workspaces.*` endpoints address the app. All others address the cluster of the workspace named in the message,
+// which defaults to the workspace that the app was started with.
 
 import type * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
@@ -33,7 +37,7 @@ import type { ClusterSample } from './sample-views.ts';
 import type { ClusterDelta } from './views.ts';
 import type { WorkspaceList } from './workspace-views.ts';
 
-/** Input schemas of all requests, one file a feature. */
+/** Input schemas of all endpoints. */
 export const inputs = {
   ...accessInputs,
   ...brokerInputs,
@@ -57,7 +61,7 @@ export const inputs = {
   ...workspaceInputs,
 } as const;
 
-/** What each request answers. */
+/** Response types of all endpoints. */
 export type Outputs = AccessOutputs &
   BrokerOutputs &
   ClusterOutputs &
@@ -80,14 +84,14 @@ export type Outputs = AccessOutputs &
   WorkspaceOutputs;
 
 export type Endpoint = keyof typeof inputs & keyof Outputs;
-/** Asked of the app as a whole. */
+/** Endpoints that address the app as a whole. */
 export type AppEndpoint = keyof WorkspaceOutputs;
-/** Asked of one cluster. */
+/** Endpoints that address one cluster. */
 export type ClusterEndpoint = Exclude<Endpoint, AppEndpoint>;
 export type InputOf<Name extends Endpoint> = v.InferOutput<(typeof inputs)[Name]>;
 export type OutputOf<Name extends Endpoint> = Outputs[Name];
 
-/** Pushed to subscribers. */
+/** The payload type of each push channel. */
 export type PushPayloads = {
   readonly 'cluster.delta': ClusterDelta;
   readonly 'cluster.sample': ClusterSample;
@@ -95,11 +99,11 @@ export type PushPayloads = {
   readonly 'labs.keys': KeyLabRunView;
   readonly 'probe.progress': ProbeView;
   readonly 'producers.measurement': MeasurementView;
-  /** What clients ask of brokers. Brokers report it only while somebody listens here. */
+  /** Requests from clients to brokers. Brokers report them only while this channel has a subscriber. */
   readonly 'requests.clients': RequestsPush;
-  /** What brokers ask each other. */
+  /** Requests between brokers. */
   readonly 'requests.brokers': RequestsPush;
-  /** Of the app as a whole; the other channels are a cluster's. */
+  /** The only app-wide channel. All others belong to one cluster. */
   readonly 'workspaces.changed': WorkspaceList;
 };
 export type Channel = keyof PushPayloads;
@@ -116,15 +120,19 @@ export const channels = [
   'workspaces.changed',
 ] as const satisfies readonly Channel[];
 
-/** A refusal that a person reads: what happened, and what to do. */
+/** An error response for the user: what failed, and how to fix it. */
 export type Refusal = { readonly code: string; readonly message: string; readonly advice: string | null };
 
 /**
- * What a page may send at once: a record as large as brokers take by default (100 MiB), in Base64, with room for the rest.
+ * Maximum size of a message from the page. It fits the largest request that brokers accept by default (100 MiB) in
+ * Base64, with room to spare.
  */
 export const clientMessageBytesMax = 160 * 1024 * 1024;
 
-/** Messages on the transport, both shells alike. Without `workspace` the app's first one is meant. */
+/**
+ * Messages from a client to the host, identical in both shells. `workspace` defaults to the one that the app was
+ * started with.
+ */
 export type ClientMessage =
   | {
       readonly type: 'request';
@@ -140,10 +148,13 @@ export type HostMessage =
   | { readonly type: 'refusal'; readonly id: number; readonly refusal: Refusal }
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
 
-/** What both preload and WebSocket transport give the renderer; never grows. */
+/**
+ * The interface that both the Electron preload script and the WebSocket transport give the renderer. New features add
+ * endpoints and channels, never methods here.
+ */
 export type Bridge = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;
-  /** Returns the function that ends the subscription. */
+  /** Returns a function that unsubscribes. */
   subscribe<Name extends Channel>(
     channel: Name,
     receive: (payload: PushPayloads[Name]) => void,
@@ -151,5 +162,5 @@ export type Bridge = {
   ): () => void;
 };
 
-/** One key for a channel of one workspace, at both ends. */
+/** Identifies a subscription by workspace and channel. Client and host use the same key. */
 export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;

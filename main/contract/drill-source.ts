@@ -1,7 +1,7 @@
 // The limits of a drill file, shared by the engine, the page and the desktop shell. Pure.
 
-/** Far beyond any drill; parsing takes time that grows with it. */
+/** Size limit that bounds parsing time. Real drills are far smaller. */
 export const drillCharactersMax = 65_536;
 
-/** By its name, before anybody reads it. */
+/** Checks only the file extension, so the file does not have to be read. */
 export const isDrillFile = (path: string): boolean => /\.ya?ml$/i.test(path);

@@ -1,11 +1,11 @@
-// What the Drills screen shows, and what a run's journal file holds, as data. Pure types, shared by the engine and
-// the renderer. All times called `atMs` count from the start of the run, on the one monotonic clock of the machine.
+// Types for the Drills screen and for a run's journal file, shared by the engine and the renderer. Every `atMs` is
+// measured from the start of the run on the machine's monotonic clock.
 
 import type { JournalEvent } from '../core/journal.ts';
 import type { IncidentReport, OnCallView } from './incident-views.ts';
 import type { ClusterDelta, ClusterView } from './views.ts';
 
-/** One drill of the library, as its card shows it. */
+/** A drill in the library, as shown on its card. */
 export type DrillSummary = {
   readonly name: string;
   readonly title: string;
@@ -14,15 +14,15 @@ export type DrillSummary = {
   readonly level: 'first' | 'basic' | 'advanced';
   readonly tags: readonly string[];
   readonly brokers: number;
-  /** The file, for the editor. */
+  /** The drill file's text, for the editor. */
   readonly source: string;
   readonly steps: readonly string[];
   readonly questions: readonly DrillQuestion[];
-  /** Commands that it runs on this computer. */
+  /** Commands that the drill runs on this computer. */
   readonly programs: readonly string[];
 };
 
-/** Asked before the run; the verdict's figure answers it. */
+/** A question that the user answers before the run. A measure in the verdict determines the correct answer. */
 export type DrillQuestion = {
   readonly ask: string;
   readonly answers: readonly string[];
@@ -30,36 +30,39 @@ export type DrillQuestion = {
 
 export type DrillStepRecord = {
   readonly index: number;
-  /** A sentence: what the step does. */
+  /** A sentence that describes the step. */
   readonly text: string;
   readonly kind: DrillStepKind;
   readonly startMs: number;
-  /** Null while it runs. */
+  /** Null while the step is running. */
   readonly endMs: number | null;
   readonly outcome: 'running' | 'done' | 'failed';
-  /** What the role meant, what was seen, or why it failed. */
+  /** The broker that a role resolved to, what the step observed, or why it failed. */
   readonly detail: string;
-  /** The broker it acted on. */
+  /** The broker that the step acted on. */
   readonly brokerId: number | null;
 };
 
-/** `hold` is in old recordings only: a wait for a time. */
+/** `hold` (a wait for a fixed time) appears only in old recordings. */
 export type DrillStepKind = 'fault' | 'repair' | 'load' | 'wait' | 'hold';
 
 export function isWaiting({ kind }: DrillStepRecord): boolean {
   return kind === 'wait' || kind === 'hold';
 }
 
-/** Ten a second: rates, latencies and lags since the one before. */
+/** Rates, latencies and lags since the previous sample. Samples are taken ten times per second. */
 export type DrillSample = {
   readonly atMs: number;
   readonly producers: Readonly<Record<string, ProducerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
-  /** By topic of the drill. Absent in journals of earlier versions. */
+  /** Keyed by the drill's topic names. Absent in journals of earlier versions. */
   readonly topics?: Readonly<Record<string, TopicSample>>;
 };
 
-/** Of all partitions together, as far as they are known: what lies between the two is not replicated yet. */
+/**
+ * Offsets summed over the partitions for which they are known. The difference is the number of records not yet
+ * replicated.
+ */
 export type TopicSample = { readonly logEndOffset: number; readonly highWatermark: number };
 
 export type ProducerSample = {
@@ -68,26 +71,30 @@ export type ProducerSample = {
   readonly failed: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;
-  /** Age of the oldest record without an answer; 0 when there is none. */
+  /** Age of the oldest record that is awaiting a response, or 0 if there is none. */
   readonly unansweredMs: number;
 };
 
 export type GroupSample = {
   readonly consumed: number;
   readonly consumedPerSecond: number;
-  /** Log ends minus positions; null while a log end is unknown. */
+  /** Sum of log end offset minus position over all partitions. Null while a log end offset is unknown. */
   readonly lag: number | null;
   readonly members: number;
 };
 
-/** Something that a client was told or did, in its lane. */
+/** A client event, drawn in that client's lane of the timeline. */
 export type ClientMark = {
   readonly atMs: number;
   readonly client: string;
   /**
-   * error: refused, tries again · failed: given up · refresh: a metadata answer that helped nothing yet · leader: one
-   * that named another leader · recovered: acknowledged again · frozen: its process stands still, or goes on, of which it
-   * knows nothing itself.
+   * The less obvious kinds are:
+   * - error: a request failed and the client will retry
+   * - failed: the client gave up
+   * - refresh: a metadata response did not name a new leader yet
+   * - leader: a metadata response named a new leader
+   * - recovered: writes are acknowledged again
+   * - frozen: the client's process was paused or resumed, which the client itself cannot observe
    */
   readonly kind:
     | 'error'
@@ -102,15 +109,15 @@ export type ClientMark = {
     | 'crashed'
     | 'frozen'
     | 'note';
-  /** `topic-partition` that it is about; left out where it is about none, or about many. */
+  /** The affected `topic-partition`. Absent unless the event concerns exactly one partition. */
   readonly partition?: string;
   readonly text: string;
-  /** How often the same thing was said from `atMs` to `untilMs`. */
+  /** Number of identical events between `atMs` and `untilMs`. */
   readonly count: number;
   readonly untilMs: number;
 };
 
-/** A span in which a client could not write or read; from its own history. */
+/** An interval in which a client could not write or read, according to its own history. */
 export type Gap = {
   readonly client: string;
   readonly kind: 'writes' | 'reads';
@@ -120,30 +127,33 @@ export type Gap = {
 };
 
 export type ElectionRecord = {
-  /** `orders-0`, or `quorum` for the active controller. */
+  /** A partition such as `orders-0`, or `quorum` for an election of the active controller. */
   readonly of: string;
   readonly epoch: number;
   readonly leader: number;
   readonly previousLeader: number | null;
   readonly isUnclean: boolean;
-  /** Time of the fault that led to it; null where none did. */
+  /** Time of the fault that caused the election, or null if no fault did. */
   readonly faultAtMs: number | null;
-  /** The controller decided (quorum: the node won). */
+  /** When the controller chose the leader or, for the quorum, when the candidate won. */
   readonly decidedAtMs: number;
-  /** From the fault until somebody noticed: the broker was fenced, or a voter asked for pre-votes. */
+  /** Time from the fault until it was detected: the broker was fenced, or a voter requested pre-votes. */
   readonly detectionMs: number | null;
-  /** Of the quorum. Null for partitions: where the active controller died too, its election is one of its own. */
+  /**
+   * Duration of the quorum vote. Null for partitions: if the active controller also died, its election has its own
+   * record.
+   */
   readonly voteMs: number | null;
-  /** From the decision until the new leader acts on it. */
+  /** Time from the decision until the new leader applied it. */
   readonly metadataMs: number | null;
-  /** From then until a producer first got an answer of it, be it a refusal. */
+  /** Time from the new leader taking over until a producer first got a response from it, even an error. */
   readonly discoveryMs: number | null;
   /**
-   * From the first refusal for lack of in-sync replicas to the first acknowledgement; null when none was refused. Absent
-   * in journals of earlier versions.
+   * Time from the first rejection for too few in-sync replicas to the first acknowledgement. Null if no write was
+   * rejected. Absent in journals of earlier versions.
    */
   readonly refusedMs?: number | null;
-  /** From the fault to that acknowledgement. */
+  /** Time from the fault to the first acknowledgement. */
   readonly totalMs: number | null;
 };
 
@@ -154,7 +164,7 @@ export type ProducerVerdict = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** Failed for the client, and yet in the log. */
+  /** Records that the client reported as failed but that are in the log. */
   readonly failedButWritten: number;
   readonly lost: number;
   readonly duplicated: number;
@@ -167,15 +177,15 @@ export type ProducerVerdict = {
 
 export type GroupVerdict = {
   readonly group: string;
-  /** As the cluster and its journal call it. Absent in journals of earlier versions. */
+  /** The group id used in the cluster and its journal. Absent in journals of earlier versions. */
   readonly groupId?: string;
   readonly assignor: string;
   readonly consumed: number;
-  /** Delivered again to the group, same offset. */
+  /** Deliveries of an offset that the group had already received. */
   readonly deliveredAgain: number;
   readonly maxLag: number;
   readonly maxLagAtMs: number | null;
-  /** From the highest lag until it was back near nothing; null when it never was, or never rose. */
+  /** Time from the peak lag until the lag was near zero again. Null if the lag never rose or never drained. */
   readonly drainMs: number | null;
   readonly unavailableMs: number;
   readonly rebalances: number;
@@ -189,47 +199,47 @@ export type LostRecord = {
   readonly number: number;
   readonly topic: string;
   readonly partition: number;
-  /** What the acknowledgement said. */
+  /** The offset in the acknowledgement. */
   readonly offset: number | null;
   readonly acknowledgedAtMs: number;
 };
 
 /**
- * Where a record ended: in the log once, more than once, or not at all. `unknown`: not there, and the client was told
- * neither yes nor no.
+ * A record's final state: in the log once, more than once, or lost. `unknown` means that it is not in the log and the
+ * client saw neither success nor failure.
  */
 export type LedgerBucket = 'once' | 'twice' | 'lost' | 'unknown';
 
 export type LedgerRecord = {
   readonly bucket: LedgerBucket;
-  /** The producer's own; of a program: the offset of what it was to copy. */
+  /** The producer's record number or, for a program, the offset of its input record. */
   readonly number: number;
   readonly partition: string;
-  /** Null for programs. */
+  /** How the producer sent the record. Null for programs. */
   readonly sending: {
     readonly sentMs: number;
     readonly endMs: number | null;
     readonly attempts: number;
     readonly told: string;
   } | null;
-  /** Of each copy in the end; of a program: in its output. */
+  /** Offsets of the record's copies in the final log or, for a program, in its output. */
   readonly offsets: readonly number[];
   readonly readBy: readonly { readonly reader: string; readonly atMs: number; readonly offset: number }[];
 };
 
-/** sent = once + twice + lost + unknown, each record counted where it ended. */
+/** Each record is counted in exactly one bucket, so sent = once + twice + lost + unknown. */
 export type LedgerCounts = {
   readonly client: string;
   readonly sent: number;
   readonly once: number;
   readonly twice: number;
   readonly lost: number;
-  /** Of the lost ones: the client was told, or told its group, that they are done. */
+  /** Lost records that had been acknowledged to the client, or whose offsets the client had committed. */
   readonly lostAcknowledged: number;
   readonly unknown: number;
 };
 
-/** With biographies of the first records of each bucket. */
+/** The counts, plus the full history of the first records in each bucket. */
 export type Ledger = LedgerCounts & { readonly records: readonly LedgerRecord[] };
 
 export type ExpectationResult = {
@@ -240,47 +250,50 @@ export type ExpectationResult = {
 };
 
 export type AnsweredQuestion = DrillQuestion & {
-  /** What happened. */
+  /** The answer that the run showed to be correct. */
   readonly actual: string;
   readonly because: string;
-  /** What the person said; null when nobody asked. */
+  /** The user's prediction, or null if none was made. */
   readonly predicted: string | null;
 };
 
-/** A timeout that decided something in a run and was shorter than Kafka's default. */
+/** A timeout that affected the run and was shorter than Kafka's default. */
 export type ShortTimeout = { readonly setting: string; readonly defaultMs: number };
 
 export type DrillVerdict = {
   readonly passed: boolean;
-  /** One sentence. */
+  /** A one-sentence summary. */
   readonly summary: string;
-  /** What the drill is to show, as its file says. Absent in journals of earlier versions. */
+  /** The lesson stated in the drill file. Absent in journals of earlier versions. */
   readonly teaches?: string;
-  /** Why the run could not be finished; null when it was. */
+  /** Why the run could not finish, or null if it finished. */
   readonly failure: string | null;
   readonly expectations: readonly ExpectationResult[];
-  /** Every figure by its name, as expectations use them. */
+  /** All measured values, by the names used in expectations. */
   readonly measures: Readonly<Record<string, number | null>>;
   readonly producers: readonly ProducerVerdict[];
   readonly groups: readonly GroupVerdict[];
   readonly elections: readonly ElectionRecord[];
   readonly gaps: readonly Gap[];
-  /** The first hundred. */
+  /** The first 100 lost records. */
   readonly lostRecords: readonly LostRecord[];
-  /** One a producer and program; empty when nothing could be read back. Absent in journals of earlier versions. */
+  /**
+   * One ledger per producer and program. Empty if the logs could not be read back. Absent in journals of earlier
+   * versions.
+   */
   readonly ledgers?: readonly Ledger[];
-  /** Broken promises of Kafka's, if there were any. */
+  /** Kafka guarantees that were violated during the run. */
   readonly violations: readonly string[];
   readonly questions: readonly AnsweredQuestion[];
   /** Absent in journals of earlier versions. */
   readonly shortTimeouts?: readonly ShortTimeout[];
-  /** Null of drills that are none; absent in journals of earlier versions. */
+  /** Null unless the drill is an incident. Absent in journals of earlier versions. */
   readonly incident?: IncidentReport | null;
 };
 
 export type RunState = 'preparing' | 'running' | 'settling' | 'passed' | 'failed' | 'aborted';
 
-/** What is known of a run at any time; pushed while it runs. */
+/** The current state of a run. */
 export type DrillRunView = {
   readonly runId: string;
   readonly drill: string;
@@ -288,10 +301,10 @@ export type DrillRunView = {
   readonly seed: number;
   readonly state: RunState;
   readonly startedWallMs: number;
-  /** Monotonic time of the machine at which the run began: event times minus this are `atMs`. */
+  /** Monotonic time at which the run began. Subtract it from an event's time to get `atMs`. */
   readonly originMs: number;
   readonly elapsedMs: number;
-  /** One sentence: what just happened, and why. */
+  /** A sentence that explains what just happened and why. */
   readonly narration: string;
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
@@ -300,7 +313,7 @@ export type DrillRunView = {
   readonly verdict: DrillVerdict | null;
 };
 
-/** What is pushed: lists hold only what is new since the last push; `steps` from `stepsFrom` on. */
+/** An incremental update of a run. Its lists contain only what is new or changed since the previous push. */
 export type DrillProgress = {
   readonly runId: string;
   readonly drill: string;
@@ -313,14 +326,14 @@ export type DrillProgress = {
   readonly steps: readonly DrillStepRecord[];
   readonly samples: readonly DrillSample[];
   readonly marks: readonly ClientMark[];
-  /** Of an incident with somebody on call: then `steps`, `drill` and `title` tell nothing. */
+  /** Set during an incident with a user on call. `steps`, `drill` and `title` then reveal nothing about the cause. */
   readonly onCall: OnCallView | null;
-  /** Not on the cluster that the page shows. */
+  /** True if the drill runs on a dedicated cluster instead of the one that the page shows. */
   readonly isOnOwnCluster?: boolean;
   readonly isOver: boolean;
 };
 
-/** A finished run with everything that is needed to scrub through it. */
+/** A finished run, with everything needed to replay it on the timeline. */
 export type DrillRunRecord = DrillRunView & {
   readonly source: string;
   readonly profile: string;

@@ -1,4 +1,4 @@
-// What the Groups screen shows beyond the pushed view, as data.
+// Details for the Groups screen that are not part of the pushed cluster view.
 
 export type GroupMemberDetail = {
   readonly memberId: string;
@@ -10,13 +10,16 @@ export type GroupMemberDetail = {
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 };
 
-/** From DescribeGroups; for groups of the newer protocols from ConsumerGroupDescribe, ShareGroupDescribe, StreamsGroupDescribe. */
+/**
+ * The result of DescribeGroups or, for the newer protocols, ConsumerGroupDescribe, ShareGroupDescribe or
+ * StreamsGroupDescribe.
+ */
 export type GroupDetail = {
   readonly groupId: string;
   readonly type: 'classic' | 'consumer' | 'share' | 'streams';
   readonly state: string;
   readonly protocolType: string;
-  /** The assignor; empty where the protocol names none. */
+  /** The assignor, or empty if the protocol reports none. */
   readonly protocol: string;
   readonly coordinator: number;
   readonly members: readonly GroupMemberDetail[];
@@ -25,14 +28,14 @@ export type GroupDetail = {
 export type OffsetResetRow = {
   readonly topic: string;
   readonly partition: number;
-  /** Null: nothing is committed. */
+  /** The current committed offset, or null if there is none. */
   readonly before: number | null;
   readonly after: number;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
-  /** Records between before and after that nobody will read. */
+  /** Number of records that the reset skips. */
   readonly skipped: number;
-  /** Records between after and before that are read a second time. */
+  /** Number of records that will be consumed again. */
   readonly readAgain: number;
 };
 
@@ -40,24 +43,24 @@ export type OffsetResetPlan = {
   readonly rows: readonly OffsetResetRow[];
   readonly skipped: number;
   readonly readAgain: number;
-  /** Why Kafka would refuse it now; null when it would not. */
+  /** Why Kafka would reject the reset now, or null if it would accept it. */
   readonly blocked: string | null;
 };
 
 export type OffsetResetResult = {
   readonly rows: readonly (OffsetResetRow & {
-    /** Kafka's error name; null when committed. */
+    /** Kafka's error name, or null if the offset was committed. */
     readonly error: string | null;
   })[];
 };
 
-/** A change of committed offsets that was made here, and whether it can be taken back. */
+/** An offset change made through Highwater, and whether it can be undone. */
 export type OffsetChangeView = {
   readonly number: number;
   readonly kind: 'reset' | 'deletion';
   readonly wallMs: number;
-  /** Whose old offsets would be put back. */
+  /** Number of partitions whose offsets an undo would restore. */
   readonly partitions: number;
-  /** Why they can't be; null when they can. */
+  /** Why the change cannot be undone, or null if it can. */
   readonly problem: string | null;
 };

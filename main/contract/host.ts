@@ -1,5 +1,8 @@
-// The engine's side of the contract: validates requests, answers them and pushes updates. One session per connected
-// page. Pure: the shell passes messages in and out.
+// The engine's side of the contract, with one session per connected client. Pure: the shell passes messages in and out.
+//
+// Every input is validated against its endpoint's schema before a handler runs, so handlers can trust their input
+// types. While the session is open, every well-formed request gets exactly one response, either an output or a refusal.
+// Closing the session ends all of its subscriptions.
 
 import * as v from 'valibot';
 import {
@@ -19,7 +22,7 @@ import {
 } from './contract.ts';
 import { workspaceInputs } from './endpoints/workspaces.ts';
 
-/** One function an endpoint; a missing one is a compile error. */
+/** One handler per cluster endpoint. A missing handler is a compile error. */
 export type EndpointHandlers = {
   readonly [Name in ClusterEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> | OutputOf<Name>;
 };
@@ -27,19 +30,22 @@ export type AppHandlers = {
   readonly [Name in AppEndpoint]: (input: InputOf<Name>) => Promise<OutputOf<Name>> | OutputOf<Name>;
 };
 
-/** What one cluster gives: its handlers and its push channels. */
+/** The handlers and push channels of one cluster. */
 export type EngineApi = {
   readonly handlers: EndpointHandlers;
-  /** Returns the function that ends the subscription. */
+  /** Returns a function that unsubscribes. */
   subscribe<Name extends ClusterChannel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void;
 };
 
-/** What the shells host: the app, and through it each of its clusters. */
+/** The interface that the shells host: the app's own handlers, and access to each of its clusters. */
 export type AppApi = {
   readonly handlers: AppHandlers;
-  /** The cluster of a workspace (null: the one the app was started with); throws a refusal when it does not run. */
+  /**
+   * Returns the cluster of a workspace. Null selects the workspace that the app was started with. Throws if the cluster
+   * is not running.
+   */
   cluster(workspace: string | null): EngineApi;
-  /** Outlives the runs of a cluster: what is started again is heard again. Returns the function that ends it. */
+  /** The subscription survives restarts of the cluster. Returns a function that unsubscribes. */
   subscribe<Name extends Channel>(
     channel: Name,
     workspace: string | null,
@@ -49,7 +55,7 @@ export type AppApi = {
 
 export type HostSession = { receive(message: unknown): void; close(): void };
 
-/** A page asks for a few things at once; what asks for so many and waits for none is held back. */
+/** Requests beyond this limit are rejected. A page normally has only a few in flight. */
 const requestsInFlightMax = 256;
 
 const tooManyRequests: Refusal = {
@@ -70,11 +76,11 @@ const channelSchema = v.object({
   channel: v.picklist(channels),
   workspace: v.optional(v.string()),
 });
-/** Channels that one page may hold; a page follows one cluster. */
+/** Maximum number of subscriptions per session. A page needs few, because it follows one cluster. */
 const subscriptionsMax = 64;
 const messageSchema = v.union([requestSchema, channelSchema]);
 
-/** Opens a session that answers through `send`. */
+/** Opens a session that delivers responses and pushes through `send`. */
 export function openSession(app: AppApi, send: (message: HostMessage) => void): HostSession {
   const subscriptions = new Map<string, () => void>();
   let inFlight = 0;
@@ -117,7 +123,7 @@ export function openSession(app: AppApi, send: (message: HostMessage) => void): 
   };
 }
 
-/** Answers one request; never throws. */
+/** Validates and handles one request. Errors are returned as refusals, never thrown. */
 async function answer(
   app: AppApi,
   { endpoint, input, workspace }: { endpoint: string; input: unknown; workspace?: string | undefined },

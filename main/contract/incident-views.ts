@@ -1,7 +1,7 @@
-// Incidents as data: possible causes, possible repairs, the state for the person on call, and the report afterwards.
-// The lists are the same for every incident, so that they reveal nothing. Pure.
+// Types for incidents: possible causes and repairs, the state shown to the user on call, and the final report. Every
+// incident offers the same causes and repairs, so the lists reveal nothing. Pure.
 
-/** What a cause or a repair is about: a broker, a topic, or one of the incident's own clients. */
+/** The kind of component that a cause or repair applies to. `client` is one of the incident's own clients. */
 export type IncidentTargetKind = 'broker' | 'topic' | 'client';
 
 type Choice = { readonly say: string; readonly at: IncidentTargetKind };
@@ -25,7 +25,7 @@ export const causes = {
 } as const satisfies Readonly<Record<string, Choice>>;
 export type CauseKind = keyof typeof causes;
 
-/** What whoever is on call does about each. */
+/** The recommended fix for each cause. */
 export const remedies: Readonly<Record<CauseKind, string>> = {
   'broker-gone': 'Start the broker again, from its menu or as a repair.',
   'broker-hangs': 'Restart the broker.',
@@ -45,7 +45,7 @@ export const remedies: Readonly<Record<CauseKind, string>> = {
 };
 export const causeKinds = Object.keys(causes) as readonly CauseKind[];
 
-/** What is not Kafka's to repair, and is done by others when they are asked. */
+/** Repairs outside Kafka that the user on call can request. */
 export const repairs = {
   'restart-broker': { say: 'Restart a broker, or start one that is down', at: 'broker' },
   network: { say: 'Repair the network of a broker', at: 'broker' },
@@ -57,7 +57,7 @@ export const repairs = {
 export type RepairKind = keyof typeof repairs;
 export const repairKinds = Object.keys(repairs) as readonly RepairKind[];
 
-/** `2` of a broker, the name of a topic or a client. */
+/** The selectable targets of each kind: broker ids (such as `2`), topic names and client names. */
 export type IncidentTargets = Readonly<Record<IncidentTargetKind, readonly string[]>>;
 
 export type Diagnosis = { readonly atMs: number; readonly cause: CauseKind; readonly place: string };
@@ -65,24 +65,24 @@ export type RepairAttempt = {
   readonly atMs: number;
   readonly repair: RepairKind;
   readonly place: string;
-  /** Why it could not be done; null when it was, whether it helped or not. */
+  /** Why the repair could not be performed. Null if it was performed, whether or not it helped. */
   readonly refusal: string | null;
 };
 
-/** What the person on call has said and done so far. Whether it was right is told at the end. */
+/** The diagnoses and repairs of the user on call so far. Their correctness is revealed only at the end. */
 export type OnCallView = {
   readonly level: 'first' | 'basic' | 'advanced';
   readonly places: IncidentTargets;
   readonly noticedAtMs: number | null;
-  /** The last one counts. */
+  /** Only the last diagnosis is graded. */
   readonly diagnoses: readonly Diagnosis[];
   readonly repairs: readonly RepairAttempt[];
   readonly isClosed: boolean;
 };
 
-/** Where the trouble stood to be read. */
+/** A symptom of the incident, and the screen, metric and command that showed it. */
 export type SignalReport = {
-  /** When it could first be seen there; null: it never could. */
+  /** When the symptom first became visible, or null if it never did. */
   readonly atMs: number | null;
   readonly sees: string;
   readonly screen: string;
@@ -90,22 +90,22 @@ export type SignalReport = {
   readonly command: string | null;
 };
 
-/** All times count from the start of the run. */
+/** The final report of an incident. All times are measured from the start of the run. */
 export type IncidentReport = {
   readonly cause: CauseKind;
-  /** Any of them is right: a cut has two ends. */
+  /** The targets accepted as correct. There can be several, because a broken link has two ends. */
   readonly at: readonly string[];
   readonly why: string;
   readonly cure: string;
   readonly brokeAtMs: number | null;
-  /** When clients first felt it, and when they were well again for good; by their own records. */
+  /** When clients were first affected and when they finally recovered, according to their own records. */
   readonly feltAtMs: number | null;
   readonly wellAtMs: number | null;
   readonly signals: readonly SignalReport[];
-  /** Null: nobody was on call, the cure came from the file. */
+  /** Null if no user was on call and the drill file's own steps applied the fix. */
   readonly onCall:
     | (Omit<OnCallView, 'level' | 'places' | 'isClosed'> & {
-        /** When the diagnosis was given that stood at the end and was right; null: it was not. */
+        /** When the final diagnosis was given, or null if it was not correct. */
         readonly diagnosedAtMs: number | null;
       })
     | null;
@@ -113,17 +113,17 @@ export type IncidentReport = {
 
 const placeWords: Readonly<Record<IncidentTargetKind, string>> = { broker: 'broker ', topic: 'topic ', client: '' };
 
-/** `The disk of a broker is slow: broker 2`. */
+/** Formats a cause or repair with its targets, for example `The disk of a broker is slow: broker 2`. */
 export function choiceText({ say, at }: Choice, places: readonly string[]): string {
   return `${say}: ${places.map((place) => placeWords[at] + place).join(' or ')}`;
 }
 
-/** Again, or still: who mends it before anybody feels it has done best of all. */
+/** Whether the fault occurred and the clients either recovered or were never affected. */
 export function areClientsHealthy({ brokeAtMs, feltAtMs, wellAtMs }: IncidentReport): boolean {
   return brokeAtMs !== null && (wellAtMs !== null || feltAtMs === null);
 }
 
-/** How it ended: what was found, what was mended. */
+/** Summarizes whether the cause was found and whether the incident was fixed. */
 export function outcomeText(report: IncidentReport): string {
   const { onCall } = report;
   const isFixed = areClientsHealthy(report);

@@ -1,17 +1,17 @@
-// The data of a running lab. All figures are measured by the lab's own clients.
+// Types for a running lab. All figures are measured by the lab's own clients.
 
 export type KeyShare = { readonly key: string; readonly share: number };
 
 export type KeyStream =
   | { readonly kind: 'uniform'; readonly keys: number }
-  /** The n-th key has a weight of 1 / n^exponent, as words, shops and customers tend to have. */
+  /** The n-th key has weight 1 / n^exponent, a distribution typical of words, shops and customers. */
   | { readonly kind: 'zipf'; readonly keys: number; readonly exponent: number }
-  /** Some keys with a share each; `keys` others have the rest evenly. */
+  /** Each hot key has its own share, and `keys` other keys split the remainder evenly. */
   | { readonly kind: 'hot'; readonly keys: number; readonly hot: readonly KeyShare[] }
-  /** One's own, with any weights. */
+  /** User-defined keys with arbitrary weights. */
   | { readonly kind: 'list'; readonly list: readonly { readonly key: string; readonly weight: number }[] };
 
-/** What people change to cure a skew. */
+/** The settings that the user can change to fix key skew. */
 export type Layout = {
   readonly partitions: number;
   readonly members: number;
@@ -20,56 +20,58 @@ export type Layout = {
 
 export type Keying =
   | { readonly kind: 'plain' }
-  /** Each hot key becomes so many: `shoes|0`, `shoes|1` … */
+  /** Each hot key is split into `suffixes` keys: `shoes|0`, `shoes|1` and so on. */
   | { readonly kind: 'composite'; readonly suffixes: number }
-  /** No key: the sticky partitioner fills one partition after the other. */
+  /** Records have no key, so the sticky partitioner fills one partition at a time. */
   | { readonly kind: 'none' };
 
 export type KeyLabSetup = {
   readonly stream: KeyStream;
   readonly perSecond: number;
   readonly recordBytes: number;
-  /** What one record costs a member. */
+  /** A member's processing time per record. */
   readonly workMs: number;
-  /** As it is before any cure; which keys are hot is told by its partitions. */
+  /** The initial layout. Its partition count determines which keys count as hot. */
   readonly layout: Layout;
 };
 
 export type MeasuredPartition = {
   readonly partition: number;
-  /** The broker that leads it; −1: none. */
+  /** The leader's broker id, or −1 if there is no leader. */
   readonly leader: number;
-  /** Null while nobody owns it. */
+  /** Null while the partition is unassigned. */
   readonly member: string | null;
-  /** Acknowledged in the last two seconds. */
+  /** Rate of acknowledged records over the last two seconds. */
   readonly perSecond: number;
-  /** Acknowledged records that no member has worked through. */
+  /** Number of acknowledged records that no member has processed yet. */
   readonly lag: number;
 };
 
 export type MeasuredMember = {
   readonly name: string;
   readonly partitions: readonly number[];
-  /** Worked through in the last two seconds. */
+  /** Rate of processed records over the last two seconds. */
   readonly perSecond: number;
-  /** Share of the last two seconds that it was at work. */
+  /** Fraction of the last two seconds that the member spent processing. */
   readonly busyShare: number;
   readonly lag: number;
 };
 
-/** Two a second. */
+/** Samples are taken twice per second. */
 export type KeyLabSample = {
   readonly atMs: number;
   readonly lag: number;
   readonly lagByMember: Readonly<Record<string, number>>;
 };
 
-/** A cure that was applied while the run went on. */
+/** A layout change applied during the run. */
 export type KeyLabChange = {
   readonly atMs: number;
   readonly layout: Layout;
   readonly lag: number;
-  /** Until no more than a second's records waited; null: not yet, or no more did when it came. */
+  /**
+   * Time until the lag fell to one second's worth of records. Null if it has not yet, or if it was already that low.
+   */
   readonly drainedMs: number | null;
 };
 
@@ -77,7 +79,7 @@ export type KeyLabRunView = {
   readonly state: 'preparing' | 'running' | 'ending' | 'ended';
   readonly topic: string;
   readonly setup: KeyLabSetup;
-  /** As it is now. */
+  /** The current layout. */
   readonly layout: Layout;
   readonly elapsedMs: number;
   readonly acknowledged: number;
@@ -86,8 +88,8 @@ export type KeyLabRunView = {
   readonly members: readonly MeasuredMember[];
   readonly maxLag: number;
   readonly changes: readonly KeyLabChange[];
-  /** Pushed: what is new since the last push. Asked for: all. */
+  /** A push contains only the samples since the previous push. A response to `labs.keys` contains all of them. */
   readonly samples: readonly KeyLabSample[];
-  /** Why the run could not go on. */
+  /** Why the run could not continue. */
   readonly problem: string | null;
 };

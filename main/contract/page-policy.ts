@@ -1,7 +1,6 @@
-// What the page may load and where it may connect: its content security policy. Built pages carry it, and the shells send
-// it as a header. Pure.
+// The page's content security policy. It is embedded in built pages, and the shells also send it as a header. Pure.
 
-/** `connect` names where the page may connect to besides its own origin. */
+/** `connect` lists the origins that the page may connect to in addition to its own. */
 export function pagePolicy(connect: readonly string[]): string {
   return [
     "default-src 'none'",
@@ -16,5 +15,5 @@ export function pagePolicy(connect: readonly string[]): string {
   ].join('; ');
 }
 
-/** The page's WebSocket in a browser. */
+/** Origins of the page's WebSocket in the browser shell. */
 export const localSockets = ['ws://127.0.0.1:*', 'ws://localhost:*'];

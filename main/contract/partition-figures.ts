@@ -1,5 +1,5 @@
-// The figures of a partition that change constantly, in a compact form: with ten thousand partitions under load, full
-// views would be too large. Engine and page share this file, so that both use the same order. Pure.
+// Packs a partition's frequently changing numbers into an array. With 10,000 partitions under load, sending full views
+// would be too expensive. The engine and the page both use this file, so they agree on the order. Pure.
 
 import type { PartitionFigures, PartitionView } from './views.ts';
 
@@ -16,7 +16,7 @@ export function figuresOf(view: PartitionView): PartitionFigures {
   ];
 }
 
-/** The view with other numbers; who leads and who is in sync stays. */
+/** Returns a copy of the view with updated numbers. The leader and ISR are unchanged. */
 export function withFigures(view: PartitionView, figures: PartitionFigures): PartitionView {
   const at = (index: number): number | null => figures[index] ?? null;
   return {

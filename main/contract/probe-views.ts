@@ -1,28 +1,31 @@
 // The result of a probe: the moments at which a program was disturbed, and what happened to its records.
 
-/** What the program is to keep, whatever happens: no record lost, none twice, or neither. */
+/** The guarantees that a program can be tested against: no lost records, no duplicates, or both. */
 export const deliveryGuarantees = ['exactly-once', 'at-least-once', 'at-most-once'] as const;
 export type DeliveryGuarantee = (typeof deliveryGuarantees)[number];
 
-/** What happens at a step of the program's conversation with the cluster. */
+/** The faults that a probe can inject at one of the program's requests. */
 export const disturbances = ['kill', 'drop', 'late', 'refuse', 'broker', 'freeze', 'join'] as const;
 export type Disturbance = (typeof disturbances)[number];
 
-/** A step is one request: before it the broker has not got it, after it the program does not know its answer. */
+/**
+ * A disturbance at one request. `before` means that the broker has not received the request, and `after` that the
+ * program has not received the response.
+ */
 export type Moment = {
   readonly disturbance: Disturbance;
-  /** Kafka's name of the request. */
+  /** The Kafka API name. */
   readonly api: string;
   readonly when: 'before' | 'after';
 };
 
-/** Requests of one kind in the undisturbed run. */
+/** The requests to one API during the undisturbed run. */
 export type ConversationStep = {
   readonly api: string;
-  /** Partitions, a group, topics: of the first one. */
+  /** The partitions, group or topics of the first such request. */
   readonly subject: string;
   readonly count: number;
-  /** Only while the program starts, or with every few records. */
+  /** `start` if the request is sent only at startup, `work` if it recurs while records are processed. */
   readonly phase: 'start' | 'work';
 };
 
@@ -30,42 +33,44 @@ export type RecordFate = {
   readonly id: string;
   readonly partition: number;
   readonly offset: number | null;
-  /** How often its result was found. */
+  /** Number of results found for this record. */
   readonly copies: number;
-  /** From writing the record to its first result; null: there is none. */
+  /** Time from writing the record to its first result, or null if there is no result. */
   readonly handledMs: number | null;
 };
 
 export type MomentResult = {
   readonly moment: Moment;
-  /** `sound`, `broken`: against what was promised; `not reached`: the step did not come. */
+  /**
+   * `sound` or `broken` says whether the guarantee held. `not reached` means that the program never sent the request.
+   */
   readonly outcome: 'sound' | 'broken' | 'not reached';
   readonly elapsedMs: number;
-  /** Written while it was tried. */
+  /** Number of records written during this trial. */
   readonly records: number;
   readonly lost: number;
   readonly twice: number;
   readonly outOfOrder: number;
   readonly slowestMs: number | null;
-  /** It handled nothing any more until it was started again. */
+  /** True if the program processed nothing more until it was restarted. */
   readonly stoodStill: boolean;
-  /** Times that the program ended by itself. */
+  /** Number of times that the program exited on its own. */
   readonly ended: number;
-  /** The last line that it printed before it stood still; null: it did not, or said nothing. */
+  /** The last line that the program printed before it stalled. Null if it did not stall or printed nothing. */
   readonly lastWords: string | null;
-  /** Of records that were lost or handled twice; at most 20. */
+  /** Up to 20 records that were lost or processed twice. */
   readonly examples: readonly RecordFate[];
-  /** Of the finding that explains it. */
+  /** The `cause` of the finding that explains this result. */
   readonly cause: string | null;
 };
 
-/** Why the program breaks its promise, in words, and what mends it. */
+/** An explanation of why the program violates its guarantee, and how to fix it. */
 export type Finding = {
   readonly cause: string;
   readonly title: string;
   readonly why: string;
   readonly advice: string;
-  /** Indexes of `moments`, the clearest first. */
+  /** Indexes into the report's `moments`, clearest example first. */
   readonly moments: readonly number[];
 };
 
@@ -74,21 +79,21 @@ export type ProbeReport = {
   readonly from: string;
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
-  /** `kafkajs 2.2.4`, as the program's client names itself. */
+  /** The client software that the program reported, for example `kafkajs 2.2.4`. */
   readonly clients: readonly string[];
   readonly passed: boolean;
-  /** Why the probe could not be done, or not to its end; null: it was. */
+  /** Why the probe could not start or finish, or null if it finished. */
   readonly failure: string | null;
   readonly startedWallMs: number;
   readonly elapsedMs: number;
   readonly conversation: readonly ConversationStep[];
   readonly moments: readonly MomentResult[];
-  /** Moments for which there was no time. */
+  /** Moments that were skipped because time ran out. */
   readonly notTried: readonly Moment[];
   readonly findings: readonly Finding[];
 };
 
-/** A probe as the screen follows it; everything that was found so far. */
+/** The live state of a probe, including all results so far. */
 export type ProbeView = {
   readonly probeId: string;
   readonly command: readonly string[];
@@ -96,13 +101,13 @@ export type ProbeView = {
   readonly to: string | null;
   readonly promise: DeliveryGuarantee;
   readonly startedWallMs: number;
-  /** Null until the cluster is there. */
+  /** Null until the cluster has started. */
   readonly progress: ProbeProgress | null;
   readonly moments: readonly MomentResult[];
-  /** What the program printed last. */
+  /** The program's most recent output lines. */
   readonly output: readonly string[];
   readonly isOver: boolean;
-  /** Why it ended without a report; null: it has one, or runs. */
+  /** Why the probe ended without a report. Null if it has a report or is still running. */
   readonly failure: string | null;
 };
 
@@ -111,7 +116,7 @@ export type ProbeSummary = Pick<
   'command' | 'from' | 'to' | 'promise' | 'passed' | 'startedWallMs' | 'elapsedMs'
 > & {
   readonly probeId: string;
-  /** One sentence. */
+  /** A one-sentence summary. */
   readonly summary: string;
 };
 

@@ -1,7 +1,7 @@
-// What the Producers screen shows, as data.
+// Types for the Producers screen.
 
 export type PresetSettingView = {
-  /** Kafka's name, as in producer.properties. */
+  /** The Kafka config name, as in producer.properties. */
   readonly name: string;
   readonly value: string;
   readonly sentence: string;
@@ -17,7 +17,10 @@ export type PresetView = {
 
 export type TrialPhase = 'warm-up' | 'throughput' | 'latency' | 'kill' | 'counting';
 
-/** Presets take turns, so that what else the machine does in the meantime does not count against one of them. */
+/**
+ * One round of measuring a preset. Presets alternate, so that background load on the machine does not penalize just one
+ * of them.
+ */
 export type TrialRound = {
   readonly recordsPerSecond: number;
   readonly latencyP50Ms: number | null;
@@ -25,7 +28,7 @@ export type TrialRound = {
   readonly latencyP99Ms: number | null;
 };
 
-/** One preset, measured on this cluster; all figures are exact counts of this run. */
+/** The measurements of one preset on this cluster. Counts are exact, not sampled. */
 export type TrialResult = {
   readonly preset: string;
   readonly recordBytes: number;
@@ -34,7 +37,7 @@ export type TrialResult = {
     readonly replicationFactor: number;
     readonly minInSyncReplicas: number;
   };
-  /** How far they differ says what the figures are worth. */
+  /** The spread between rounds indicates how reliable the figures are. */
   readonly rounds: readonly TrialRound[];
   /** Median of the rounds. */
   readonly recordsPerSecond: number;
@@ -43,12 +46,12 @@ export type TrialResult = {
   readonly compressedBytes: number;
   readonly requests: number;
   readonly recordsPerBatch: number;
-  /** At 1000 records a second, from send to acknowledgement; null with none acknowledged. */
+  /** Latency from send to acknowledgement at 1,000 records per second. Null if nothing was acknowledged. */
   readonly latencyP50Ms: number | null;
   readonly latencyP95Ms: number | null;
   readonly latencyP99Ms: number | null;
   readonly latencyMaxMs: number | null;
-  /** With the busiest leader killed under 10,000 records a second; null when not asked for. */
+  /** Results of killing the busiest leader under 10,000 records per second. Null if that phase was not requested. */
   readonly kill: {
     readonly brokerId: number;
     readonly sent: number;
@@ -60,7 +63,7 @@ export type TrialResult = {
     readonly reordered: number;
     readonly failedButInLog: number;
     readonly lostExamples: readonly number[];
-    /** Longest time in which a partition acknowledged nothing, after the kill. */
+    /** Longest time after the kill during which a partition acknowledged nothing. */
     readonly longestSilenceMs: number;
   } | null;
 };
@@ -69,9 +72,9 @@ export type MeasurementView = {
   readonly isRunning: boolean;
   readonly current: { readonly preset: string; readonly phase: TrialPhase; readonly round: number } | null;
   readonly rounds: number;
-  /** Presets whose turn comes later in this round. */
+  /** Presets that have yet to run in this round. */
   readonly waiting: readonly string[];
-  /** Newest of each preset. */
+  /** The latest result for each preset. */
   readonly results: readonly TrialResult[];
   readonly problem: string | null;
 };

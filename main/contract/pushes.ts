@@ -1,11 +1,11 @@
-// The subscribers of each push channel. The engine pushes, each connected page subscribes.
+// Tracks the subscribers of each push channel and delivers the engine's pushes to them.
 
 import type { Channel, PushPayloads } from './contract.ts';
 
 export class Pushes {
   readonly #receivers = new Map<Channel, Set<(payload: never) => void>>();
 
-  /** Returns the function that ends the subscription. */
+  /** Returns a function that unsubscribes. */
   subscribe<Name extends Channel>(channel: Name, receive: (payload: PushPayloads[Name]) => void): () => void {
     const receivers = this.#receivers.get(channel) ?? new Set();
     this.#receivers.set(channel, receivers);

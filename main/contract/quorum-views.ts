@@ -1,19 +1,19 @@
-// What the Quorum screen shows beyond the pushed view, as data.
+// Details for the Quorum screen that are not part of the pushed cluster view.
 
 export type QuorumReplica = {
   readonly id: number;
   readonly isVoter: boolean;
-  /** Null: not known, as at kraft.version 0. */
+  /** Null if unknown, as with kraft.version 0. */
   readonly directoryId: string | null;
-  /** Where its controller listens, `NAME://host:port`; empty: the leader does not say. */
+  /** Controller listeners, as `NAME://host:port`. Empty if the leader does not report them. */
   readonly endpoints: readonly string[];
   readonly logEndOffset: number;
-  /** By the leader's wall clock; null where it has not heard. */
+  /** Timestamps on the leader's wall clock. Null if the leader has no such time for this replica. */
   readonly lastFetchMs: number | null;
   readonly lastCaughtUpMs: number | null;
 };
 
-/** DescribeQuorum, as the quorum's leader answers it. */
+/** The quorum leader's DescribeQuorum response. */
 export type QuorumDescription = {
   readonly leaderId: number;
   readonly epoch: number;
@@ -26,17 +26,17 @@ export type MetadataLogEntry = {
   readonly offset: number;
   readonly epoch: number;
   readonly timestampMs: number;
-  /** Kafka's name: TopicRecord, PartitionChangeRecord …, LeaderChangeMessage for control records. */
+  /** Kafka's record type, such as TopicRecord or PartitionChangeRecord, or LeaderChangeMessage for a control record. */
   readonly type: string;
   readonly fields: Readonly<Record<string, unknown>>;
-  /** The topic that a topic id in the record names. */
+  /** The name of the topic whose id appears in the record. */
   readonly topic: string | null;
-  /** For a partition's change: what was true before it. */
+  /** For a partition change, the partition's previous state. */
   readonly before: { readonly leader: number; readonly leaderEpoch: number; readonly isr: readonly number[] } | null;
 };
 
 export type MetadataLogPage = {
-  /** Oldest first. Records that say nothing (NoOpRecord) are left out and counted. */
+  /** Oldest first. NoOpRecords are omitted and counted in `noOpCount`. */
   readonly entries: readonly MetadataLogEntry[];
   readonly logStartOffset: number;
   readonly highWatermark: number;

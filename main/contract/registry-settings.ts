@@ -1,26 +1,31 @@
-// The connection to a schema registry that Highwater does not run, as data. Its secrets are in `ConnectionSecrets`.
+// Settings of a connection to an external schema registry. Its secrets are in `ConnectionSecrets`.
 
 export const registryLogins = ['none', 'basic', 'bearer', 'oauth'] as const;
 
 export type RegistrySettings = {
-  /** Connections whose registry has the same name share it: what changes in one changes in all. Absent: this one's alone. */
+  /**
+   * Connections that use the same registry name share these settings, so editing one edits all. If absent, the settings
+   * are not shared.
+   */
   readonly name?: string | undefined;
-  /** One, or several of the same registry separated by commas. */
+  /** One URL, or several comma-separated URLs of the same registry. */
   readonly url: string;
   readonly login: (typeof registryLogins)[number];
-  /** Or client id. */
+  /** The user name or OAuth client id. */
   readonly user: string;
-  /** Highwater changes nothing there; it changes nothing either where the whole connection is read-only. */
+  /** If true, Highwater rejects changes to the registry. It also does so if the whole connection is read-only. */
   readonly readOnly: boolean;
-  /** Who gives tokens for client id and secret. */
+  /** The OAuth endpoint that exchanges the client id and secret for a token. */
   readonly token?: { readonly url: string; readonly scope: string } | undefined;
-  /** Confluent Cloud finds the registry of a token by these; either may be empty. */
+  /** Confluent Cloud uses these ids to route a token to its registry. Either may be empty. */
   readonly cloud?: { readonly logicalCluster: string; readonly identityPool: string } | undefined;
-  /** PEM texts. Absent: the certificates of the cluster's connection. */
+  /** Certificates as PEM text. If absent, those of the cluster connection are used. */
   readonly tls?: { readonly authority: string | null; readonly certificate: string | null } | undefined;
 };
 
-/** As they are compared; a path may tell one registry from another. */
+/**
+ * Splits and normalizes registry URLs for comparison. Paths are kept, because they may identify different registries.
+ */
 export function registryUrls(url: string): readonly string[] {
   return url
     .split(',')
@@ -30,7 +35,10 @@ export function registryUrls(url: string): readonly string[] {
 
 type SecretDestination = Pick<RegistrySettings, 'url' | 'login' | 'token'>;
 
-/** Whether what was saved for the one may be sent to the other: a secret is for the addresses it was saved for. */
+/**
+ * Whether secrets saved with the settings `before` may be reused with the settings `now`. A saved secret may be sent
+ * only to the URLs it was saved for, so that editing a URL cannot disclose it to another host.
+ */
 export function leadsToSameRegistry(before: SecretDestination, now: SecretDestination): boolean {
   const known = registryUrls(before.url);
   return (

@@ -1,57 +1,65 @@
-// Requests of clients, as the Requests screen shows them. Brokers report them only while the screen is open.
+// Types for the Requests screen. Brokers report requests only while the screen is open.
 
 import type { FieldView } from './endpoints/segments.ts';
 
-/** Connections of one program: the same client id, software, address and principal. */
+/** One client program: all connections with the same client id, software, address and principal. */
 export type ClientView = {
   readonly key: string;
-  /** As the program names itself; null: it does not. */
+  /** Null if the program sends no client id. */
   readonly clientId: string | null;
-  /** From ApiVersions: `apache-kafka-java 4.3.1`. */
+  /** The name and version from ApiVersions, for example `apache-kafka-java 4.3.1`. */
   readonly software: string | null;
   readonly address: string;
   readonly principal: string;
   readonly listener: string;
   readonly kind: 'client' | 'broker' | 'highwater';
-  /** Open ones, by broker. */
+  /** Number of open connections to each broker. */
   readonly connections: readonly { readonly brokerId: number; readonly count: number }[];
-  /** null: nobody has looked long enough to tell. */
+  /** Null until the client has been observed long enough to compute a rate. */
   readonly requestsPerSecond: number | null;
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
-  /** Since somebody looks. */
+  /** Totals since monitoring began. */
   readonly requests: number;
   readonly errors: number;
   readonly throttledMs: number;
-  /** Counted and not in the list: there were too many at once. */
+  /** Number of requests that were counted but not listed, because too many arrived at once. */
   readonly unlisted: number;
 };
 
 export type RequestError = {
-  /** Kafka's. */
+  /** Kafka's error name. */
   readonly name: string;
   readonly isRetriable: boolean;
-  /** Clients ask for metadata before they try again. */
+  /** True if clients refresh their metadata before retrying. */
   readonly refreshesMetadata: boolean;
 };
 
 export type RequestView = {
-  /** Rises. What was under way comes again with the same one when it is over. */
+  /** An increasing id. A request reported while in flight is reported again with the same id when it completes. */
   readonly id: number;
-  /** When the whole request was there. */
+  /** When the broker had received the complete request. */
   readonly wallMs: number;
   readonly brokerId: number;
-  /** Of its ClientView. */
+  /** The `key` of the sender's ClientView. */
   readonly client: string;
   readonly clientId: string | null;
   readonly kind: ClientView['kind'];
   readonly api: string;
   readonly apiVersion: number;
-  /** What it is about: partitions, a group, topics. */
+  /** The partitions, group or topics that the request concerns. */
   readonly subject: string;
-  /** `none`: the client wants no answer; `lost`: its connection closed, or the broker died, before there was one; `refused`: not served, and its connection closed. */
+  /**
+   * The less obvious states are:
+   * - none: the client expects no response
+   * - lost: the connection closed or the broker died before responding
+   * - refused: the broker closed the connection without handling the request
+   */
   readonly state: 'under way' | 'answered' | 'none' | 'lost' | 'refused';
-  /** One after another: behind earlier requests, at work, waiting for others, behind earlier answers. */
+  /**
+   * Four consecutive phases: queued behind earlier requests, being handled, waiting (for replicas, for example), and
+   * held behind earlier responses.
+   */
   readonly queuedMs: number;
   readonly handledMs: number;
   readonly waitedMs: number;
@@ -59,42 +67,48 @@ export type RequestView = {
   readonly bytesIn: number;
   readonly bytesOut: number;
   readonly errors: readonly RequestError[];
-  /** The client is told to be silent for so long. */
+  /** The throttle time in the response. */
   readonly throttleMs: number;
-  /** The same was asked before, and failed. */
+  /** Id of the failed request that this one retries. */
   readonly retryOf: number | null;
 };
 
-/** Five times a second while somebody looks and something happens; clients once a second. */
+/**
+ * Pushed five times per second while there are subscribers and new requests. The client list is updated once per
+ * second.
+ */
 export type RequestsPush = {
   readonly requests: readonly RequestView[];
-  /** Those with most requests first; null: as before. */
+  /** Sorted by request count, highest first. Null if the list has not been updated. */
   readonly clients: readonly ClientView[] | null;
   readonly clientCount: number;
 };
 
-/** A frame as far as it was kept; `gaps` are `[from, length, …]`. */
+/** The captured bytes of a frame. `gaps` lists the ranges that were not captured, as `[from, length, …]`. */
 export type CapturedFrame = { readonly size: number; readonly bytes: string; readonly gaps: readonly number[] };
 
-/** A field with what stands in it; `from` and `to` are places in its frame. */
+/** A field and its nested fields. `from` and `to` are byte positions in the frame. */
 export type MessageField = FieldView & { readonly fields: readonly MessageField[] };
 
 export type MessageTree = {
   readonly fields: readonly MessageField[];
-  /** Where it ends early: the rest was not kept, or is too long to show. */
+  /** True if the tree is incomplete, because the rest was not captured or is too long to show. */
   readonly endsEarly: boolean;
-  /** In all its record sets, as far as their headers were kept. */
+  /** Number of records in all record sets whose batch headers were captured. */
   readonly recordCount: number;
   readonly frame: CapturedFrame;
 };
 
 export type RequestDetails = {
   readonly correlationId: number;
-  /** null: nothing was kept, since it may hold secrets or there was too much at once; an answer: there is none. */
+  /**
+   * Null if the frame was not captured, because it may contain secrets or too many arrived at once. `answer` is also
+   * null if there was no response.
+   */
   readonly request: MessageTree | null;
   readonly answer: MessageTree | null;
 };
 
 export const clientsListedMax = 500;
-/** Requests that the engine keeps; older ones can't be opened any more. */
+/** Number of requests that the engine retains. Details of older ones are no longer available. */
 export const requestsKeptMax = 10_000;

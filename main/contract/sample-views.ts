@@ -1,9 +1,9 @@
 // Samples of the cluster, one per second, for the charts.
 
 export type BrokerSample = {
-  /** Null: it is elsewhere and did not answer. */
+  /** Null if the broker is external and did not respond. */
   readonly messagesInPerSecond: number | null;
-  /** Null here and below: Kafka does not report it to clients. */
+  /** This and the following fields are null for external brokers, because Kafka does not report them to clients. */
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
   readonly cpuShare: number | null;
@@ -11,25 +11,24 @@ export type BrokerSample = {
 };
 
 export type GroupSample = {
-  /** Null where an end offset is not known. */
+  /** Null if an end offset is unknown. */
   readonly lag: number | null;
-  /** Growth of the committed offsets; null where none are known, as in a share group, or not long enough yet. */
+  /** Growth rate of the committed offsets. Null if there are none (as in a share group) or too few samples. */
   readonly consumedPerSecond: number | null;
-  /** Growth of the logs that the group commits to; null as above. */
+  /** Growth rate of the partitions that the group commits to. Null in the same cases as `consumedPerSecond`. */
   readonly producedPerSecond: number | null;
-  /** At these rates; 0 without lag, null when it will never be or a rate is not known. */
+  /** Time until the lag reaches zero at the current rates. Null if it never will or a rate is unknown. */
   readonly timeToDrainMs: number | null;
-  /** By `topic-partition`. */
+  /** Keyed by `topic-partition`. */
   readonly partitionLags: Readonly<Record<string, number | null>>;
 };
 
-/** Pushed once a second while somebody listens. */
+/** Pushed once per second while there is a subscriber. */
 export type ClusterSample = {
   readonly wallMs: number;
   readonly brokers: Readonly<Record<string, BrokerSample>>;
   readonly groups: Readonly<Record<string, GroupSample>>;
 };
 
-/** One sample a second. */
 export const sampleIntervalMs = 1000;
 export const samplesMax = 300;

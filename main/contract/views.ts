@@ -1,5 +1,5 @@
-// What the screens show, as data. Pure types: the renderer, the engine and the tests share them.
-// Each figure's source is named in the comment; rates are computed by cluster-view from counters.
+// The cluster view that the screens display, and its deltas. The renderer, the engine and the tests share these types.
+// cluster-view.ts computes the rates from counters.
 
 import type { ActiveFault } from '../core/faults.ts';
 import type { JournalEvent } from '../core/journal.ts';
@@ -18,10 +18,13 @@ export type {
 } from '../core/faults.ts';
 export type { JournalEvent, JournalEntry, JournalKind } from '../core/journal.ts';
 
-/** What moves all the time: log start, high watermark, log end, messages/s; log end, high watermark, size by replica. */
+/**
+ * A partition's frequently changing numbers: log start offset, high watermark, log end offset and messages per second,
+ * followed by each replica's log end offset, high watermark and size.
+ */
 export type PartitionFigures = readonly (number | null)[];
 
-/** By partition number, of one topic. */
+/** The figures of one topic's partitions, paired with their partition numbers. */
 export type TopicFigures = {
   readonly topic: string;
   readonly partitions: readonly (readonly [partition: number, figures: PartitionFigures])[];
@@ -32,75 +35,83 @@ export type BrokerView = {
   readonly pid: number | null;
   readonly host: string;
   readonly port: number;
-  /** Null: it is not on this machine, and clients are not told. */
+  /** Null for an external broker, because Kafka does not report it to clients. */
   readonly controllerPort: number | null;
-  /** Of `/metrics` on 127.0.0.1; null while there is none. */
+  /** Port of the `/metrics` endpoint on 127.0.0.1, or null if it is not being served. */
   readonly metricsPort: number | null;
-  /** Null: not on this machine. */
+  /** Null for an external broker. */
   readonly logDir: string | null;
   readonly rack: string | null;
-  /** It was added to a cluster of ours, has no vote in the metadata quorum, and may go again. */
+  /** True if the broker was added to an existing local cluster. It is not a quorum voter and can be removed. */
   readonly isAdded?: boolean;
   /**
-   * What the supervisor knows of the process. Of a broker of an external cluster: running while it answers, unreachable
-   * when it does not, absent when its cluster no longer names it among its brokers.
+   * The process state according to the supervisor. An external broker is `running` while it responds, `unreachable`
+   * when it does not, and `absent` when the cluster's metadata no longer lists it.
    */
   readonly process:
     'starting' | 'running' | 'paused' | 'stopping' | 'stopped' | 'killed' | 'crashed' | 'absent' | 'unreachable';
-  /** Of an unreachable broker: when it last answered. Null or absent: it never did, or it does now. */
+  /** When an unreachable broker last responded. Null or absent if it never responded or is reachable. */
   readonly lastSeenWallMs?: number | null;
-  /** What the cluster believes (metadata image of the active controller); null until registered. */
+  /** The state in the active controller's metadata image, or null until the broker has registered. */
   readonly registration: 'fenced' | 'active' | 'controlled-shutdown' | null;
   readonly isController: boolean;
   readonly brokerEpoch: number | null;
-  /** Null here and below: Kafka does not report it to clients. */
+  /** Memory, CPU and byte rates are null for external brokers, because Kafka does not report them to clients. */
   readonly residentBytes: number | null;
-  /** The longest in the last half minute or so that it answered nobody because it was busy; absent: not known. */
+  /** The longest time in about the last 30 s during which the broker was too busy to respond. Absent if unknown. */
   readonly longestPauseMs?: number | null;
-  /** Share of one core over the last interval, 0..1+. */
+  /** CPU usage over the last interval, where 1 is one full core. It can exceed 1. */
   readonly cpuShare: number | null;
   readonly bytesInPerSecond: number | null;
   readonly bytesOutPerSecond: number | null;
-  /** Null: it is elsewhere and does not answer. */
+  /** Null if the broker is external and does not respond. */
   readonly messagesInPerSecond: number | null;
   readonly leaderCount: number;
   readonly replicaCount: number;
   readonly startedWallMs: number | null;
-  /** Why it failed to start or died, with what to do; null when fine. */
+  /** Why the broker failed to start or died, and how to fix it. Null if there is no problem. */
   readonly problem: string | null;
 };
 
 export type ReplicaView = {
   readonly brokerId: number;
-  /** leader · in-sync · lagging (alive, out of the ISR) · offline (its process or registration is down). */
+  /** `lagging` means alive but not in the ISR. `offline` means that the broker's process or registration is down. */
   readonly state: 'leader' | 'in-sync' | 'lagging' | 'offline';
-  /** null: not reported yet. Of a leader elsewhere the end that its clients are told, which is the high watermark. */
+  /**
+   * Null until it is reported. For an external leader this is the high watermark, the only end offset visible to
+   * clients.
+   */
   readonly logEndOffset: number | null;
   readonly highWatermark: number | null;
   readonly sizeBytes: number | null;
 };
 
-/** Replicas on their way to other brokers (KIP-455). Until it is over a partition has those that come and those that go. */
+/**
+ * A reassignment in progress (KIP-455). Until it completes, the partition has both the adding and the removing
+ * replicas.
+ */
 export type PartitionMove = { readonly adding: readonly number[]; readonly removing: readonly number[] };
 
 export type PartitionView = {
   readonly topic: string;
   readonly partition: number;
-  /** −1: offline. */
+  /** −1 if the partition is offline. */
   readonly leader: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
   /** In assignment order: the first is the preferred leader. */
   readonly replicas: readonly ReplicaView[];
   readonly inSyncReplicas: readonly number[];
-  /** `min.insync.replicas` in force: with fewer in sync, writes with acks=all are refused. Absent: not known. */
+  /**
+   * The effective `min.insync.replicas`. Writes with acks=all are rejected if the ISR is smaller. Absent if unknown.
+   */
   readonly inSyncMin?: number;
-  /** Absent: no replica is being moved. */
+  /** Absent if no reassignment is in progress. */
   readonly move?: PartitionMove;
   readonly logStartOffset: number | null;
   readonly highWatermark: number | null;
   readonly logEndOffset: number | null;
-  /** Null: its leader is elsewhere and does not answer. */
+  /** Null if the leader is external and does not respond. */
   readonly messagesInPerSecond: number | null;
 };
 
@@ -109,7 +120,7 @@ export type TopicView = {
   readonly topicId: string;
   readonly internal: boolean;
   readonly partitionCount: number;
-  /** Without replicas that a move adds. */
+  /** Excludes replicas that a reassignment is adding. */
   readonly replicationFactor: number;
 };
 
@@ -129,10 +140,13 @@ export type QuorumView = {
 
 export type GroupView = {
   readonly groupId: string;
-  /** `consumer` (classic or KIP-848), `share`, `streams`, or what a classic client says, `connect` for one. Empty: not yet said. */
+  /**
+   * `consumer` (classic or KIP-848), `share`, `streams`, or a classic client's own type such as `connect`. Empty if not
+   * yet known.
+   */
   readonly protocolType: string;
   readonly state: string;
-  /** Null: the protocol does not tell clients. */
+  /** Null if the group protocol does not expose it. */
   readonly generation: number | null;
   readonly coordinator: number;
   readonly members: readonly {
@@ -149,7 +163,7 @@ export type GroupView = {
     readonly lag: number | null;
     readonly memberId: string | null;
   }[];
-  /** Null: nothing is committed, or a partition's end is not known. */
+  /** Null if no offsets are committed or a partition's end offset is unknown. */
   readonly totalLag: number | null;
 };
 
@@ -166,61 +180,64 @@ export type WorkloadView = {
   readonly consumedPerSecond: number;
   readonly latencyP50Ms: number | null;
   readonly latencyP99Ms: number | null;
-  /** Monotonic ms since the first unanswered send; null while writes go on. */
+  /** Time since the oldest unacknowledged send, or null while writes are succeeding. */
   readonly unavailableForMs: number | null;
   /** The latest error since the last acknowledged write. */
   readonly lastError: string | null;
 };
 
-/** The listener beside the plaintext one: for clients that log in, come over TLS, or both. */
+/** The secured listener (SASL, TLS or both) that is offered in addition to the plaintext listener. */
 export type SecuredView = {
   readonly bootstrap: string;
   readonly protocol: 'SASL_PLAINTEXT' | 'SSL' | 'SASL_SSL';
-  /** Brokers and controllers speak it among each other, too; null: not known. */
+  /** Whether brokers and controllers also use this protocol between themselves. Null if unknown. */
   readonly isBetweenNodes: boolean | null;
-  /** The plaintext port is closed to clients. */
+  /** True if the plaintext port is closed to clients. */
   readonly isOnlyWay?: boolean;
-  /** Who was named on the command line; empty also where nobody has to log in. */
+  /** The users given on the command line. Empty if the listener does not use SASL. */
   readonly users: readonly string[];
-  /** How clients log in; absent: with SCRAM, as one of the users. */
+  /** How clients authenticate. If absent, they use SCRAM as one of `users`. */
   readonly login?: ClientLogin;
   /** Null without TLS. */
   readonly tls: {
     readonly clientAuth: 'none' | 'requested' | 'required';
-    /** What clients trust, and the certificate of one; null: certificates that were brought along. */
+    /** Paths of the generated CA and client certificates. Null if the user supplied the certificates. */
     readonly files: { readonly authority: string; readonly client: string } | null;
-    /** Wall time at which the brokers' certificate ends; null: not known. */
+    /** When the brokers' certificate expires, in epoch milliseconds. Null if unknown. */
     readonly certificateEndsMs: number | null;
   } | null;
 };
 
-/** Of an external cluster: how it is polled, and what it does not report. */
+/** How an external cluster is polled, and which data it does not report. */
 export type ExternalFacts = {
   readonly environment: Environment;
-  /** Highwater changes nothing there. */
+  /** If true, Highwater rejects every request that would change the cluster. */
   readonly isReadOnly: boolean;
-  /** From one round of questions to the next, as it is now: longer for big clusters, and while nobody looks. */
+  /** The current polling interval. It is longer for large clusters and while no page is watching. */
   readonly everyMs: number;
-  /** When the last round ended. */
+  /** When the last poll finished. */
   readonly lookedWallMs: number;
-  /** Brokers answer, and none reaches a controller that does: nothing can be created, changed or elected. Absent: not so. */
+  /** True if brokers respond but none can reach a controller, so nothing can be created, changed or elected. */
   readonly isControllerSilent?: boolean;
-  /** What could not be learnt in the last round, and why, in the cluster's own words. */
+  /** Data that the last poll could not fetch, with the reason that the cluster gave. */
   readonly gaps: readonly { readonly what: string; readonly reason: string }[];
 };
 
 export type ClusterView = {
   readonly clusterId: string;
   readonly bootstrap: string;
-  /** Null: there is the plaintext listener only. */
+  /** Null if there is only the plaintext listener. */
   readonly secured: SecuredView | null;
-  /** Absent, as null: none is known. Several of the same registry are separated by commas. */
+  /** One URL, or several comma-separated URLs of the same registry. Null or absent if there is no registry. */
   readonly schemaRegistryUrl?: string | null;
-  /** The same for clients that log in, come over TLS, or both. */
+  /** The registry URL for clients that use authentication, TLS or both. */
   readonly securedSchemaRegistryUrl?: string | null;
-  /** How clients log in to the registry of an external cluster; absent: they don't, or as for the listener. */
+  /**
+   * How clients authenticate with an external cluster's registry. Absent if they do not, or if they use the listener's
+   * login.
+   */
   readonly schemaRegistryLogin?: Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'>;
-  /** Null here and below: not a cluster of ours. */
+  /** `dataDir` and `profile` are null for an external cluster. */
   readonly dataDir: string | null;
   readonly profile: 'laptop' | 'kafka' | null;
   readonly external: ExternalFacts | null;
@@ -234,31 +251,37 @@ export type ClusterView = {
   readonly quorum: QuorumView;
   readonly groups: readonly GroupView[];
   readonly workload: WorkloadView;
-  /** Faults that are on, oldest first; from the supervisor. */
+  /** The supervisor's active faults, oldest first. */
   readonly faults: readonly ActiveFault[];
-  /** A broker comes or goes and replicas move for it; absent, as null: none does. */
+  /** The broker addition or removal in progress. Null or absent if there is none. */
   readonly fleet?: FleetChange | null;
-  /** Newest last; the last `eventsMax`. */
+  /** The most recent `eventsMax` events, oldest first. */
   readonly events: readonly JournalEvent[];
-  /** Monotonic and wall time of the newest change, to show ages. */
+  /** Monotonic and wall-clock time of the latest change, used to display ages. */
   readonly monotonicMs: number;
   readonly wallMs: number;
 };
 
 export const eventsMax = 2000;
 
-/** Replicas on their way because a broker comes or goes. */
+/** Progress of the reassignments for adding or removing a broker. */
 export type FleetChange = {
   readonly brokerId: number;
   readonly isLeaving: boolean;
-  /** Partitions whose replicas have arrived, of those that move; 0 of 0: that is being found out. */
+  /** `done` out of `of` partitions have been moved. Both are 0 while the moves are being planned. */
   readonly done: number;
   readonly of: number;
-  /** Why it did not come to its end. */
+  /** Why the change did not complete. */
   readonly problem: string | null;
 };
 
-/** A numbered change of the view. Lists hold whole replaced elements by key; `removed` their keys. A gap in `number` means: resync. */
+/**
+ * A numbered change to the cluster view. Each list holds complete elements that replace those with the same key, and
+ * the `removed…` lists hold the keys to delete.
+ *
+ * A delta is valid only on top of the view with the preceding number. A client that sees a gap in `number` must fetch a
+ * new snapshot, or its view would silently stay wrong.
+ */
 export type ClusterDelta = {
   readonly number: number;
   readonly cluster?: Partial<Omit<ClusterView, 'brokers' | 'topics' | 'partitions' | 'groups' | 'events'>>;
@@ -268,7 +291,7 @@ export type ClusterDelta = {
   readonly topics?: readonly TopicView[];
   readonly removedTopics?: readonly string[];
   readonly partitions?: readonly PartitionView[];
-  /** Partitions of which only the numbers moved. */
+  /** Partitions in which only the frequently changing numbers changed. */
   readonly figures?: readonly TopicFigures[];
   /** `topic-partition` keys. */
   readonly removedPartitions?: readonly string[];

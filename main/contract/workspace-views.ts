@@ -1,69 +1,72 @@
-// Workspaces as the screens show them: the clusters of this app, and its connections to others. Pure types and limits.
+// Types and limits for workspaces, which are the app's local clusters and its connections to external clusters.
 
 import type { ConnectionSecrets, ExternalSettings } from './connection-views.ts';
 import type { ClusterView } from './views.ts';
 
-/** What a local cluster is made of; the words are those of `highwater up`. */
+/** Settings of a local cluster. They correspond to the options of `highwater up`. */
 export type LocalSettings = {
   readonly brokers: number;
-  /** One a broker, in the order of their ids; null: no rack. Shorter lists leave the rest without. */
+  /** One rack per broker, in broker id order. A null or missing entry means no rack. */
   readonly racks: readonly (string | null)[];
   readonly profile: NonNullable<ClusterView['profile']>;
-  /** Client port of broker 1; the others follow. Null: a free range is picked and remembered. */
+  /** Client port of broker 1. The other brokers use the following ports. If null, a free range is picked and saved. */
   readonly port: number | null;
   /** Kafka properties for every broker. */
   readonly configs: Readonly<Record<string, string>>;
-  /** Under which containers and other machines reach this one; absent: only this machine's clients connect. */
+  /** The host name that containers and other machines use to connect. If absent, only local clients can connect. */
   readonly advertise?: string | undefined;
-  /** Absent: it has no schema registry. */
+  /** Whether to run a schema registry. Defaults to false. */
   readonly schemaRegistry?: boolean | undefined;
 };
 
 export type LocalWorkspace = { readonly kind: 'local' } & LocalSettings;
-/** An external cluster. Starting it means connecting, stopping it disconnecting. */
+/** An external cluster. Starting the workspace connects to it, and stopping the workspace disconnects. */
 export type ExternalWorkspace = { readonly kind: 'external' } & ExternalSettings;
 export type WorkspaceSettings = LocalWorkspace | ExternalWorkspace;
 
 export type WorkspaceState = 'stopped' | 'starting' | 'running' | 'stopping' | 'failed';
 
 export type WorkspaceView = {
-  /** Name of its directory; stands in addresses. */
+  /** The name of the workspace's directory. It also appears in page URLs. */
   readonly id: string;
   readonly name: string;
   readonly settings: WorkspaceSettings;
-  /** Which secrets are kept for a connection; they themselves are never sent to a page. */
+  /** The names of the secrets saved for a connection. Their values are never included in a view. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
   readonly state: WorkspaceState;
-  /** Why it could not start, with what to do; null when fine. */
+  /** Why the workspace failed to start, and how to fix it. Null if there is no problem. */
   readonly problem: string | null;
-  /** Rises with each start: what belongs to an earlier run is not of this one. */
+  /** Incremented on every start, so that clients can discard state from an earlier run. */
   readonly run: number;
-  /** The one that this app was started with. */
+  /** True for the workspace that the app was started with. */
   readonly isHome: boolean;
-  /** A directory elsewhere, given on the command line: it can't be duplicated over or deleted from here. */
+  /**
+   * True if the directory was given on the command line and is outside the workspace root. The app does not overwrite
+   * or delete it.
+   */
   readonly isAdopted: boolean;
-  /** Nothing is kept when it stops. */
+  /** True if the data is deleted when the workspace stops. */
   readonly ephemeral: boolean;
   readonly dataDir: string | null;
-  /** Pid of another Highwater that runs this directory now. */
+  /** Pid of another Highwater process that is using this directory. */
   readonly runBy: number | null;
-  /** A drill is on it at this moment. */
+  /** True while a drill is running on this cluster. */
   readonly drilling: boolean;
   readonly figures: WorkspaceFigures | null;
 };
 
-/** Of a running one; taken once a second from its view. */
+/** Summary of a running workspace, taken from its cluster view once per second. */
 export type WorkspaceFigures = {
   readonly clusterId: string;
   readonly bootstrap: string;
-  /** For clients in containers and on other machines; absent: they can't connect. */
+  /** Bootstrap servers for containers and other machines. Absent if they cannot connect. */
   readonly externalBootstrap?: string;
   readonly state: ClusterView['state'];
   readonly brokersUp: number;
   readonly brokerCount: number;
   readonly topicCount: number;
   readonly messagesInPerSecond: number | null;
-  /** There are leaders that do not answer: their part of the rate is missing. */
+  /** True if some leaders do not respond, so that the rate excludes their partitions. */
   readonly isRatePartial?: boolean;
   readonly bytesInPerSecond: number | null;
   readonly residentBytes: number | null;
@@ -71,9 +74,9 @@ export type WorkspaceFigures = {
 
 export type WorkspaceList = {
   readonly workspaces: readonly WorkspaceView[];
-  /** Where they live. */
+  /** The directory that contains the workspaces. */
   readonly root: string;
-  /** Directories that hold a workspace that can't be read, with what to do. */
+  /** Workspace directories that cannot be read, each with advice on how to fix it. */
   readonly damaged: readonly { readonly path: string; readonly problem: string }[];
 };
 

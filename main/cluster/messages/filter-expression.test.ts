@@ -35,7 +35,7 @@ test.each([
   ['length(value.tags) * 2 + 1 == 5', true],
   ['value.absent.deep.path > 0', false],
   ['value.absent == null', true],
-  // Nothing has neither a length nor letters, and is no part of a text.
+  // A missing value has no length, no lower-case form, and is not a substring of any string.
   ['length(value.absent) > 0 or length(value.note) > 0', false],
   ['lower(value.absent) contains "e" or "undefined null" contains value.absent', false],
   ['exists(value.customer.name + value.absent) or exists(value.absent + "-1")', false],
@@ -43,26 +43,26 @@ test.each([
   ['-offset < 0 and offset % 2 == 0', true],
   ["!(size >= 90) or key endsWith '17'", true],
   ['"17" == 17', true],
-  // Digit by digit, however many.
+  // Numbers are compared exactly, however many digits they have.
   ['value.big == 1669859068457630241', true],
   ['value.big == 1669859068457630242', false],
   ['value.big > 1669859068457630240 and value.big < 1669859068457630242', true],
   ['value.big in [1, 1669859068457630241]', true],
   ['value.price == 1.1 and value.price startsWith "1.10"', true],
   ['key == ""', false],
-  // As people write it elsewhere, and as a word processor quotes it.
+  // SQL-style spellings and a word processor's curly quotes are accepted.
   ['partition = 3 AND NOT offset <> 42', true],
   ['value.customer.name == “Ada” && key StartsWith ‘eu’', true],
   ['partition not in [1, 2] and key NOT contains "us" and value.absent not startsWith "a"', true],
   ['partition not in [1, 3]', false],
   ['value.größe == 3 and value.北京 == "yes"', true],
-  // A text is compared with what stands there.
+  // A string is compared with the text form of the other value.
   ['value.北京 == "true" or value.paid != "true" or value.paid == "yes" or value.paid != true', false],
   ['value.note is null and value.customer IS NOT NULL', true],
   ['timestamp >= "2023-11-01" and timestamp < "2023-12-01T00:00Z"', true],
   ['timestamp == "2023-11-14 22:13Z"', true],
   ['timestamp > "2023-11-14T22:13:20.000Z"', false],
-])('%s is %s', (text, expected) => {
+])('%s evaluates to %s', (text, expected) => {
   expect(compileFilter(text)(scope)).toBe(expected);
 });
 
@@ -76,7 +76,7 @@ test.each([
   ['(key == "a"', 11, '")" is missing'],
   ['key matches "("', 12, 'Invalid regular expression'],
   ['key "a"', 4, 'not expected'],
-])('%s is refused at %i', (text, at, words) => {
+])('%s is rejected at position %i', (text, at, words) => {
   expect(() => compileFilter(text)).toThrow(FilterError);
   try {
     compileFilter(text);
@@ -86,7 +86,7 @@ test.each([
   }
 });
 
-test('a day lasts until the next one begins, also when clocks are changed', () => {
+test('a date covers the whole local day, including daylight saving changes', () => {
   const zone = process.env['TZ'];
   process.env['TZ'] = 'Europe/Berlin';
   try {
@@ -101,18 +101,18 @@ test('a day lasts until the next one begins, also when clocks are changed', () =
   }
 });
 
-test('nothing of the language reaches what a record does not own', () => {
+test('prototype properties are not accessible, and nesting depth is limited', () => {
   expect(compileFilter('value.constructor == null and value["__proto__"] == null')(scope)).toBe(true);
   expect(() => compileFilter('('.repeat(100))).toThrow('too deep');
 });
 
-test('a regular expression that backtracks without end elsewhere is answered at once', () => {
+test('a regular expression prone to catastrophic backtracking finishes quickly', () => {
   const evil = compileFilter('value matches "^(a+)+$"');
   expect(evil({ ...scope, value: `${'a'.repeat(4000)}!` })).toBe(false);
   expect(compileFilter('value matches "b+"')({ ...scope, value: 'a\nbb\nc' })).toBe(true);
 });
 
-test('what JavaScript gives every object is no function of the language', () => {
+test('Object.prototype members cannot be called as filter functions', () => {
   for (const name of ['constructor', 'toString', '__proto__', 'valueOf']) {
     expect(() => compileFilter(`${name}(value) == 1`)).toThrow('unknown name');
   }

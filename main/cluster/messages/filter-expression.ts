@@ -1,8 +1,11 @@
-// The expressions that messages are filtered by: `value.amount > 100 and key startsWith "eu-"`. A small language of its
-// own, since a page under a strict content security policy has no eval, and an engine should not want one. Pure.
+// Parses and evaluates message filter expressions such as `value.amount > 100 and key startsWith "eu-"`. This is a
+// small custom language because the page's content security policy forbids eval, and the engine should not use it
+// either. Pure.
 //
-//   or, and, not · == != < <= > >= · contains startsWith endsWith matches in · + - * / % · ( ) [ , ]
-//   key value headers offset partition timestamp size · value.a.b[0] · headers["trace-id"] · exists(x) length(x) lower(x)
+// - Operators: or, and, not, ==, !=, <, <=, >, >=, contains, startsWith, endsWith, matches, in, +, -, *, /, %
+// - Variables: key, value, headers, offset, partition, timestamp, size
+// - Paths: value.a.b[0], headers["trace-id"]
+// - Functions: exists(x), length(x), lower(x)
 
 import { numberOf } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
@@ -13,38 +16,38 @@ import { toNumber, arePresent, comparisons, equal, functions, memberOf, textOf }
 
 export type FilterScope = {
   readonly key: unknown;
-  /** Parsed when it is JSON, with exact numbers, else the text. */
+  /** The parsed value (with exact numbers) if it is JSON, otherwise its text. */
   readonly value: unknown;
   readonly headers: Readonly<Record<string, string | null>>;
   readonly offset: number;
   readonly partition: number;
   readonly timestamp: number | JsonNumber;
-  /** Bytes of key and value together. */
+  /** Combined size of the key and value in bytes. */
   readonly size: number;
 };
 
 export { FilterError };
 
-/** Throws FilterError when a record has not what is asked of it. */
+/** Returns whether a record matches the compiled expression. */
 export type Filter = (scope: FilterScope) => boolean;
 
 type Evaluate = (scope: FilterScope) => unknown;
 
 export const expressionLengthMax = 2000;
 const depthMax = 64;
-/** A regular expression looks at this much of a text at most: time is linear in it, for every record. */
+/** `matches` inspects at most this many characters, because matching takes linear time for every record. */
 const matchedLengthMax = 4096;
 const scopeNames = ['key', 'value', 'headers', 'offset', 'partition', 'timestamp', 'size'] as const;
 
-/** Throws FilterError naming the place when the text is no expression. */
+/** Compiles an expression into a predicate. Throws FilterError with the position of a syntax error. */
 export function compileFilter(text: string): Filter {
   const evaluate = compileValue(text);
   return (scope) => truthy(evaluate(scope));
 }
 
 /**
- * What an expression comes to, like `value.orderId`; a number that JavaScript would change is its text. Throws FilterError
- * as `compileFilter` does.
+ * Compiles an expression such as `value.orderId` into a function that returns its value. A number that JavaScript
+ * cannot represent exactly is returned as a string. Throws FilterError like `compileFilter`.
  */
 export function compileValue(text: string): (scope: FilterScope) => unknown {
   if (text.length > expressionLengthMax) throw new FilterError(`longer than ${expressionLengthMax} characters`, 0);
@@ -75,7 +78,7 @@ class Parser {
     return this.#tokens[this.#next] ?? { kind: 'end', text: '', at: 0 };
   }
 
-  /** Words of the language may be written in capitals. */
+  /** Consumes the next token if it is one of `texts`. Keywords are case-insensitive. */
   #take(...texts: readonly string[]): string | null {
     const token = this.#peek();
     if (token.kind !== 'sign' && token.kind !== 'word') return null;
@@ -85,7 +88,7 @@ class Parser {
     return found;
   }
 
-  /** What began at `from`, when that was a single token. */
+  /** Returns the token at index `from` if it is the only one consumed since then, otherwise null. */
   #single(from: number): Token | null {
     return this.#next === from + 1 ? (this.#tokens[from] ?? null) : null;
   }
@@ -132,7 +135,7 @@ class Parser {
       const [isNot, right] = [this.#take('not') !== null, this.#sum()];
       return (scope) => equal(left(scope), right(scope)) !== isNot;
     }
-    // `partition not in [1, 2]`
+    // Supports negated operators, as in `partition not in [1, 2]`.
     const isNegated = this.#take('not') !== null;
     const operator = this.#take(
       '==',
@@ -306,7 +309,7 @@ function comparedWithDate(operator: string, { text, at }: Token): Evaluate {
   return (scope) => compareWithSpan(operator, toNumber(scope.timestamp), span);
 }
 
-/** Matched in linear time, anywhere in the text: JavaScript's own regular expressions can take for ever. */
+/** Compiles the pattern with RE2, which matches in linear time. JavaScript's RegExp can take exponential time. */
 function compiledPattern(token: Token): TopicRegex {
   try {
     return compileTopicRegex(token.text);

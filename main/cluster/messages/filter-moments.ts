@@ -1,12 +1,15 @@
-// A date in an expression, as `timestamp >= "2026-01-01"` has it: in the time of this computer, as the list shows
-// timestamps, unless it names a zone. Pure but for that zone.
+// Parses date literals in filter expressions, as in `timestamp >= "2026-01-01"`. A date without a zone uses the local
+// time zone, like the timestamps in the message list. Pure, apart from that time zone.
 
-/** Half-open: a day lasts until the next one begins. */
+/** A half-open interval [from, to) in epoch milliseconds. */
 export type TimeSpan = { readonly from: number; readonly to: number };
 
 const pattern = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)?\s?(Z|[+-]\d\d:?\d\d)?$/i;
 
-/** null when the text is not a date. */
+/**
+ * Returns the interval that a date covers at its precision (day, minute, second or millisecond), or null if the text is
+ * not a date.
+ */
 export function parseTimeSpan(text: string): TimeSpan | null {
   const match = pattern.exec(text.trim());
   if (match === null) return null;
@@ -20,7 +23,7 @@ export function parseTimeSpan(text: string): TimeSpan | null {
       ? local.getTime()
       : Date.parse(`${whole}${zone.toUpperCase().replace(/^(.\d\d)(\d\d)$/, '$1:$2')}`)) + inMinute;
   if (Number.isNaN(from)) return null;
-  // A day on which clocks are changed has 23 or 25 hours.
+  // A day with a daylight saving change has 23 or 25 hours.
   if (hour === undefined && zone === undefined) {
     return { from, to: new Date(Number(year), Number(month) - 1, Number(day) + 1).getTime() };
   }
@@ -28,7 +31,7 @@ export function parseTimeSpan(text: string): TimeSpan | null {
   return { from, to: from + lasts };
 }
 
-/** How a timestamp is compared with it. */
+/** Compares a timestamp with an interval. `==` means that the timestamp is inside the interval. */
 export function compareWithSpan(operator: string, timestamp: number, { from, to }: TimeSpan): boolean {
   const isWithin = timestamp >= from && timestamp < to;
   switch (operator) {

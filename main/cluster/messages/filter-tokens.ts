@@ -1,5 +1,5 @@
-// An expression cut into words, numbers, texts and signs. Takes what people write from habit or paste from a document:
-// `=`, `<>`, `AND`, curly quotes. Pure.
+// Splits a filter expression into words, numbers, strings and operators. It also accepts spellings that users type from
+// habit or paste from documents: `=`, `<>`, `AND` and curly quotes. Pure.
 
 export class FilterError extends Error {
   override readonly name = 'FilterError';
@@ -31,7 +31,7 @@ const otherSpellings: Readonly<Record<string, string>> = {
   '||': 'or',
 };
 
-/** Throws FilterError naming the place of what is no part of the language. */
+/** Throws FilterError with the position of the first character that cannot be tokenized. */
 export function tokensOf(text: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;

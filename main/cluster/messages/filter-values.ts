@@ -1,4 +1,4 @@
-// How values of records are compared in expressions: numbers by all their digits, texts by their characters. Pure.
+// Comparison operators and functions of filter expressions. Numbers are compared exactly, strings by character. Pure.
 
 import { compareNumbers } from '../../serde/json/exact-number.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
@@ -22,7 +22,7 @@ export const functions: Readonly<Record<string, (value: unknown) => unknown>> = 
   lower: (value) => (present(value) ? textOf(value).toLowerCase() : null),
 };
 
-/** Nothing equals something missing but null; a number, true and false equal a text that reads as they do. */
+/** A missing value equals only null or another missing value. A number or boolean equals a string that spells it. */
 export function equal(a: unknown, b: unknown): boolean {
   if (!present(a) || !present(b)) return !present(a) && !present(b);
   if (isNumber(a) || isNumber(b)) return difference(a, b) === 0;
@@ -37,7 +37,7 @@ function ordered(a: unknown, b: unknown, holds: (sign: number) => boolean): bool
   return sign !== null && holds(sign);
 }
 
-/** null when one of them is not a number. */
+/** Returns a number with the sign of `a - b`, or null if either value is not numeric. */
 function difference(a: unknown, b: unknown): number | null {
   if (typeof a === 'number' && typeof b === 'number') return Number.isNaN(a - b) ? null : a - b;
   return compareNumbers(digitsOf(a), digitsOf(b));
@@ -63,7 +63,7 @@ export function memberOf(value: unknown, name: unknown): unknown {
 
 export const arePresent = (a: unknown, b: unknown): boolean => present(a) && present(b);
 
-/** For arithmetic; NaN, which is neither more nor less than anything, for what is missing. */
+/** Converts a value for arithmetic. A missing value becomes NaN, so ordering comparisons on the result are false. */
 export function toNumber(value: unknown): number {
   return present(value) ? Number(value instanceof JsonNumber ? value.text : value) : Number.NaN;
 }
@@ -77,7 +77,7 @@ export function textOf(value: unknown): string {
   return text;
 }
 
-/** An expression may ask for the same large value a hundred times, and writing it out is what takes time. */
+/** Caches serialized objects. Serializing is expensive, and an expression may use the same large value many times. */
 const texts = new WeakMap<object, string>();
 
 function serialize(value: object): string {

@@ -1,4 +1,5 @@
-// The first message of each partition: enough to tell whose records a topic holds before something is written to it, or it goes.
+// Reads the first message of each partition. That is enough to identify who wrote a topic's records before writing to
+// the topic or deleting it.
 
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -7,10 +8,10 @@ import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
 
-/** After a start or a failure leaders are elected within this time. */
+/** Time allowed for leader election after a start or failure. */
 const leaderWaitMs = 5000;
 
-/** Throws ClusterError while a partition can't be read: what it holds is unknown then, and not nothing. */
+/** Throws ClusterError if a partition cannot be read, so that unknown contents are never reported as empty. */
 export async function firstMessages(
   client: ClusterClient,
   clock: Clock,

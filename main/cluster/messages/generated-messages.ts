@@ -1,4 +1,5 @@
-// Made-up messages into a topic, a portion for each request: whoever stops asking stops them, and nothing runs on for a page that has gone.
+// Produces generated test messages to a topic, one chunk per request. Generation stops when the client stops sending
+// requests, so nothing keeps running after a page closes.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
@@ -13,13 +14,13 @@ import type { MessageProducer } from './message-producer.ts';
 
 type GenerateInput = InputOf<'messages.generate'>;
 
-/** The engine answers others between two of these. */
+/** Records per chunk. The engine can serve other requests between chunks. */
 const recordsAtOnce = 250;
 
 export class GeneratedMessages {
   readonly #producer: MessageProducer;
   readonly #clock: Clock;
-  /** Of the last plan: its requests follow each other. */
+  /** Caches the generator of the most recent plan, because consecutive requests use the same plan. */
   #last: { readonly plan: string; readonly make: (index: number) => MadeMessage } | null = null;
 
   constructor(producer: MessageProducer, clock: Clock) {
@@ -38,7 +39,7 @@ export class GeneratedMessages {
       try {
         made = Array.from({ length: Math.min(recordsAtOnce, count - done) }, (_, index) => make(from + done + index));
       } catch (error) {
-        // The messages before are written, and count.
+        // Earlier chunks have already been written, so report their counts instead of throwing.
         if (done === 0 || !(error instanceof ClusterError)) throw error;
         failed += count - done;
         problem ??= error.message;

@@ -1,4 +1,5 @@
-// A portion of an imported file. Its answer does not grow with it: counts, and what became of the first and of the refused.
+// Produces one chunk of an imported file. The response stays small: it has totals, plus individual results for the
+// first records and for a limited number of failures.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -39,7 +40,10 @@ export function summarizeImport(
   return { written, refused, unconfirmed, told, refusal: commonError(results) };
 }
 
-/** When not one record of several is taken, the next ones fare no better. */
+/**
+ * Returns the error if every record failed with the same one and it is not record-specific. Later chunks would fail
+ * too.
+ */
 function commonError(results: readonly ProducedRecord[]): MessageOutputs['messages.import']['refusal'] {
   const [first] = results;
   if (first === undefined || 'offset' in first || perRecordErrorCodes.has(first.code)) return null;

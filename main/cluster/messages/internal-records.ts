@@ -1,4 +1,4 @@
-// Records of Kafka's own topics as JSON, by the schemas that coordinators write them with. Pure.
+// Decodes records of Kafka's internal topics to JSON, using the coordinators' record schemas. Pure.
 
 import {
   consumerProtocolAssignment,
@@ -11,7 +11,7 @@ import type { StoredRecord } from '../../wire/records/record.ts';
 
 type Readable = { readonly key: string | null; readonly value: string | null };
 
-/** null for topics that are not Kafka's own, and for what none of its schemas fits. */
+/** Returns null if the topic is not a coordinator topic or no schema matches the record. */
 export function internalRecord(topic: string, record: StoredRecord): Readable | null {
   const family =
     topic === '__consumer_offsets'
@@ -28,19 +28,25 @@ export function internalRecord(topic: string, record: StoredRecord): Readable | 
       value: read.value === null ? null : JSON.stringify({ version: read.valueVersion, ...read.value }, plain),
     };
   } catch {
-    // Anybody may write to these topics; such bytes are shown as they are.
+    // Clients can write arbitrary bytes to these topics. Such records are shown undecoded.
     return null;
   }
 }
 
-/** Called by JSON.stringify with `this` as the holder, whose own value is still the bytes. */
+/**
+ * A JSON.stringify replacer. It reads the property from `this` because `value` has already been through Buffer's
+ * toJSON.
+ */
 function plain(this: unknown, name: string, value: unknown): unknown {
   const own = (this as Readonly<Record<string, unknown>>)[name];
   if (Buffer.isBuffer(own)) return member(name, own);
   return typeof value === 'bigint' ? value.toString() : value;
 }
 
-/** What classic members hand around; other protocols than the consumer's stay bytes. */
+/**
+ * Decodes a classic group member's subscription or assignment. Anything outside the consumer protocol is returned as
+ * Base64.
+ */
 function member(name: string, bytes: Buffer): unknown {
   const schema =
     name === 'subscription' ? consumerProtocolSubscription : name === 'assignment' ? consumerProtocolAssignment : null;
@@ -50,7 +56,7 @@ function member(name: string, bytes: Buffer): unknown {
       return schema.decode(reader, reader.int16());
     }
   } catch {
-    // Another protocol's bytes.
+    // The bytes belong to another protocol, so fall back to Base64.
   }
   return bytes.toString('base64');
 }

@@ -1,4 +1,4 @@
-// The program of the thread in which messages are searched: dist/broker/judge.cjs.
+// Entry point of the worker thread that searches messages. It is bundled as dist/broker/judge.cjs.
 
 import { parentPort } from 'node:worker_threads';
 import { errorMessage } from '../../core/error-message.ts';

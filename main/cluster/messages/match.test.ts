@@ -1,4 +1,4 @@
-// What the list shows can be found.
+// Checks that a search finds any text that the message list displays.
 
 import { expect, test } from 'vitest';
 import { decoderNamed } from '../../serde/decoders/schema-decoders.ts';
@@ -18,7 +18,7 @@ const record = (value: Buffer | string, key: Buffer | null = null): StoredRecord
   sizeInBytes: 0,
 });
 
-test('a text is found as it is written and as it is shown', () => {
+test('text search matches both the raw and the displayed form', () => {
   const escaped = record('{"city":"\\u5317\\u4eac","id":1669859068457630241}');
   for (const wanted of ['北京', '\\u5317', '1669859068457630241', 'trace', '7']) {
     expect([wanted, compileMatch(wanted, '')(place, escaped)]).toEqual([wanted, 'yes']);
@@ -30,18 +30,18 @@ test('a text is found as it is written and as it is shown', () => {
   expect(compileMatch('1669859068457630241', 'key == 1669859068457630241')(place, record('', long))).toBe('yes');
 });
 
-test('JSON behind a byte-order mark is JSON', () => {
+test('JSON with a leading byte-order mark is parsed', () => {
   expect(compileMatch('', 'value.id == 7')(place, record('\ufeff{"id":7}'))).toBe('yes');
 });
 
-test('values are searched by the schema that reads them', () => {
+test('values are decoded with their schema before they are searched', () => {
   const schema = {
     name: 'city',
     kind: 'avro',
     text: '{"type":"record","name":"City","fields":[{"name":"name","type":"string"},{"name":"people","type":"int"}]}',
     message: null,
   } as const;
-  // Confluent's framing, "Bonn", 300.
+  // Confluent framing with schema id 5, followed by the Avro encoding of "Bonn" and 300.
   const value = Buffer.from([0, 0, 0, 0, 5, 8, ...Buffer.from('Bonn'), 216, 4]);
   const decoders = decodersOf({
     key: { id: 'auto', schema: null },
@@ -57,12 +57,12 @@ test('values are searched by the schema that reads them', () => {
   expect(compileMatch('"people":300', 'value.people > 200', byId)(place, record(value))).toBe('yes');
 });
 
-test('JSON behind a schema’s id is JSON', () => {
+test('JSON after a Confluent schema id prefix is parsed', () => {
   const framed = record(Buffer.from([0, 0, 0, 0, 5, ...Buffer.from('{"total":1.10}')]));
   expect(compileMatch('', 'value.total == 1.1')(place, framed)).toBe('yes');
 });
 
-test('a type that the list names beside its value is found, and expressions do without it', () => {
+test('text search matches Avro union type names, and expressions omit them', () => {
   const event = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: 'int' }] });
   const text = JSON.stringify([event('Placed'), event('Cancelled')]);
   const schema = { name: 'event', kind: 'avro', text, message: null } as const;

@@ -1,4 +1,4 @@
-// Whether a record is what a person looks for: a text anywhere in it, and an expression that holds. Pure.
+// Decides whether a record matches a search: it must contain the search text and satisfy the filter expression. Pure.
 
 import type { StoredRecord } from '../../wire/records/record.ts';
 import { compileFilter } from './filter-expression.ts';
@@ -8,7 +8,7 @@ type Place = { readonly topic: string; readonly partition: number };
 export type Verdict = 'yes' | 'no' | 'failed';
 export type Match = (place: Place, record: StoredRecord) => Verdict;
 
-/** Throws FilterError when the expression is not one. */
+/** Throws FilterError if the expression is invalid. */
 export function compileMatch(
   text: string,
   expression: string,
@@ -24,7 +24,7 @@ export function compileMatch(
     try {
       return filter(shown) ? 'yes' : 'no';
     } catch {
-      // A record that the expression can't be asked of is counted, not shown.
+      // A record on which the expression throws is counted as failed and is not shown.
       return 'failed';
     }
   };

@@ -1,5 +1,5 @@
-// Records once more into a topic, as a dead-letter queue is emptied: read and written as bytes, a portion at a time, so
-// that many large ones need not fit into memory together.
+// Copies records to a topic, for example to replay a dead-letter queue. Records are copied as bytes and in chunks, so
+// many large records never have to fit in memory together.
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs, ProducedRecord, UnwrittenRecord } from '../../contract/endpoints/messages.ts';
@@ -31,7 +31,7 @@ export async function copyMessages(
     const written = portion.length === 0 ? [] : await producer.many(how, records, partitions);
     for (const [at, result] of written.entries()) results[portion[at]?.index ?? -1] = result;
   };
-  /** Of partitions that can't be read now: each would be waited for again. */
+  /** Errors of unreadable partitions, cached so that each further record does not wait for the same failure. */
   const unread = new Map<number, UnwrittenRecord>();
   for (const [index, place] of input.places.entries()) {
     const known = unread.get(place.partition);
@@ -63,7 +63,7 @@ export async function copyMessages(
   return { results };
 }
 
-/** What was written before stays written: one that can't be read must not take the whole answer with it. */
+/** Returns a read failure as a value. Throwing would discard the results of records that were already copied. */
 async function readStoredOrError(
   reader: MessageReader,
   topic: string,

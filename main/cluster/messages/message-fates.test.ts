@@ -1,4 +1,4 @@
-// What people are told became of a record, when its leader can't be reached or does not answer.
+// Checks the outcome reported for a record when its leader is unreachable or does not respond.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -17,9 +17,12 @@ const apiKeyOffset = 4;
 const topic = 'fates';
 const leader = 3;
 
-/** A topic on broker 3 alone, and a client that finds nobody at the port of that broker while `isRefused`. */
+/**
+ * Creates a topic hosted only on broker 3, and a client whose connections to that broker are refused while `isClosed`
+ * is set.
+ */
 async function clusterWithBlockableLeader(seed: number) {
-  // Loading it takes real time, in which the virtual clock runs on.
+  // Load the codecs first: loading takes real time, during which the virtual clock would advance.
   await prepareCompression();
   const cluster = new SimulatedCluster(seed, 3, { 'min.insync.replicas': '1' });
   await cluster.startAll();
@@ -66,7 +69,7 @@ function packed(...values: string[]): string {
   return base64Of(packer.take());
 }
 
-test('what never left for a leader that refuses connections was not written, and nobody says that it may have been', async () => {
+test('records are reported as definitely not written when the leader refuses connections', async () => {
   const { world, door: leaderPort, messages } = await clusterWithBlockableLeader(1);
   leaderPort.isClosed = true;
   const notWritten = {
@@ -87,7 +90,7 @@ test('what never left for a leader that refuses connections was not written, and
   }
 });
 
-test('what was sent and has no answer may have been written, also a single message', async () => {
+test('a message that was sent without a response is reported as possibly written', async () => {
   const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(2);
   world.network.onData = (from, to, bytes) => {
     if (from !== clientNode || bytes.length < 6 || bytes.readInt16BE(apiKeyOffset) !== produceApi.key) return;
@@ -100,7 +103,7 @@ test('what was sent and has no answer may have been written, also a single messa
   client.close();
 });
 
-test('a copy says of records whose leader is away that they could not be read, not that they are gone', async () => {
+test('a copy reports records with an unreachable leader as unreadable, not as deleted', async () => {
   const { world, door: leaderPort, client, messages } = await clusterWithBlockableLeader(3);
   await world.settle(Promise.resolve(messages['messages.produce'](one)));
   const copy = {

@@ -1,6 +1,8 @@
-// Writes what a person typed, imported, or sends on from another topic, byte for byte. A few batches a partition. A batch
-// that is refused for what some of its records are goes again without them, so that each has its own answer. Of many records
-// none is written twice: a batch whose answer was lost goes again under the same number.
+// Produces typed, imported or copied records byte for byte, in a few batches per partition.
+//
+// If a batch is rejected because of some of its records, it is resent without them, so every record gets its own
+// result. Bulk writes never create duplicates: a batch whose response was lost is retried only with the same producer
+// id and sequence number.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { bytesOfName } from '../../core/header-name.ts';
@@ -22,27 +24,30 @@ import { ProducerIdentities, type ProducerIdentity } from './producer-identities
 
 const timeoutMs = 10_000;
 const retryMs = 100;
-/** How long a batch whose answer was lost goes again: the page waits for 30 s, and the last attempt may take ten. */
+/** How long to retry a batch whose response was lost. The page waits 30 s, and the last attempt may take 10 s. */
 const repeatMs = 15_000;
-/** Below the max.message.bytes that topics have by default, so that many small records are not refused together. */
+/** Stays below the default max.message.bytes, so that a batch of many small records is not rejected as too large. */
 const batchBytesMax = 900_000;
 
 type OneInput = InputOf<'messages.produce'>;
 type ProduceOptions = Pick<OneInput, 'topic' | 'acks' | 'compression'>;
 type Destination = ProduceOptions & { readonly partition: number; readonly identity: ProducerIdentity | null };
 
-/** What is written: bytes, never a text that was shown. Without partition and key it goes to any. */
+/**
+ * A record to produce, as raw bytes rather than displayed text. Without a partition or key it goes to a random
+ * partition.
+ */
 export type OutgoingRecord = PackedRecord;
-/** Why each record that a broker named was refused, by its place in the batch. */
+/** The broker's error message for each rejected record, by index in the batch. */
 type NamedRecords = ReadonlyMap<number, string | null>;
 type Numbered = { readonly index: number; readonly record: NewRecord };
 
 type ProduceAttempt =
-  /** Null with acks=0. */
+  /** The request completed. `answer` is null with acks=0. */
   | { readonly kind: 'answered'; readonly answer: ProduceResponse | null }
-  /** It was sent, and no answer came: only the log tells what became of it. */
+  /** The request was sent but no response arrived. Only the log shows whether the batch was written. */
   | { readonly kind: 'lost' }
-  /** It never left. */
+  /** The request was never sent. */
   | { readonly kind: 'unsent'; readonly reason: string };
 
 export class MessageProducer {
@@ -68,7 +73,7 @@ export class MessageProducer {
     return { partition, baseOffset, tookMs: clock.monotonicMs() - startedMs };
   }
 
-  /** What became of each, in their order. */
+  /** Produces the records and returns one result per record, in input order. */
   async many(
     how: ProduceOptions,
     records: readonly OutgoingRecord[],
@@ -76,7 +81,7 @@ export class MessageProducer {
   ): Promise<readonly ProducedRecord[]> {
     await prepareCompression();
     const { clock, random } = this.#runtime;
-    // Those without a key go together, as a sticky partitioner would put them.
+    // Records without a key all go to one partition, as with Kafka's sticky partitioner.
     const sticky = random.below(partitions.length);
     const results: ProducedRecord[] = [];
     const known = new Set(partitions);
@@ -125,7 +130,7 @@ export class MessageProducer {
       for (const [at, { index }] of own.entries()) {
         if (!isOfSome || named.has(at)) results[index] = { partition, code, message: named.get(at) ?? message };
       }
-      // Where the broker names none, each half is tried by itself.
+      // If the broker did not identify the bad records, retry each half of the batch separately.
       const half = others.length < own.length ? others.length : others.length >> 1;
       for (const part of [others.slice(0, half), others.slice(half)]) {
         if (part.length > 0) await this.#sendBatch(place, part, results);
@@ -133,7 +138,7 @@ export class MessageProducer {
     }
   }
 
-  /** The base offset, or null with acks=0. */
+  /** Sends one batch, with retries. Returns its base offset, or null with acks=0. */
   async #send(place: Destination, list: readonly NewRecord[]): Promise<number | null> {
     const { topic, acks, compression, partition } = place;
     const { clock } = this.#runtime;
@@ -141,7 +146,7 @@ export class MessageProducer {
     const log = `${this.#client.topic(topic)?.topicId ?? topic}-${partition}`;
     const records = buildBatch({ compression, ...numbered(identity, log) }, list);
     const startedMs = clock.monotonicMs();
-    /** An attempt may have written it. */
+    /** Becomes true once any attempt may have appended the batch. */
     let mayBeWritten = false;
     for (;;) {
       const leader = this.#client.leaderOf(topic, partition);
@@ -158,7 +163,8 @@ export class MessageProducer {
       mayBeWritten ||= asked.kind === 'lost' || mayHaveAppended.has(code);
       const isForgotten = identity !== null && sequenceErrors.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
-      // Known by its number, the batch can't be written twice. Without one it goes again only where it was not appended.
+      // With a producer id and sequence number the broker deduplicates retries. Without them, retry only if the batch
+      // was definitely not appended.
       const mayRepeat = mayBeWritten
         ? identity !== null && !isForgotten && !isRecordError
         : code === ErrorCode.NOT_LEADER_OR_FOLLOWER || code === ErrorCode.LEADER_NOT_AVAILABLE;
@@ -167,7 +173,7 @@ export class MessageProducer {
         if (identity !== null && (isUnknown || isForgotten)) identity.isSpent = true;
         if (isUnknown) throw unknownOutcomeError(code, topic, partition);
         if (asked.kind === 'unsent') throw notSent(asked.reason, { topic, partition, leader });
-        // The broker knows the id no more, and has nothing of this batch: it goes without one.
+        // The broker no longer knows the producer id and has not appended this batch, so resend it without an id.
         if (isForgotten) return this.#send({ ...place, identity: null }, list);
         const named = (result?.recordErrors ?? []).map(
           (each) => [each.batchIndex, each.batchIndexErrorMessage] as const,
@@ -176,7 +182,7 @@ export class MessageProducer {
         throw new BatchRefused(refused(code, result?.errorMessage ?? null, where), new Map(named));
       }
       await new Promise<void>((resolve) => clock.at(clock.monotonicMs() + retryMs, resolve));
-      // Nobody may be there just now.
+      // The refresh fails if no broker is reachable. Keep retrying in that case if the batch may have been written.
       await this.#client.refresh([topic]).catch((error: unknown) => {
         if (!mayBeWritten) throw error;
       });
@@ -205,7 +211,10 @@ function numbered(identity: ProducerIdentity | null, log: string): BatchOptions 
   return { producerId, producerEpoch, baseSequence: identity.sequenceIn(log) };
 }
 
-/** `code`: the last answer; it may be one that says nothing of the attempt before. */
+/**
+ * Builds the error for a batch that may have been written. `code` is from the last attempt and may say nothing about
+ * earlier ones.
+ */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
   const where = `${topic}-${partition}`;
   const advice = `Look at the end of ${topic} before you go on.`;
@@ -285,7 +294,7 @@ function placeOf(key: Uint8Array | null, partitions: readonly number[], any: () 
   return key === null ? any() : partitionOfKey(key, partitions.length);
 }
 
-/** From what a page sends: Base64. */
+/** Decodes the Base64 fields of a record received from the page. */
 export function decodeOutgoingRecord(record: InputOf<'messages.produceMany'>['records'][number]): OutgoingRecord {
   return {
     partition: record.partition,

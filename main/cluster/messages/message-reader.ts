@@ -1,6 +1,6 @@
-// Reads messages for the screen: from positions on, partition by partition in turns, matching a text and an
-// expression, until enough matched, enough was looked at, or the time of one question is over. Keeps nothing between
-// questions; the screen carries the positions.
+// Reads messages for the Messages screen. Starting at the given positions, it fetches the partitions in rounds and
+// filters by text and expression until it has enough matches, has scanned enough records, or runs out of time. It keeps
+// no read state between requests: the caller passes the positions back.
 
 import type { InputOf } from '../../contract/contract.ts';
 import {
@@ -45,17 +45,19 @@ type FetchedPartition = FetchResponse['responses'][number]['partitions'][number]
 
 const partitionBytesMax = 512 * 1024;
 const fetchBytesMax = 8 * 1_048_576;
-/** One question ends after this, whatever it found, so that the screen can show how far it came. */
+/** A read returns after this time with whatever it has found, so that the screen can show progress. */
 const readBudgetMs = 700;
-/** To find one record. */
+/** Number of fetch attempts when reading a single record. */
 const findAttempts = 2;
-/** A fetch waits in the broker at most so long: the next one of the same connection stands behind it. */
+/**
+ * Maximum time a fetch waits in the broker. It is short because later requests on the same connection queue behind it.
+ */
 const fetchWaitMs = 250;
 
 type ReadState = {
   rounds: number;
   readonly input: ReadInput;
-  /** Of what was fetched last; null: every record is wanted. */
+  /** Match results for the most recent fetch. Null if there is no filter and every record matches. */
   verdicts: Verdicts | null;
   readonly positions: Map<number, number>;
   readonly until: ReadonlyMap<number, number>;
@@ -81,7 +83,7 @@ export class MessageReader {
 
   async read(input: ReadInput): Promise<MessageOutputs['messages.read']> {
     await prepareCompression();
-    // Throws FilterError before anything is read.
+    // Compile the expression first, so that a syntax error is thrown before anything is fetched.
     if (input.expression.trim() !== '') compileFilter(input.expression);
     const reading: ReadState = {
       rounds: 0,
@@ -104,7 +106,7 @@ export class MessageReader {
     for (;;) {
       const nowMs = this.#clock.monotonicMs();
       const open = [...reading.positions.keys()].filter((partition) => !isAtEnd(reading, partition));
-      // What is at its end is asked again only while the question may wait for news.
+      // Partitions that are at their end are fetched again only while the request may still wait for new records.
       const waiting = open.length === 0 && reading.messages.length === 0 && nowMs < waitUntilMs;
       const asked = waiting ? [...reading.positions.keys()] : open;
       if (asked.length === 0) break;
@@ -119,7 +121,7 @@ export class MessageReader {
     return answerOf(reading);
   }
 
-  /** One record with all its bytes; null when it is not there any more. */
+  /** Returns one untruncated record, or null if it no longer exists. */
   async one(topic: string, partition: number, offset: number): Promise<MessageView | null> {
     const found = await this.#find(topic, partition, offset);
     if (found === null) return null;
@@ -129,13 +131,13 @@ export class MessageReader {
     return messageView(place, batch, record, Infinity);
   }
 
-  /** The record as it is stored, not a marker of a transaction; null when it is not there any more. */
+  /** Returns the stored record, or null if it no longer exists or is a transaction marker. */
   async stored(topic: string, partition: number, offset: number): Promise<StoredRecord | null> {
     const found = await this.#find(topic, partition, offset);
     return found === null || found.batch.isControl ? null : found.record;
   }
 
-  /** Null: no such record. Throws ClusterError when nobody can tell. */
+  /** Returns null if the record does not exist. Throws ClusterError if the partition cannot be read. */
   async #find(topic: string, partition: number, offset: number) {
     await prepareCompression();
     if (this.#client.topic(topic) === null) await this.#client.refresh([topic]);
@@ -152,7 +154,7 @@ export class MessageReader {
         return null;
       }
       if (attempt === findAttempts) throw unread(topic, partition, answer);
-      // Another broker may lead it by now.
+      // The leader may have changed.
       await this.#client.refresh([topic]);
     }
   }
@@ -164,13 +166,13 @@ export class MessageReader {
     for (const partition of partitions) {
       if (!answered.has(partition)) reading.problems.set(partition, 'its leader could not be reached');
     }
-    // Evenly, so that one busy partition does not push the others out of the page.
+    // Split the remaining limit evenly, so that one busy partition does not crowd out the others.
     const share = Math.max(1, Math.ceil((input.limit - reading.messages.length) / Math.max(1, partitions.length)));
     const transactions =
       input.isolation === 'read_committed'
         ? (partition: number) => transactionsIn(answers.find((answer) => answer.partitionIndex === partition))
         : await this.#transactions(input.topic, reading.positions, answers);
-    // Each partition comes first in its turn: the time may be over before the last one is looked at.
+    // Rotate the partition order each round, because the time budget may run out before the last partition is searched.
     const first = reading.rounds++ % Math.max(1, answers.length);
     const inTurn = [...answers.slice(first), ...answers.slice(0, first)];
     reading.verdicts = await this.#verdicts(reading, inTurn, share);
@@ -181,8 +183,8 @@ export class MessageReader {
   }
 
   /**
-   * Who reads uncommitted is not told which transactions were aborted: partitions that hold some are asked a second
-   * time, as a committed reader would.
+   * A read_uncommitted fetch does not list aborted transactions, so partitions with transactional batches are fetched
+   * again with read_committed.
    */
   async #transactions(
     topic: string,
@@ -196,7 +198,7 @@ export class MessageReader {
     return (partition) => transactionsIn(told.find((answer) => answer.partitionIndex === partition));
   }
 
-  /** What the leaders answered; a leader that can't be reached is left out. */
+  /** Fetches from the partition leaders. Partitions with an unreachable leader are omitted from the result. */
   async #fetch(
     topic: string,
     positions: ReadonlyMap<number, number>,
@@ -264,7 +266,7 @@ function unread(topic: string, partition: number, answer: FetchedPartition | und
   return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);
 }
 
-/** Moves the partition's position over what its answer holds, up to the share of the page that it may fill. */
+/** Collects up to `share` matching records from one partition's fetch response and advances its position. */
 function take(reading: ReadState, answer: FetchedPartition, share: number, transactions: Transactions): void {
   const { input } = reading;
   const partition = answer.partitionIndex;
@@ -284,13 +286,13 @@ function take(reading: ReadState, answer: FetchedPartition, share: number, trans
   let matched = 0;
   for (const batch of wholeBatches(answer)) {
     if (batch.lastOffset < position) continue;
-    // Asked for every batch, in order: markers in between end transactions.
+    // Call stateOf for every batch in order, because the markers between them end transactions.
     const state = transactions.stateOf(batch, batch.lastOffset);
     if (input.isolation === 'read_committed' && state === 'aborted' && !batch.isControl) {
       reading.positions.set(partition, batch.nextOffset);
       continue;
     }
-    // The end of a log may be the end of one large batch.
+    // Skip records before the position, which may be in the middle of a large batch.
     for (const record of recordsOf(batch, { fromOffset: position })) {
       if (record.offset >= until) {
         reading.positions.set(partition, until);
@@ -302,19 +304,19 @@ function take(reading: ReadState, answer: FetchedPartition, share: number, trans
       }
       const verdict = reading.verdicts === null ? 'yes' : reading.verdicts.get(partition)?.get(record.offset);
       if (verdict === undefined && !batch.isControl) {
-        // Nobody has looked at it yet.
+        // The matcher has not reached this record. The next round resumes here.
         reading.positions.set(partition, record.offset);
         return;
       }
       const place = { topic: input.topic, partition, transaction: state };
       matched += collectRecord(reading, place, batch, record, verdict ?? 'no');
     }
-    // Also over what compaction left out at the end of a batch.
+    // Also skip offsets that compaction removed from the end of the batch.
     reading.positions.set(partition, Math.min(until, batch.nextOffset));
   }
 }
 
-/** Counts 1 when the record is shown. */
+/** Counts the record as scanned and adds it to the result if it matches. Returns 1 if it was added, otherwise 0. */
 function collectRecord(
   reading: ReadState,
   place: MessagePlace,
@@ -340,7 +342,10 @@ function isFull({ scanned, answerBytes, input }: ReadState): boolean {
   return scanned >= input.scanMax || answerBytes >= readResponseBytesMax;
 }
 
-/** Records before the log start were deleted; an offset behind the end is one that truncation took back. */
+/**
+ * Moves an out-of-range position back into the log. Offsets before the log start were deleted, and offsets past the end
+ * were truncated.
+ */
 function skipToRange(reading: ReadState, answer: FetchedPartition): void {
   const position = reading.positions.get(answer.partitionIndex) ?? 0;
   if (answer.logStartOffset > position) reading.positions.set(answer.partitionIndex, answer.logStartOffset);
@@ -372,7 +377,7 @@ function answerOf(reading: ReadState): MessageOutputs['messages.read'] {
   };
 }
 
-/** A fetch answer may end inside a batch. */
+/** Iterates over complete batches only, because a fetch response may end in the middle of a batch. */
 function wholeBatches(answer: FetchedPartition): Iterable<RecordBatch> {
   return batchesIn(recordsIn(answer));
 }

@@ -1,4 +1,4 @@
-// A record as the screen gets it: bytes as base64, cut to a preview. Pure.
+// Converts a record to the form sent to the page, with bytes truncated to a preview and encoded as Base64. Pure.
 
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import { readControlRecord } from '../../wire/records/control-records.ts';

@@ -1,4 +1,4 @@
-// What the Messages screen asks: where to begin, reading on, one record in full, producing.
+// Handlers of the `messages.*` endpoints: finding start positions, reading, producing, importing and copying.
 
 import type { MessageOutputs, PartitionBounds, Position } from '../../contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -56,7 +56,7 @@ export class Messages {
     };
   }
 
-  /** Most clusters need none of its code. */
+  /** Loads the generator on first use, because most clusters never need it. */
   #generator(): Promise<GeneratedMessages> {
     this.#generated ??= import('./generated-messages.ts').then(
       (module) => new module.GeneratedMessages(this.#producer, this.#clock),
@@ -73,7 +73,7 @@ export class Messages {
       this.#offsets(topic, partitions, earliestTimestamp, isolationLevel),
       this.#offsets(topic, partitions, latestTimestamp, isolationLevel),
     ]);
-    // Without an answer a log is not empty: it must not be taken for one that was read to its end.
+    // Omit partitions whose leader did not respond. Otherwise they would look empty or fully read.
     const bounds = partitions.flatMap((partition): PartitionBounds[] => {
       const [logStartOffset, endOffset] = [starts.get(partition), ends.get(partition)];
       return logStartOffset === undefined || endOffset === undefined ? [] : [{ partition, logStartOffset, endOffset }];
@@ -129,7 +129,7 @@ export class Messages {
     );
   }
 
-  /** A partition whose leader does not answer is left out. */
+  /** Lists offsets for a timestamp. Partitions whose leader does not respond are omitted. */
   async #offsets(
     topic: string,
     partitions: readonly number[],

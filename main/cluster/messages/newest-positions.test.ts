@@ -3,7 +3,7 @@ import { newestPositions } from './newest-positions.ts';
 
 const nowMs = 1_767_225_600_000;
 
-/** Logs by the timestamps of their records. */
+/** Fakes a topic from the record timestamps of each partition, and counts the offset lookups. */
 function topicOf(logs: readonly (readonly number[])[]) {
   let asked = 0;
   return {
@@ -26,7 +26,7 @@ async function newest(count: number, logs: readonly (readonly number[])[]) {
   return { positions, shown: shown.toSorted((a, b) => b - a), asked: topic.asked() };
 }
 
-test('a busy partition fills the page where a quiet one is older', async () => {
+test('a busy partition fills the page when the other partitions hold only older records', async () => {
   const logs = [every(10, 5000), every(3_600_000, 500), every(60_000, 300, nowMs - 86_400_000)];
   const { shown, asked } = await newest(200, logs);
   const truth = logs.flat().toSorted((a, b) => b - a);
@@ -35,7 +35,7 @@ test('a busy partition fills the page where a quiet one is older', async () => {
   expect(asked).toBeLessThan(12);
 });
 
-test('a small topic is read from its start, without a question', async () => {
+test('a small topic is read from the start without any offset lookup', async () => {
   expect(await newest(200, [every(10, 50), every(10, 60)])).toMatchObject({
     positions: [
       { partition: 0, offset: 0 },
@@ -45,7 +45,7 @@ test('a small topic is read from its start, without a question', async () => {
   });
 });
 
-test('records of one moment, without a time or from the future take no more than a page of each partition', async () => {
+test('equal, missing or future timestamps yield at most one page per partition', async () => {
   const logs = [Array<number>(5000).fill(nowMs - 5), Array<number>(5000).fill(-1), [nowMs * 2, ...every(10, 5000)]];
   const { positions, shown } = await newest(100, logs);
   expect(shown.filter((at) => at === nowMs - 5)).toHaveLength(100);

@@ -1,21 +1,23 @@
-// Where the newest records of a topic begin, over all its partitions together: found by time, since the end of a busy
-// partition is younger than that of a quiet one. Brokers are asked for the offsets of a moment, a few times.
+// Finds where the newest records of a topic begin, across all partitions. It searches by timestamp, because the tail of
+// a busy partition is more recent than that of a quiet one. The search takes a few ListOffsets requests.
 
 import type { PartitionBounds, Position } from '../../contract/endpoints/messages.ts';
 
-/** The first offset of each partition that is as young as that; what has none is missing or −1. */
+/**
+ * Returns each partition's first offset with a timestamp at or after `wallMs`. A partition with none is absent or −1.
+ */
 type OffsetsAt = (wallMs: number) => Promise<ReadonlyMap<number, number>>;
 
 type Moment = { readonly wallMs: number; readonly positions: readonly Position[] };
 
 const firstSpanMs = 1000;
 const spanGrowth = 16;
-/** Clocks differ. Brokers refuse records that are further ahead, unless they are told otherwise. */
+/** Allowance for clock skew. By default, brokers reject timestamps that are further in the future. */
 const aheadMsMax = 3_600_000;
 
 /**
- * At least the newest `count` offsets and seldom more than twice as many, with everything that is younger than the oldest
- * of them; all there are when there are fewer.
+ * Returns positions that cover at least the newest `count` offsets, and rarely more than twice as many. Every record
+ * newer than the oldest covered one is included. A topic with fewer offsets is covered completely.
  */
 export async function newestPositions(
   count: number,
@@ -28,7 +30,7 @@ export async function newestPositions(
     bounds.reduce((sum, { partition, endOffset }, index) => {
       return odd.has(partition) ? sum : sum + endOffset - (positions[index]?.offset ?? endOffset);
     }, 0);
-  // None needs more than `count` of its own. Odd timestamps would otherwise ask for all of a log.
+  // No partition needs more than `count` offsets. Without this bound, unusual timestamps could select an entire log.
   const lowest = bounds.map(({ partition, logStartOffset, endOffset }) => ({
     partition,
     offset: Math.max(logStartOffset, endOffset - count),
@@ -42,15 +44,15 @@ export async function newestPositions(
     });
   };
 
-  // What follows a record from the future is as young by its partition's index, whatever its own time: such a partition is
-  // read as far back as can matter, and says nothing about the others.
+  // In the time index, every record after a future-dated one looks equally recent, whatever its own timestamp. Such a
+  // partition is read back the full `count` offsets and is excluded from the search.
   let late: Moment = { wallMs: nowMs + aheadMsMax, positions: await positionsAt(nowMs + aheadMsMax) };
   for (const [index, { partition, endOffset }] of bounds.entries()) {
     if ((late.positions[index]?.offset ?? endOffset) < endOffset) odd.add(partition);
   }
   if (odd.size === bounds.length) return lowest;
 
-  // A moment since which there are enough, and a later one since which there are too few.
+  // Bracket the cutoff and then bisect: there are enough records since `early`, and too few since `late`.
   let early: Moment = { wallMs: 0, positions: lowest };
   for (let span = 0; span < nowMs; span = Math.max(firstSpanMs, span * spanGrowth)) {
     const wallMs = nowMs - span;

@@ -1,5 +1,5 @@
-// Ids under which batches are written, so that one whose answer was lost can go again and still stands in the log once
-// (KIP-98). Each is lent to one writer at a time.
+// A pool of idempotent producer ids (KIP-98), so that a batch whose response was lost can be retried without being
+// duplicated. Each id is used by one writer at a time.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { initProducerIdApi } from '../../wire/protocol/messages/init-producer-id.ts';
@@ -12,7 +12,9 @@ export class ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly #next = new Map<string, number>();
-  /** Nobody knows which number comes next: the fate of a batch stayed open, or a broker has forgotten the id. */
+  /**
+   * True if the next sequence number is unknown, because a batch's outcome is unknown or a broker has forgotten the id.
+   */
   isSpent = false;
 
   constructor(producerId: number, producerEpoch: number) {
@@ -20,7 +22,7 @@ export class ProducerIdentity {
     this.producerEpoch = producerEpoch;
   }
 
-  /** Of the next record in `place`. */
+  /** Returns the sequence number of the next record for the partition key `place`. */
   sequenceIn(place: string): number {
     return this.#next.get(place) ?? 0;
   }
@@ -38,7 +40,10 @@ export class ProducerIdentities {
     this.#client = client;
   }
 
-  /** Null where the cluster gives none: it is too old, or this user may not have one. */
+  /**
+   * Returns null if no producer id can be obtained, for example because the cluster is too old or the user is not
+   * authorized.
+   */
   async take(): Promise<ProducerIdentity | null> {
     const known = this.#idle.pop();
     if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-// Searching works where no thread can be started, too.
+// Checks that searching also works when no worker thread can be started.
 
 import { expect, test } from 'vitest';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
@@ -18,7 +18,7 @@ const question = {
 test.each([
   ['from the sources', null],
   ['whose program for it does not start', '/nowhere/judge.cjs'],
-])('an installation %s judges records itself', async (_, script) => {
+])('an installation %s matches records on the main thread', async (_, script) => {
   const judge = new RecordMatcher(nodeClock(), script);
   for (const _again of [1, 2]) expect(await judge.judge(question)).toEqual(new Map([[0, new Map([[0, 'yes']])]]));
 });

@@ -1,5 +1,6 @@
-// Which records a text and an expression are looking for. An expression may take long over each record, so this happens in
-// a thread of its own; where there is none (from the sources, in the simulation) it happens here, in short turns.
+// Matches records against a search text and filter expression. An expression can be slow, so matching runs in a worker
+// thread. Without a worker script (when running from source or in the simulation) it runs on the main thread in short
+// slices.
 
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -8,13 +9,13 @@ import type { Clock, Timer } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { judge, type MatchResponse, type MatchRequest, type Verdicts } from './verdicts.ts';
 
-/** Answers come after this, with what was judged by then. */
+/** The worker responds after this time with the results it has so far. */
 const workerBudgetMs = 500;
-/** The same where the rest of the app waits meanwhile. */
+/** The time budget on the main thread, where matching blocks the rest of the app. */
 const mainThreadBudgetMs = 50;
-/** A thread that is still busy with one record is given up. */
+/** The worker is terminated if it overruns its budget by this much on a single record. */
 const recordTimeoutMs = 5000;
-/** It holds 15 MB, and starts in 50 ms. */
+/** An idle worker is stopped after this time. It uses 15 MB and takes 50 ms to start. */
 const idleMs = 60_000;
 
 type Waiting = { readonly resolve: (verdicts: Verdicts) => void; readonly reject: (error: unknown) => void };
@@ -22,7 +23,7 @@ type Waiting = { readonly resolve: (verdicts: Verdicts) => void; readonly reject
 export class RecordMatcher {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
-  /** Null: there are no threads. */
+  /** Path of the worker script, or null to match on the main thread. */
   #script: string | null;
   #hasAnswered = false;
   #thread: Worker | null = null;
@@ -34,7 +35,10 @@ export class RecordMatcher {
     this.#script = script;
   }
 
-  /** Of the records at the beginning of each piece, at least of one. Throws ClusterError when a single one takes too long. */
+  /**
+   * Matches records from the start of each piece until the time budget runs out, and always matches at least one
+   * record. Throws ClusterError if a single record takes too long.
+   */
   async judge(question: Omit<MatchRequest, 'id' | 'turnMs'>): Promise<Verdicts> {
     const id = ++this.#asked;
     const nowMs = (): number => this.#clock.monotonicMs();
@@ -60,7 +64,7 @@ export class RecordMatcher {
 
   #start(script: string): Worker {
     const thread = new Worker(script);
-    // Nobody waits for its end.
+    // The worker must not keep the process alive.
     thread.unref();
     thread.on('message', ({ id, verdicts, error }: MatchResponse) => {
       this.#hasAnswered = true;
@@ -69,7 +73,7 @@ export class RecordMatcher {
       else waiting?.resolve(verdicts);
     });
     thread.on('error', (error) => {
-      // It never came to life: this installation has none.
+      // If the worker never responded, assume that this installation cannot run it.
       if (!this.#hasAnswered) this.#script = null;
       this.#giveUp(thread, error);
     });
@@ -92,10 +96,13 @@ export class RecordMatcher {
   }
 }
 
-/** Beside the brokers' program, also in packages: an archive has no threads. Null: this runs from the sources. */
+/**
+ * Locates the worker script. It sits next to the broker bundle, outside the asar archive, from which workers cannot be
+ * loaded. Returns null when running from source.
+ */
 function threadScript(): string | null {
   const here = import.meta.url.replace('app.asar/', 'app.asar.unpacked/');
-  // dist/cli/main.cjs and dist/electron/main.cjs, or dist/embed.cjs.
+  // The paths are relative to dist/cli/main.cjs or dist/electron/main.cjs, and to dist/embed.cjs.
   const places = ['../broker/judge.cjs', './broker/judge.cjs'].map((place) => fileURLToPath(new URL(place, here)));
   return places.find((place) => existsSync(place)) ?? null;
 }

@@ -1,5 +1,5 @@
-// A record as it is searched: what the list shows of it can be found, decoded by the schemas that the person chose. Parts
-// are read when they are asked for, once. Pure.
+// Exposes a record to text search and filter expressions, decoded with the user's chosen schemas so that a search sees
+// what the message list shows. Values are parsed on first use and cached. Pure.
 
 import { readableText } from '../../core/bytes.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
@@ -34,7 +34,7 @@ export function decodersOf(chosen: ChosenDecoders | undefined): RecordDecoders {
   return { key: byId(decoderOf(chosen.key)), value: byId(decoderOf(chosen.value)) };
 }
 
-/** As expressions see a record that nobody chose a decoder for. */
+/** Returns the filter scope of a record, using automatic decoding. */
 export function recordScope(partition: number, record: StoredRecord): FilterScope {
   return new SearchableRecord({ topic: '', partition }, record, decodersOf(undefined));
 }
@@ -85,7 +85,7 @@ export class SearchableRecord implements FilterScope {
     return (this.#record.key?.length ?? 0) + (this.#record.value?.length ?? 0);
   }
 
-  /** `wanted` is in small letters. */
+  /** Whether the key, value or a header contains `wanted`, which must be lower case. */
   holds(wanted: string): boolean {
     return (
       shows(this.#read('key'), wanted) ||
@@ -116,13 +116,13 @@ const plain = (text: string | null): ReadText | null => (text === null ? null : 
 
 function read(bytes: Uint8Array | null, decoder: Decoder): ReadText | null {
   if (bytes === null) return null;
-  // Most searches need only the text, so no JSON is parsed here.
+  // Most searches need only the text, so avoid parsing JSON here.
   return plain(decoder.id === 'auto' ? readableText(bytes) : null) ?? decoder.decode(bytes);
 }
 
 const textOf = (bytes: Uint8Array | null): string | null => read(bytes, automatic)?.text ?? null;
 
-/** What the list shows is found, with the types that it names and without. */
+/** Searches the decoded text both with and without the type names that the message list displays. */
 function shows(read: ReadText | null, wanted: string): boolean {
   return read !== null && (has(read.text, wanted) || (read.typed !== undefined && has(read.typed(), wanted)));
 }
@@ -130,18 +130,18 @@ function shows(read: ReadText | null, wanted: string): boolean {
 function has(text: string | null, wanted: string): boolean {
   if (text === null) return false;
   if (text.toLowerCase().includes(wanted)) return true;
-  // \u5317 is shown as the character.
+  // The list displays an escape such as \u5317 as its character, so search the unescaped text too.
   return text.includes('\\u') && plainCharacters(text).toLowerCase().includes(wanted);
 }
 
 function parsed(text: string | null): unknown {
-  // .NET writes a byte-order mark in front of JSON, which is none of it.
+  // .NET writes a byte-order mark before JSON, which the parser would reject.
   if (text?.startsWith('\ufeff') === true) return parsed(text.slice(1));
   if (text === null || !/^\s*[[{"\d-]|^\s*(?:true|false|null)\s*$/.test(text)) return text;
   try {
     return parseExact(text);
   } catch {
-    // It only looked like JSON.
+    // The text only looked like JSON.
     return text;
   }
 }

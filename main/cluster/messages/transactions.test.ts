@@ -20,7 +20,7 @@ function batch(baseOffset: number, producerId: number, isControl = false): Recor
   );
 }
 
-test('a transaction is aborted from its first offset to its marker; the producer’s next one is not', () => {
+test('batches are aborted from the first offset to the marker, but the producer’s next transaction is not', () => {
   const aborted = [{ producerId: 7, firstOffset: 1 }];
   const transactions = transactionsIn({ abortedTransactions: aborted, lastStableOffset: 6 });
   const states = [
@@ -35,11 +35,11 @@ test('a transaction is aborted from its first offset to its marker; the producer
   expect(states).toEqual(['committed', 'aborted', 'none', 'aborted', 'committed', 'committed', 'open']);
 });
 
-test('while nobody says how transactions ended, none is called committed', () => {
+test('without a read_committed response, transactional batches are reported as open', () => {
   expect(transactionsIn(undefined).stateOf(batch(3, 7), 3)).toBe('open');
 });
 
-test('a committed offset is read as Kafka writes it, other bytes of that topic are left alone', () => {
+test('an offset commit record is decoded, and unrecognized records are not', () => {
   const { key, value } = groupCoordinatorRecords.encode({
     name: 'OffsetCommit',
     key: { group: 'billing', topic: 'orders', partition: 3 },

@@ -1,5 +1,5 @@
-// Which batches of a fetch belong to which end of a transaction, as a consumer works it out: a transaction is aborted
-// from its first offset to its marker, and open from the last stable offset on. Pure.
+// Determines the transaction state of fetched batches as a consumer does. An aborted transaction extends from its first
+// offset to its marker, and transactions at or after the last stable offset are open. Pure.
 
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { FetchResponse } from '../../wire/protocol/messages/fetch.ts';
@@ -8,11 +8,11 @@ import type { RecordBatch } from '../../wire/records/record-batch.ts';
 type FetchedPartition = FetchResponse['responses'][number]['partitions'][number];
 
 export type Transactions = {
-  /** To be asked batch by batch, in their order. */
+  /** Must be called for every batch, in offset order. */
   stateOf(batch: RecordBatch, offset: number): MessageView['transaction'];
 };
 
-/** From an answer to a read_committed fetch; without one nobody knows how any of them ended. */
+/** Takes a read_committed fetch response. Without one, all transactional data is reported as open. */
 export function transactionsIn(
   answer: Pick<FetchedPartition, 'abortedTransactions' | 'lastStableOffset'> | undefined,
 ): Transactions {

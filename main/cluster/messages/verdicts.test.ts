@@ -1,4 +1,4 @@
-// Records are judged until the turn is over, and each turn gets somewhere.
+// Checks that matching stops when its time budget runs out, and always makes progress.
 
 import { expect, test } from 'vitest';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
@@ -26,7 +26,7 @@ const question: MatchRequest = {
 const shown = async (changes: Partial<MatchRequest>, nowMs: () => number = () => 0) =>
   [...(await judge({ ...question, ...changes }, nowMs))].map(([partition, verdicts]) => [partition, ...verdicts]);
 
-test('each record from the position on gets a verdict, until enough are found', async () => {
+test('every record from the start offset gets a verdict until wantedMax records match', async () => {
   expect(await shown({})).toEqual([
     [0, [11, 'no'], [12, 'yes'], [13, 'yes']],
     [1, [10, 'yes'], [11, 'no'], [12, 'yes'], [13, 'yes']],
@@ -37,7 +37,7 @@ test('each record from the position on gets a verdict, until enough are found', 
   ]);
 });
 
-test('a turn that is over after the first record has looked at one', async () => {
+test('one record is matched even if the time budget has already run out', async () => {
   let nowMs = 0;
   expect(await shown({}, () => (nowMs += 60))).toEqual([[0, [11, 'no']]]);
 });

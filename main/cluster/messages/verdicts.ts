@@ -1,4 +1,4 @@
-// Looks at records one after another, until its turn is over. Runs in the thread of judge-thread.ts, or where it is called.
+// Matches records in order until a time budget runs out. Runs in the worker (judge-thread.ts) or on the calling thread.
 
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { batchesIn } from '../../wire/records/record-batch.ts';
@@ -6,7 +6,7 @@ import { recordsOf } from '../../wire/records/record.ts';
 import { compileMatch, type Verdict } from './match.ts';
 import { type ChosenDecoders, decodersOf } from './record-scope.ts';
 
-/** Whole batches of a partition, from the one that holds `fromOffset` on. */
+/** Whole batches of one partition, starting with the batch that contains `fromOffset`. */
 export type PartitionBatches = {
   readonly partition: number;
   readonly fromOffset: number;
@@ -20,17 +20,17 @@ export type MatchRequest = {
   readonly expression: string;
   readonly decoders: ChosenDecoders | undefined;
   readonly pieces: readonly PartitionBatches[];
-  /** So many records of a piece are enough. */
+  /** Stop searching a partition after this many matches. */
   readonly wantedMax: number;
   readonly turnMs: number;
 };
 
-/** By partition and offset; records without one were not looked at. */
+/** Match results by partition and offset. Records without an entry were not examined. */
 export type Verdicts = ReadonlyMap<number, ReadonlyMap<number, Verdict>>;
 
 export type MatchResponse = { readonly id: number; readonly verdicts: Verdicts | null; readonly error: string | null };
 
-/** Throws FilterError when the expression is not one. */
+/** Throws FilterError if the expression is invalid. */
 export async function judge(question: MatchRequest, nowMs: () => number): Promise<Verdicts> {
   const { topic, text, expression, decoders, pieces, wantedMax, turnMs } = question;
   await prepareCompression();

@@ -1,9 +1,8 @@
-// Endpoints of the Access screen: who logs in (SCRAM), who may do what (ACLs), and how much anybody may use (quotas).
-// The words are those that kafka-acls and kafka-configs take.
+// Endpoints of the Access screen: SCRAM users, ACLs and quotas. Names match those of kafka-acls and kafka-configs.
 
 import * as v from 'valibot';
 
-/** By their numbers on the wire. */
+/** In these four arrays, a name's index is its code in the Kafka protocol. */
 export const resourceTypes = [
   '',
   '',
@@ -44,20 +43,26 @@ export const quotaKeys = [
 ] as const;
 export type QuotaKey = (typeof quotaKeys)[number];
 
-/** As Kafka has it, spaces at the ends included: without them it may be somebody else’s name. */
+/**
+ * Not trimmed: Kafka treats surrounding spaces as part of a name, so trimming could select a different user or
+ * resource.
+ */
 const nonEmptyString = v.pipe(v.string(), v.minLength(1));
 const acl = v.object({
   resourceType: v.pipe(v.picklist(resourceTypes), v.minLength(1)),
   resourceName: nonEmptyString,
   patternType: v.pipe(v.picklist(patternTypes), v.minLength(1)),
-  /** `User:alice` or `User:*`. */
+  /** For example `User:alice` or `User:*`. */
   principal: nonEmptyString,
   /** An address, or `*`. */
   host: nonEmptyString,
   operation: v.pipe(v.picklist(aclOperations), v.minLength(1)),
   permission: v.pipe(v.picklist(permissionTypes), v.minLength(1)),
 });
-/** Null as name: the default for all that have no quota of their own. A missing part: any. */
+/**
+ * A null name selects the default entity, which applies to all that have no quota of their own. An omitted part matches
+ * anything.
+ */
 const quotaEntity = v.object({
   user: v.optional(v.nullable(nonEmptyString)),
   clientId: v.optional(v.nullable(nonEmptyString)),
@@ -69,7 +74,10 @@ export const accessInputs = {
   'access.createAcls': v.object({ acls: v.pipe(v.array(acl), v.minLength(1), v.maxLength(100)) }),
   'access.deleteAcl': acl,
   'access.users': v.object({}),
-  /** Makes the user, with all mechanisms, or gives it another password for those that it has; `isNew`: only the first. */
+  /**
+   * Creates the user with all SCRAM mechanisms, or changes the password for the user's existing mechanisms. With
+   * `isNew`, the user must not exist yet.
+   */
   'access.setPassword': v.object({
     user: nonEmptyString,
     password: v.pipe(v.string(), v.minLength(1)),
@@ -77,7 +85,7 @@ export const accessInputs = {
   }),
   'access.deleteUser': v.object({ user: nonEmptyString }),
   'access.quotas': v.object({}),
-  /** Null as value: no limit any more. */
+  /** A null value removes that quota. */
   'access.setQuota': v.object({
     entity: quotaEntity,
     values: v.record(v.picklist(quotaKeys), v.nullable(v.pipe(v.number(), v.minValue(0)))),
@@ -88,7 +96,7 @@ export type AclView = v.InferOutput<typeof acl>;
 export type QuotaEntityView = v.InferOutput<typeof quotaEntity>;
 
 export type AclList = {
-  /** No authorizer: everybody may do everything, and no entry can be made. */
+  /** True if the cluster has no authorizer. Everything is then allowed, and ACLs cannot be created. */
   readonly isOff: boolean;
   readonly acls: readonly AclView[];
 };

@@ -8,7 +8,7 @@ const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 export const brokerInputs = {
   'broker.configs': v.object({ brokerId }),
-  /** Null as broker: the cluster-wide default that all brokers take. Null as value: back to what stands below. */
+  /** A null `brokerId` changes the cluster-wide default. A null `value` removes the override. */
   'broker.alterConfig': v.object({
     brokerId: v.nullable(brokerId),
     name: v.string(),
@@ -17,19 +17,19 @@ export const brokerInputs = {
   }),
   'broker.logDirs': v.object({ brokerId }),
   'broker.loggers': v.object({ brokerId }),
-  /** Null as level: that of the root logger. Until the broker ends. */
+  /** A null level reverts to the root logger's level. The change lasts until the broker exits. */
   'broker.setLogLevel': v.object({
     brokerId,
     logger: v.pipe(v.string(), v.minLength(1)),
     level: v.nullable(v.picklist(logLevels)),
   }),
-  /** From a position on; null: the last part of the file. */
+  /** Reads the broker's log file from byte position `from`, or its last part if `from` is null. */
   'broker.logTail': v.object({ brokerId, from: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))) }),
 } as const;
 
 export type LogDirView = {
   readonly path: string;
-  /** Kafka's error name; null when the directory works. */
+  /** Kafka's error name, or null if the directory is healthy. */
   readonly error: string | null;
   readonly totalBytes: number | null;
   readonly usableBytes: number | null;
@@ -51,10 +51,10 @@ export type LoggerView = { readonly name: string; readonly level: string };
 export type LogTail = {
   readonly path: string;
   readonly text: string;
-  /** Where `text` begins and ends in the file. */
+  /** Byte range of `text` in the file. */
   readonly from: number;
   readonly to: number;
-  /** The file became shorter than asked for: it was started anew. */
+  /** True if the file is shorter than the requested position, which means that a new file was started. */
   readonly restarted: boolean;
 };
 

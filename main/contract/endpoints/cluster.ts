@@ -1,32 +1,34 @@
-// Endpoints of the Cluster screen: the verbs on brokers, quick topic actions and the demo workload.
+// Endpoints of the Cluster screen: broker lifecycle actions, quick topic actions and the demo workload.
 
 import * as v from 'valibot';
 import type { ClusterView } from '../views.ts';
 
 const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minValue(0)) });
 const nothing = v.object({});
-/** Of one request. */
+/** Maximum number of topics in one delete request. */
 export const topicsDeletedMax = 1000;
 
-/** Input schemas. */
 export const clusterInputs = {
   'cluster.snapshot': nothing,
   'broker.start': brokerInput,
-  /** Controlled shutdown. */
+  /** Performs a controlled shutdown. */
   'broker.stop': brokerInput,
-  /** SIGKILL. */
+  /** Sends SIGKILL. */
   'broker.kill': brokerInput,
-  /** SIGSTOP. */
+  /** Sends SIGSTOP. */
   'broker.pause': brokerInput,
-  /** SIGCONT. */
+  /** Sends SIGCONT. */
   'broker.resume': brokerInput,
-  /** Controlled shutdown, then start. */
+  /** Performs a controlled shutdown and starts the broker again. */
   'broker.restart': brokerInput,
-  /** A further one, on this machine; `takesShare`, else true: with a part of the replicas. */
+  /** Adds a broker on this machine. Unless `takesShare` is false, a share of the replicas is moved to it. */
   'broker.add': v.object({ rack: v.optional(v.nullable(v.string())), takesShare: v.optional(v.boolean()) }),
-  /** Begins to hand over its replicas; then it goes for good with its files. Only one that was added. */
+  /**
+   * Starts moving a broker's replicas away, after which the broker and its files are deleted. Only added brokers can be
+   * removed.
+   */
   'broker.remove': brokerInput,
-  /** Replicas that move because a broker comes or goes stay where they are. */
+  /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': nothing,
   'topic.create': v.object({
     topic: v.pipe(v.string(), v.minLength(1), v.maxLength(249)),
@@ -47,7 +49,6 @@ export const clusterInputs = {
   'workload.stop': nothing,
 } as const;
 
-/** What each request answers. */
 export type ClusterOutputs = {
   'cluster.snapshot': { readonly number: number; readonly view: ClusterView };
   'broker.start': null;
@@ -61,7 +62,7 @@ export type ClusterOutputs = {
   'broker.cancelMoves': null;
   'topic.create': { readonly topicId: string };
   'topics.delete': {
-    /** Topics that are still there, and why. */
+    /** Topics that were not deleted, with the reason. */
     readonly refused: readonly { readonly topic: string; readonly code: string; readonly message: string | null }[];
   };
   'partition.electPreferred': null;

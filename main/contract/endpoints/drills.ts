@@ -1,4 +1,4 @@
-// Endpoints of the Drills screen: the library, one run at a time, the runs that were kept, reports.
+// Endpoints of the Drills screen: the drill library, the current run (one at a time), saved runs and reports.
 
 import * as v from 'valibot';
 import type { DrillProgress, DrillRunRecord, DrillRunSummary, DrillSummary } from '../drill-views.ts';
@@ -7,35 +7,35 @@ const source = v.pipe(v.string(), v.maxLength(262_144));
 const runId = v.pipe(v.string(), v.regex(/^[a-z0-9.-]+$/));
 const nothing = v.object({});
 
-/** Input schemas. */
 export const drillInputs = {
   'drill.list': nothing,
-  /** Problems of a file, with their lines. */
+  /** Validates a drill file and returns its problems with line numbers. */
   'drill.check': v.object({ source }),
-  /** Runs the file on the cluster at hand, or on one of its own where that one does not fit. */
+  /**
+   * Runs the drill on the current cluster, or on a dedicated one if the current cluster does not meet its requirements.
+   */
   'drill.run': v.object({
     source,
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
-    /** What the person expects, by question. */
+    /** The user's prediction for each question. */
     predictions: v.optional(v.array(v.nullable(v.string()))),
-    /** The person has seen the commands that the file brings. */
+    /** Confirms that the user has reviewed the commands that the drill runs. */
     mayRunPrograms: v.optional(v.boolean()),
   }),
-  /** Ends the run and heals the cluster. */
+  /** Ends the run and clears its faults. */
   'drill.abort': nothing,
   'drill.runs': nothing,
   'drill.get': v.object({ runId }),
   'drill.report': v.object({ runId, form: v.picklist(['html', 'json', 'junit']) }),
 } as const;
 
-/** What each request answers. */
 export type DrillOutputs = {
   'drill.list': readonly DrillSummary[];
   'drill.check': { readonly problems: readonly string[]; readonly summary: DrillSummary | null };
   'drill.run': { readonly runId: string };
   'drill.abort': null;
   'drill.runs': {
-    /** What runs now, from its beginning. */
+    /** The full progress of the current run, or null if no drill is running. */
     readonly current: DrillProgress | null;
     readonly runs: readonly DrillRunSummary[];
   };

@@ -1,4 +1,4 @@
-// Endpoints for the faults of brokers: give, take away, and the loss of power. What is on stands in the view.
+// Endpoints that inject and clear broker faults and simulate power loss. Active faults are listed in the cluster view.
 
 import * as v from 'valibot';
 import { type Amount, faultKindNames, rowOf } from '../../core/fault-kinds.ts';
@@ -15,7 +15,9 @@ const place = {
   clock: { brokerId },
 };
 
-/** A fault as it comes from a screen or the command line; whether it fits the cluster is checked later. */
+/**
+ * Validates the shape of a fault from the page or the command line. Whether it applies to the cluster is checked later.
+ */
 export const faultSchema = v.variant(
   'kind',
   faultKindNames.map((kind) => {
@@ -38,26 +40,27 @@ function valueSchema(amount: Amount): v.GenericSchema {
   }
 }
 
-/** Input schemas. */
 export const faultInputs = {
   'fault.add': v.object({ fault: faultSchema }),
   'fault.clear': v.object({ faultId: v.string() }),
-  /** The message that it holds never arrives, and its connection breaks; cleared, it goes on. */
+  /**
+   * Drops the message held by this fault and breaks its connection. Clearing the fault would deliver the message
+   * instead.
+   */
   'fault.drop': v.object({ faultId: v.string() }),
-  /** What it holds, field by field. */
+  /** Returns the held message, decoded field by field. */
   'fault.message': v.object({ faultId: v.string() }),
-  /** Both in one step, for changes of many links at once. */
+  /** Clears and adds faults in one step, to change many links at once. */
   'fault.replace': v.object({ clear: v.array(v.string()), add: v.array(faultSchema) }),
   'fault.clearAll': v.object({}),
   'broker.powerLoss': v.object({ brokerId, torn: v.boolean() }),
 } as const;
 
-/** What each request answers. */
 export type FaultOutputs = {
   'fault.add': ActiveFault;
   'fault.clear': null;
   'fault.drop': null;
-  /** null: it may hold secrets. */
+  /** Null if the message may contain secrets. */
   'fault.message': MessageTree | null;
   'fault.replace': null;
   'fault.clearAll': { readonly cleared: number };

@@ -1,4 +1,4 @@
-// Endpoints of the Groups screen: what a group is doing, and its offsets.
+// Endpoints of the Groups screen: group state and committed offsets.
 
 import * as v from 'valibot';
 import type { GroupDetail, OffsetChangeView, OffsetResetPlan, OffsetResetResult } from '../group-views.ts';
@@ -7,7 +7,7 @@ import type { JournalEvent } from '../views.ts';
 const groupId = v.string();
 const position = v.pipe(v.number(), v.integer());
 
-/** Where a reset goes; the words are those of kafka-consumer-groups. */
+/** The target of an offset reset. The options correspond to those of kafka-consumer-groups. */
 const target = v.variant('to', [
   v.object({ to: v.literal('earliest') }),
   v.object({ to: v.literal('latest') }),
@@ -20,23 +20,23 @@ const target = v.variant('to', [
 const reset = v.object({
   groupId,
   target,
-  /** Null: every topic that the group has offsets for. */
+  /** Null selects every topic for which the group has offsets. */
   topic: v.nullable(v.string()),
-  /** Null: all partitions. */
+  /** Null selects all partitions. */
   partitions: v.nullable(v.pipe(v.array(v.pipe(position, v.minValue(0))), v.maxLength(10_000))),
 });
 
 export const groupInputs = {
   'groups.describe': v.object({ groupId }),
-  /** Its rebalances in the journal, kept longer than other events. */
+  /** Returns the group's rebalance events, which are retained longer than other journal events. */
   'groups.events': v.object({ groupId }),
   'groups.previewReset': reset,
   'groups.reset': reset,
   'groups.delete': v.object({ groupId }),
   'groups.deleteOffsets': v.object({ groupId, topic: v.string() }),
-  /** What was last reset or deleted of its offsets here, also of a group that is gone. */
+  /** Returns the last offset reset or deletion made through Highwater, even if the group no longer exists. */
   'groups.lastOffsetChange': v.object({ groupId }),
-  /** Puts the old offsets back exactly. */
+  /** Restores the exact offsets from before that change. */
   'groups.undoOffsetChange': v.object({ groupId, number: position }),
 } as const;
 

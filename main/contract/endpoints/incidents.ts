@@ -1,5 +1,5 @@
-// Endpoints of whoever is on call: an incident begins, and what they say and have done. How it stands comes with
-// `drill.progress`; whether it was right, with the run's verdict.
+// Endpoints for the user on call: starting an incident, and recording diagnoses and repairs. The incident's state is
+// pushed on `drill.progress`, and the run's verdict shows whether the diagnosis was right.
 
 import * as v from 'valibot';
 import { causeKinds, repairKinds } from '../incident-views.ts';
@@ -7,9 +7,8 @@ import { causeKinds, repairKinds } from '../incident-views.ts';
 const nothing = v.object({});
 const place = v.pipe(v.string(), v.maxLength(249));
 
-/** Input schemas. */
 export const incidentInputs = {
-  /** One of the library's, which is not told. The same seed gives the same one. */
+  /** Starts an incident from the library without revealing which one. The same seed selects the same incident. */
   'incident.start': v.object({
     level: v.optional(v.picklist(['first', 'basic', 'advanced'])),
     seed: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
@@ -20,7 +19,6 @@ export const incidentInputs = {
   'incident.close': nothing,
 } as const;
 
-/** What each request answers. */
 export type IncidentOutputs = {
   'incident.start': { readonly runId: string };
   'incident.notice': null;

@@ -1,4 +1,4 @@
-// Endpoints of the Labs screen: the key-skew lab's run on the cluster at hand.
+// Endpoints of the Labs screen, which run the key-skew lab on the current cluster.
 
 import * as v from 'valibot';
 import type { KeyLabRunView, KeyLabSetup, Layout } from '../lab-views.ts';
@@ -49,21 +49,19 @@ const setup = v.object({
   workMs: v.pipe(v.number(), v.minValue(0), v.maxValue(1000)),
 }) satisfies v.GenericSchema<KeyLabSetup>;
 
-/** Input schemas. */
 export const labInputs = {
-  /** Makes a topic and a group of its own, and removes them in the end. */
+  /** Starts the lab with its own topic and group, which are deleted when it ends. */
   'labs.runKeys': setup,
-  /** A cure, while it runs. */
+  /** Changes the partitions, members or keying while the lab is running. */
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),
 } as const;
 
-/** What each request answers. */
 export type LabOutputs = {
   'labs.runKeys': null;
   'labs.changeKeys': null;
   'labs.endKeys': null;
-  /** The run at hand or the last one, from its beginning. */
+  /** The current or most recent run, with all of its samples. */
   'labs.keys': KeyLabRunView | null;
 };

@@ -1,5 +1,7 @@
-// Endpoints of the Messages screen. Reading is a chain of questions, each with the positions that the last one
-// answered: a live tail is a question that waits. So nothing in the engine belongs to a screen that has gone.
+// Endpoints of the Messages screen.
+//
+// Reading is stateless: each request carries the positions returned by the previous one, and a live tail is a request
+// that waits for new records. The engine therefore has nothing to clean up when a screen closes.
 
 import * as v from 'valibot';
 import { portionMax } from '../../serde/generator/generation-run.ts';
@@ -44,13 +46,13 @@ const registeredSchema = v.object({
   guid: v.optional(v.nullable(v.string())),
 });
 
-/** For one request. */
+/** Maximum length of a message template, in characters. */
 const templateMax = 100_000;
 const partPlan = [
   v.object({
     kind: v.literal('schema'),
     schema: v.object({
-      /** Null: one of a file, whose messages name none. */
+      /** The registry's schema id. Null for a schema from a file, whose messages carry no id. */
       id: v.nullable(v.number()),
       kind: v.picklist(['AVRO', 'PROTOBUF', 'JSON']),
       text: v.pipe(v.string(), v.maxLength(1_000_000)),
@@ -76,14 +78,13 @@ const messagePlan = v.object({
 export const messagesLimitMax = 1000;
 export const produceRecordsMax = 1000;
 export const copiedRecordsMax = 1000;
-/** As a preview: whole records. Nothing that Kafka takes is longer. */
+/** Pass this as `previewBytes` to get untruncated records. Kafka accepts nothing larger. */
 export const wholeRecordBytes = 0x7fff_ffff;
-/** An answer ends with the record that reaches this. */
+/** A read response ends with the record that reaches this size. */
 export const readResponseBytesMax = 8 * 1024 * 1024;
 
-/** Input schemas. */
 export const messageInputs = {
-  /** Where to begin, by partition. */
+  /** Resolves a starting point to an offset in each partition. */
   'messages.positions': v.object({
     topic,
     partitions: v.nullable(v.array(partition)),
@@ -92,8 +93,8 @@ export const messageInputs = {
       v.object({ kind: v.literal('oldest') }),
       v.object({ kind: v.literal('newest') }),
       /**
-       * The newest `count` offsets of all partitions together, and up to as many older ones. Fewer records are there where
-       * compaction took some.
+       * The newest `count` offsets across all partitions, plus up to as many older ones. A compacted topic may yield
+       * fewer records.
        */
       v.object({ kind: v.literal('last'), count: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
       v.object({ kind: v.literal('offset'), offset }),
@@ -103,48 +104,51 @@ export const messageInputs = {
   'messages.read': v.object({
     topic,
     positions,
-    /** Exclusive ends; a partition without one is read to its end. */
+    /** Exclusive end offsets. A partition that is not listed is read to its end. */
     until: positions,
     isolation,
     limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(messagesLimitMax)),
-    /** How many records to look at before answering, matching or not. */
+    /** Maximum number of records to scan before responding, whether or not they match. */
     scanMax: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
-    /** How long to wait for the first record that is not there yet. */
+    /** How long to wait for a new record when all partitions are at their end. */
     waitMs: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(10_000)),
-    /** Anywhere in key, value or headers, without regard to case. */
+    /** Case-insensitive text to find in the key, value or headers. */
     text: v.string(),
     /** See docs/REFERENCE.md, "Filter expressions". */
     expression: v.string(),
-    /** What key and value are read by: what the list shows is what is searched. Without it: as they look. */
+    /**
+     * Decoders for the key and value, so that the search sees what the list shows. If absent, formats are detected
+     * automatically.
+     */
     decoders: v.optional(
       v.object({
         key: decoderChoice,
         value: decoderChoice,
-        /** Schemas of a registry that messages named so far, by their ids. */
+        /** Registry schemas that the messages read so far have referred to. */
         registered: v.pipe(v.array(registeredSchema), v.maxLength(registeredSchemasMax)),
       }),
     ),
     control: v.boolean(),
     previewBytes: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(wholeRecordBytes)),
   }),
-  /** One record in full. */
+  /** Returns one untruncated record. */
   'messages.one': v.object({ topic, partition, offset }),
-  /** Says what is wrong with an expression, before it is used. */
+  /** Validates a filter expression without reading any records. */
   'messages.checkExpression': v.object({ expression: v.string() }),
   'messages.produce': v.object({
     topic,
-    /** null: by the key, as Kafka's own partitioner does, or any without a key. */
+    /** If null, the partition is chosen by key as Kafka's default partitioner does, or at random if there is no key. */
     partition: v.nullable(partition),
-    /** Base64; null is a null key, and a null value is a tombstone. */
+    /** Key and value are Base64 or null. A null value is a tombstone. */
     key: v.nullable(v.string()),
     value: v.nullable(v.string()),
     headers: v.array(v.object({ key: v.string(), value: v.nullable(v.string()) })),
     compression: v.picklist(['none', 'gzip', 'snappy', 'lz4', 'zstd']),
     acks: v.picklist([-1, 1, 0]),
-    /** How many times, each a record of its own in one batch. */
+    /** Number of copies of the record to send, all in one batch. */
     count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(10_000)),
   }),
-  /** Many different records, in one batch for each partition; each gets an answer of its own. */
+  /** Produces many records, batched by partition, and returns a result for each. */
   'messages.produceMany': v.object({
     topic,
     compression: v.picklist(['none', 'gzip', 'snappy', 'lz4', 'zstd']),
@@ -156,7 +160,7 @@ export const messageInputs = {
           key: v.nullable(v.string()),
           value: v.nullable(v.string()),
           headers: v.array(v.object({ key: v.string(), value: v.nullable(v.string()) })),
-          /** null: now. */
+          /** Null means the current time. */
           timestamp: v.nullable(timestamp),
         }),
       ),
@@ -164,33 +168,33 @@ export const messageInputs = {
       v.maxLength(produceRecordsMax),
     ),
   }),
-  /** Thousands of records at once, and an answer that does not grow with them. */
+  /** Produces thousands of records at once. The size of the response is bounded. */
   'messages.import': v.object({
     topic,
-    /** Base64 of main/serde/records/packed-records.ts. */
+    /** Base64 of the format in main/serde/records/packed-records.ts. */
     records: v.pipe(v.string(), v.minLength(1)),
-    /** Of so many at the beginning the answer says what became of each. */
+    /** Number of leading records whose individual results are returned. */
     firstTold: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(produceRecordsMax)),
   }),
-  /** Made-up messages: numbers `from` to `from + count` of a plan, which makes the same ones each time. */
+  /** Produces `count` generated messages, starting at index `from`. A given plan always yields the same messages. */
   'messages.generate': v.object({
     topic,
     plan: messagePlan,
     from: v.pipe(v.number(), v.integer(), v.minValue(0)),
     count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(portionMax)),
-    /** The answer takes this long, so that whoever asks again and again keeps a rate. */
+    /** Minimum duration of the request, which lets a caller that loops hold a steady rate. */
     atLeastMs: v.pipe(v.number(), v.minValue(0), v.maxValue(2000)),
   }),
-  /** Records once more, into another topic or the same one. Their bytes stay in the engine. */
+  /** Copies records to another topic or the same one, without sending their bytes to the client. */
   'messages.copy': v.object({
     topic,
     places: v.pipe(v.array(v.object({ partition, offset })), v.minLength(1), v.maxLength(copiedRecordsMax)),
     target: topic,
-    /** Else by the key. */
+    /** Keeps the original partition number. If false, records are partitioned by key. */
     samePartition: v.boolean(),
-    /** Else now. */
+    /** Keeps the original timestamp. If false, the current time is used. */
     sameTimestamp: v.boolean(),
-    /** Adds where each came from as headers. */
+    /** Adds `original-*` headers with each record's source topic, partition, offset and timestamp. */
     origin: v.boolean(),
   }),
 } as const;
@@ -209,14 +213,14 @@ export type MessageView = {
   readonly offset: number;
   readonly timestamp: Timestamp;
   readonly timestampType: string;
-  /** Base64 of at most `previewBytes`; null is null. */
+  /** Key and value are Base64 of at most `previewBytes` bytes, or null if they are null in the record. */
   readonly key: string | null;
   readonly value: string | null;
   readonly keyBytes: number;
   readonly valueBytes: number;
-  /** False when key, value or a header is cut to a preview. */
+  /** False if the key, value or a header was truncated to the preview size. */
   readonly isWhole: boolean;
-  /** Names as main/core/header-name.ts has them. */
+  /** Header names are encoded as described in main/core/header-name.ts. */
   readonly headers: readonly { readonly key: string; readonly value: string | null }[];
   readonly batch: {
     readonly baseOffset: number;
@@ -229,54 +233,55 @@ export type MessageView = {
     readonly isTransactional: boolean;
   };
   readonly sequence: number;
-  /** What a control record says; null for data. */
+  /** The control record's type, or null for a data record. */
   readonly control: string | null;
-  /** How the transaction that it was written in ended; `none` when in none, `open` while nobody knows. */
+  /**
+   * The outcome of the record's transaction: `none` if it is not transactional, `open` if the outcome is not known yet.
+   */
   readonly transaction: 'none' | 'open' | 'committed' | 'aborted';
-  /** Records of Kafka's own topics as JSON, by Kafka's schemas; null for everybody else's. */
+  /** Key and value decoded to JSON for Kafka's internal coordinator topics. Null for other topics. */
   readonly internal: { readonly key: string | null; readonly value: string | null } | null;
 };
 
-/** Refusals for what a single record is: others of its batch may be taken. */
+/** Errors caused by an individual record. The other records in its batch may succeed if they are resent without it. */
 export const perRecordErrorCodes: ReadonlySet<string> = new Set([
   'INVALID_RECORD',
   'INVALID_TIMESTAMP',
   'MESSAGE_TOO_LARGE',
 ]);
-/** After these a record may have been written all the same. */
+/** Errors after which the record may still have been written. */
 export const unknownOutcomeCodes: ReadonlySet<string> = new Set([
   'REQUEST_TIMED_OUT',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ]);
 
 export type UnwrittenRecord = { readonly partition: number | null; readonly code: string; readonly message: string };
-/** What became of one of many records. */
+/** The result of producing one record in a bulk request. */
 export type ProducedRecord = { readonly partition: number; readonly offset: number } | UnwrittenRecord;
 
 export type IndexedResult = {
-  /** Among those of the request. */
+  /** The record's index in the request. */
   readonly index: number;
   readonly result: ProducedRecord;
 };
 
-/** What each request answers. */
 export type MessageOutputs = {
   'messages.positions': {
     readonly positions: readonly Position[];
     readonly bounds: readonly PartitionBounds[];
-    /** Partitions whose leader does not answer: they stand in neither of both. */
+    /** Partitions whose leader did not respond. They appear in neither `positions` nor `bounds`. */
     readonly unanswered: readonly number[];
   };
   'messages.read': {
-    /** In the order of their timestamps. */
+    /** Sorted by timestamp. */
     readonly messages: readonly MessageView[];
     readonly positions: readonly Position[];
     readonly bounds: readonly PartitionBounds[];
     readonly scanned: number;
     readonly scannedBytes: number;
-    /** Records whose expression failed, e.g. a value that is no JSON. */
+    /** Number of records on which the expression threw an error. */
     readonly failed: number;
-    /** Every partition was read to its end. */
+    /** True if every partition was read to its end. */
     readonly atEnd: boolean;
     /** Partitions that could not be read now, with Kafka's reason. */
     readonly problems: readonly { readonly partition: number; readonly message: string }[];
@@ -284,26 +289,26 @@ export type MessageOutputs = {
   'messages.one': MessageView;
   'messages.checkExpression': { readonly problem: string | null };
   'messages.produce': { readonly partition: number; readonly baseOffset: number | null; readonly tookMs: number };
-  /** In the order of the records. */
+  /** Results are in the order of the input records. */
   'messages.produceMany': { readonly results: readonly ProducedRecord[] };
   'messages.import': {
     readonly written: number;
     readonly refused: number;
-    /** They may have been written, and nobody knows. */
+    /** Number of records that may or may not have been written. */
     readonly unconfirmed: number;
-    /** The first ones as asked for, and the first that were refused. */
+    /** Individual results for the first `firstTold` records and for the first failures. */
     readonly told: readonly IndexedResult[];
-    /** Why none was taken, where all were refused for the same reason. */
+    /** Set if all records failed with the same error and that error is not record-specific. */
     readonly refusal: { readonly code: string; readonly message: string } | null;
   };
   'messages.generate': {
     readonly written: number;
     readonly failed: number;
-    /** Of keys and values. */
+    /** Total size of the keys and values written. */
     readonly bytes: number;
-    /** Why the first one failed. */
+    /** The error message of the first failure. */
     readonly problem: string | null;
   };
-  /** In the order of the places. */
+  /** Results are in the order of `places`. */
   'messages.copy': { readonly results: readonly ProducedRecord[] };
 };

@@ -1,15 +1,15 @@
-// Endpoints that move replicas between brokers (KIP-455), of as many topics at once as a person plans. What is under way
-// is in the view: each partition has its move.
+// Endpoints that reassign replicas (KIP-455), for any number of topics at once. Reassignments in progress appear in the
+// cluster view as each partition's `move`.
 
 import * as v from 'valibot';
 
 const brokerId = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** Of one request: Kafka's controller takes as many records in one batch. */
+/** Maximum number of moves per request. Kafka's controller accepts this many records in one batch. */
 export const movesMax = 10_000;
 
 export const moveInputs = {
-  /** AlterPartitionReassignments. Null as replicas cancels the move of that partition: it stays where it was. */
+  /** Sends AlterPartitionReassignments. Null `replicas` cancels that partition's reassignment. */
   'partitions.move': v.object({
     moves: v.pipe(
       v.array(
@@ -22,21 +22,21 @@ export const moveInputs = {
       v.minLength(1),
       v.maxLength(movesMax),
     ),
-    /** What each broker sends and takes for it, at most; null: without a limit. It ends with the moves. */
+    /** Replication throttle per broker, or null for none. The throttle is removed when the moves finish. */
     bytesPerSecond: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1))),
   }),
 } as const;
 
 export type MoveOutputs = {
   'partitions.move': {
-    /** Partitions that Kafka did not move; the others are on their way. */
+    /** Partitions whose reassignment Kafka rejected. The others are in progress. */
     readonly refused: readonly {
       readonly topic: string;
       readonly partition: number;
       readonly code: string;
       readonly message: string | null;
     }[];
-    /** Brokers whose limit was set by somebody else: it stays, and this move is held to it. */
+    /** Brokers that already had a throttle set outside Highwater. That throttle is kept and applies to this move. */
     readonly limitedBefore: readonly { readonly brokerId: number; readonly bytesPerSecond: number }[];
   };
 };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { accessInputs, type AclView } from './access.ts';
 import { schemaInputs } from './schemas.ts';
 
-test('a name reaches Kafka as it was shown: " alice" is not alice', () => {
+test('user, resource and subject names keep their surrounding spaces', () => {
   expect(v.parse(accessInputs['access.deleteUser'], { user: ' alice' })).toEqual({ user: ' alice' });
   const quota = { entity: { user: 'alice ', clientId: null }, values: { request_percentage: null } };
   expect(v.parse(accessInputs['access.setQuota'], quota)).toEqual(quota);

@@ -1,4 +1,4 @@
-// Endpoints for the probe of a person's own program: one at a time, on a cluster made for it; the reports that were kept.
+// Endpoints for probing a user's program and reading saved reports. One probe runs at a time, on a dedicated cluster.
 
 import * as v from 'valibot';
 import { deliveryGuarantees, type ProbeReport, type ProbeSummary, type ProbeView } from '../probe-views.ts';
@@ -11,12 +11,11 @@ const topic = v.pipe(
 const probeId = v.pipe(v.string(), v.regex(/^[a-z0-9]+$/));
 const nothing = v.object({});
 
-/** Input schemas. */
 export const probeInputs = {
   'probe.start': v.object({
-    /** `{bootstrap}` in it is the cluster's address. */
+    /** The program and its arguments. `{bootstrap}` is replaced with the cluster's address. */
     command: v.pipe(v.array(v.pipe(v.string(), v.maxLength(4096))), v.minLength(1), v.maxLength(256)),
-    /** Where it runs; where Highwater was started when left out. */
+    /** The working directory. Defaults to the directory in which Highwater was started. */
     directory: v.optional(words),
     env: v.optional(v.record(v.string(), v.string())),
     from: topic,
@@ -27,14 +26,14 @@ export const probeInputs = {
     ready: v.optional(words),
     promise: v.picklist(deliveryGuarantees),
     partitions: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(12)),
-    /** No moment is begun after this time. */
+    /** Time budget. No new disturbance is started once it has elapsed. */
     forMs: v.pipe(v.number(), v.minValue(1000), v.maxValue(3_600_000)),
   }),
-  /** What was found until then counts. */
+  /** Stops the probe and keeps the results found so far. */
   'probe.stop': nothing,
   'probe.list': nothing,
   'probe.get': v.object({ probeId }),
-  /** `drill`: the clearest case of what was found, or the moment at `index`, as a drill file. */
+  /** The `drill` form exports a drill file for the moment at `index`, or by default for the clearest finding. */
   'probe.report': v.object({
     probeId,
     form: v.picklist(['html', 'json', 'drill']),
@@ -42,7 +41,6 @@ export const probeInputs = {
   }),
 } as const;
 
-/** What each request answers. */
 export type ProbeOutputs = {
   'probe.start': { readonly probeId: string };
   'probe.stop': null;

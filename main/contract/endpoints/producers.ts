@@ -1,4 +1,4 @@
-// Endpoints of the Producers screen: the presets, and what they were measured to do on this cluster.
+// Endpoints of the Producers screen: producer presets and their measurements on this cluster.
 
 import * as v from 'valibot';
 import type { MeasurementView, PresetView } from '../producer-views.ts';
@@ -9,7 +9,7 @@ export const producerInputs = {
   'producers.measure': v.object({
     presets: v.pipe(v.array(v.string()), v.minLength(1), v.maxLength(20)),
     withKill: v.boolean(),
-    /** Of each phase. */
+    /** Duration of each phase. */
     seconds: v.optional(v.pipe(v.number(), v.minValue(0.5), v.maxValue(60))),
     recordBytes: v.pipe(v.number(), v.integer(), v.minValue(120), v.maxValue(100_000)),
   }),

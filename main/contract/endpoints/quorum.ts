@@ -1,4 +1,4 @@
-// Endpoints of the Quorum screen: what the quorum's leader knows of the others, and the metadata log as changes.
+// Endpoints of the Quorum screen: the quorum leader's view of its replicas, and the metadata log.
 
 import * as v from 'valibot';
 import type { MetadataLogPage, QuorumDescription } from '../quorum-views.ts';
@@ -6,9 +6,9 @@ import type { JournalEvent } from '../views.ts';
 
 export const quorumInputs = {
   'quorum.describe': v.object({}),
-  /** The messages of elections, kept longer than other events. */
+  /** Returns election events, which are retained longer than other journal events. */
   'quorum.events': v.object({}),
-  /** What came after an offset; null: the newest entries. */
+  /** Returns the entries after offset `after`, or the newest entries if it is null. */
   'quorum.log': v.object({ after: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(-1))) }),
 } as const;
 

@@ -1,12 +1,12 @@
-// Endpoints of the Requests screen. New requests are pushed; brokers report them only while somebody listens.
+// Endpoints of the Requests screen. New requests are pushed, and brokers report them only while there is a subscriber.
 
 import * as v from 'valibot';
 import type { RequestDetails, RequestView } from '../request-views.ts';
 
 export const requestInputs = {
-  /** What was seen last, oldest first, also before this screen was opened. */
+  /** Returns recently captured requests, oldest first, including those captured before the screen was opened. */
   'requests.recent': v.object({}),
-  /** One request and its answer, field by field. */
+  /** Returns one request and its response, decoded field by field. */
   'requests.details': v.object({ id: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
 } as const;
 

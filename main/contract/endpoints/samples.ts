@@ -1,4 +1,4 @@
-// The last minutes of a broker's or a group's figures; what comes after is pushed.
+// Endpoints for the last few minutes of a broker's or group's metrics. Later samples are pushed on `cluster.sample`.
 
 import * as v from 'valibot';
 import type { BrokerSample, GroupSample } from '../sample-views.ts';

@@ -1,4 +1,4 @@
-// Endpoints of the Schemas screen, and of whoever reads messages by the id of their schema.
+// Endpoints of the Schemas screen, also used to decode messages by schema id.
 
 import * as v from 'valibot';
 
@@ -15,7 +15,7 @@ export type CompatibilityLevel = (typeof compatibilityLevels)[number];
 export const schemaKinds = ['AVRO', 'PROTOBUF', 'JSON'] as const;
 export type SchemaKind = (typeof schemaKinds)[number];
 
-/** Spaces at the ends belong to it: without them it may be another one. */
+/** Not trimmed: surrounding spaces are part of a subject name, so trimming could select a different subject. */
 const subject = v.pipe(v.string(), v.minLength(1, 'a subject needs a name'), v.maxLength(1000));
 const version = v.pipe(v.number(), v.integer(), v.minValue(1));
 const reference = v.object({ name: v.string(), subject, version });
@@ -28,21 +28,24 @@ const sentSchema = v.object({
 
 export const schemaInputs = {
   'schemas.list': v.object({}),
-  /** What the list leaves open, for the rows that are looked at: some registries want a request for each. */
+  /**
+   * Fetches the details that `schemas.list` omits, for the visible rows only. Some registries need one request per
+   * subject.
+   */
   'schemas.rows': v.object({ subjects: v.pipe(v.array(subject), v.maxLength(200)) }),
   'schemas.subject': v.object({ subject }),
-  /** What registering it would say, without doing it. */
+  /** Checks validity and compatibility without registering the schema. */
   'schemas.check': sentSchema,
   'schemas.register': sentSchema,
-  /** `subject` null: of all that have no level of their own. `level` null: back to what holds for all. */
+  /** A null `subject` sets the global compatibility level. A null `level` reverts the subject to the global level. */
   'schemas.setLevel': v.object({ subject: v.nullable(subject), level: v.nullable(v.picklist(compatibilityLevels)) }),
-  /** Its ids still answer, so that messages can be read. */
+  /** Soft-deletes a subject. Its schema ids still resolve, so existing messages remain readable. */
   'schemas.delete': v.object({ subject }),
-  /** To read messages that name their schema by its id. */
+  /** Looks up schemas for messages that carry a schema id. */
   'schemas.byIds': v.object({ ids: v.pipe(v.array(v.number()), v.maxLength(200)) }),
-  /** The same for clients that name it by its GUID, in a header. */
+  /** Looks up schemas for messages that carry a schema GUID in a header. */
   'schemas.byGuids': v.object({ guids: v.pipe(v.array(v.pipe(v.string(), v.uuid())), v.maxLength(200)) }),
-  /** The latest version of a subject, to write messages by. */
+  /** Returns the latest version of a subject, for encoding messages. */
   'schemas.forWriting': v.object({ subject }),
 } as const;
 
@@ -50,13 +53,16 @@ export type SchemaReferenceView = v.InferOutput<typeof reference>;
 
 export type SubjectView = {
   readonly subject: string;
-  /** Null: see `schemas.rows`. */
+  /** Null until it is fetched with `schemas.rows`. */
   readonly latest: LatestView | null;
-  /** Its own; null: it has none; absent: not known, or see `schemas.rows`. */
+  /**
+   * The subject's own compatibility level, or null if it has none. Absent if unknown or not yet fetched with
+   * `schemas.rows`.
+   */
   readonly level?: string | null;
   /**
-   * What holds where it has no level but other settings of its own: registries don't look further then. Absent: the one that holds
-   * for all.
+   * The effective level of a subject that has other settings but no level. Registries do not fall back to the global
+   * level in that case. If absent, the global level applies.
    */
   readonly builtInLevel?: string;
 };
@@ -65,14 +71,14 @@ export type LatestView = {
   readonly kind: SchemaKind;
   readonly id: number;
   readonly version: number;
-  /** Null: the registry does not say. */
+  /** Null if the registry does not report it. */
   readonly registeredMs: number | null;
 };
 
 export type SchemaChangeView = {
   readonly kind: 'added' | 'removed' | 'changed';
   readonly text: string;
-  /** It passes every check, and values are read as others. */
+  /** Set if the change passes compatibility checks but causes values to be read differently. */
   readonly warning: string | null;
 };
 
@@ -82,54 +88,57 @@ export type SchemaVersionView = {
   readonly kind: SchemaKind;
   readonly text: string;
   readonly references: readonly SchemaReferenceView[];
-  /** Null: the registry does not say. */
+  /** Null if the registry does not report it. */
   readonly registeredMs: number | null;
-  /** Since the version before it. */
+  /** Differences from the previous version. */
   readonly changes: readonly SchemaChangeView[];
-  /** Schemas that refer to it. */
+  /** Schemas that reference this version. */
   readonly usedBy: readonly string[];
 };
 
 export type SchemaCheck = {
-  /** Why the text is no schema; null: it is one. */
+  /** Why the text is not a valid schema, or null if it is valid. */
   readonly problem: string | null;
-  /** The version that is this very schema. */
+  /** The existing version that is identical to this schema, if any. */
   readonly known: number | null;
-  /** What does not fit, and the version that it does not fit with; null: compatible. */
+  /** The version that the schema is incompatible with, and why. Null if it is compatible. */
   readonly conflict: { readonly version: number; readonly reasons: readonly string[] } | null;
   readonly changes: readonly SchemaChangeView[];
 };
 
-/** `text` holds all that it refers to. */
+/** A self-contained schema: `text` includes all referenced schemas. */
 export type SchemaForReading = {
   readonly id: number;
   readonly kind: SchemaKind;
   readonly text: string;
   readonly subject: string;
   readonly version: number;
-  /** Where it was asked for by it. */
+  /** Set if the schema was requested by GUID. */
   readonly guid?: string | null;
 };
 
 export type SchemaForWriting = SchemaForReading & {
-  /** For clients that name the schema in a header; null: the registry does not say. */
+  /** For clients that identify the schema in a header. Null if the registry does not report it. */
   readonly guid: string | null;
-  /** What it consists of, for people. */
+  /** A human-readable description of the schema's fields. */
   readonly fields: readonly { readonly name: string; readonly text: string }[];
 };
 
 export type SchemaOutputs = {
-  /** `level`: of all that have none of their own. Null here and below: the registry does not tell us. */
+  /**
+   * `level` is the global compatibility level. Here and in `schemas.subject`, it is null if the registry does not
+   * report it.
+   */
   'schemas.list': { readonly level: string | null; readonly subjects: readonly SubjectView[] };
-  /** Subjects that have gone are left out. */
+  /** Subjects that no longer exist are omitted. */
   'schemas.rows': readonly SubjectView[];
-  /** Newest version first; `level` is the one in force. */
+  /** Versions are sorted newest first. `level` is the effective compatibility level. */
   'schemas.subject': { readonly level: string | null; readonly versions: readonly SchemaVersionView[] };
   'schemas.check': SchemaCheck;
   'schemas.register': { readonly id: number; readonly version: number };
   'schemas.setLevel': null;
   'schemas.delete': null;
-  /** Ids that nobody knows are left out. */
+  /** Unknown ids are omitted. */
   'schemas.byIds': readonly SchemaForReading[];
   'schemas.byGuids': readonly SchemaForReading[];
   'schemas.forWriting': SchemaForWriting;

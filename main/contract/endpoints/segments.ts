@@ -1,5 +1,5 @@
-// Endpoints of the partition pages: a replica's files, read as they lie on the disk. The screens see what a broker
-// wrote so far; index entries that it still keeps in memory are not there yet.
+// Endpoints of the partition pages, which read a replica's files directly from disk. Index entries that the broker
+// still holds in memory are not visible.
 
 import * as v from 'valibot';
 
@@ -7,24 +7,23 @@ const whole = v.pipe(v.number(), v.integer(), v.minValue(0));
 const replica = { topic: v.string(), partition: whole, brokerId: whole };
 const segment = { ...replica, baseOffset: whole };
 
-/** Input schemas. */
 export const segmentInputs = {
-  /** Every replica's log: epochs, checkpoints, ends; and the leader's producers. */
+  /** Returns each replica's files, leader epochs and checkpoints, and the leader's active producers. */
   'partition.replicas': v.object({ topic: v.string(), partition: whole }),
   'partition.segments': v.object(replica),
-  /** What compaction would leave of the segments that are closed. */
+  /** Previews the result of compacting the closed segments. */
   'partition.compaction': v.object(replica),
-  /** Batches from a file position on; it must be one where a batch begins. */
+  /** Lists batches starting at a file position, which must be the start of a batch. */
   'segment.batches': v.object({
     ...segment,
     position: whole,
     limit: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1000)),
   }),
   'segment.indexes': v.object(segment),
-  /** How a broker finds an offset: index entry, then batches from there on. */
+  /** Looks up an offset as a broker does: finds the index entry, then scans batches from there. */
   'segment.find': v.object({ ...replica, offset: whole }),
   'segment.batch': v.object({ ...segment, position: whole }),
-  /** The bytes of one record explained; `index` counts from 0 within the batch. */
+  /** Explains the bytes of one record. `index` is its zero-based index in the batch. */
   'segment.record': v.object({ ...segment, position: whole, index: whole }),
 } as const;
 
@@ -33,12 +32,12 @@ export type LogFile = { readonly name: string; readonly bytes: number; readonly 
 export type ReplicaLog = {
   readonly brokerId: number;
   readonly directory: string;
-  /** null when all could be read. */
+  /** Null if everything could be read. */
   readonly problem: string | null;
   readonly files: readonly LogFile[];
   readonly logBytes: number;
   readonly segmentCount: number;
-  /** `leader-epoch-checkpoint`. */
+  /** The contents of `leader-epoch-checkpoint`. */
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
   readonly checkpoints: {
     readonly logStartOffset: number | null;
@@ -53,7 +52,7 @@ export type ProducerView = {
   readonly lastSequence: number;
   readonly lastTimestamp: number;
   readonly coordinatorEpoch: number;
-  /** −1: no open transaction. */
+  /** −1 if the producer has no open transaction. */
   readonly currentTxnStartOffset: number;
 };
 
@@ -63,15 +62,15 @@ export type SegmentView = {
   readonly indexBytes: number;
   readonly timeIndexBytes: number;
   readonly transactionIndexBytes: number;
-  /** Entries in use; the rest of an active segment's index is room. */
+  /** Number of entries in use. The rest of an active segment's index is preallocated space. */
   readonly indexEntries: number;
   readonly timeIndexEntries: number;
-  /** The first batch's base timestamp and the time index's last; null when not known. */
+  /** The first batch's base timestamp and the last timestamp in the time index. Each is null if unknown. */
   readonly firstTimestamp: number | null;
   readonly largestTimestamp: number | null;
   readonly modifiedMs: number;
   readonly isActive: boolean;
-  /** Where the next segment begins; null for the active one. */
+  /** Base offset of the next segment, or null for the active segment. */
   readonly nextBaseOffset: number | null;
 };
 
@@ -92,14 +91,14 @@ export type BatchView = {
   readonly baseSequence: number;
   readonly isTransactional: boolean;
   readonly isControl: boolean;
-  /** null: not computed, the page was too large. */
+  /** Whether the CRC is valid. Null if it was not checked because the page of batches was too large. */
   readonly crcHolds: boolean | null;
 };
 
 export type IndexEntryView = { readonly offset: number; readonly position: number };
 export type TimeIndexEntryView = { readonly timestamp: number; readonly offset: number };
 
-/** A field of the format: its bytes, its value, what it means. */
+/** One field of a binary format: its byte range, value and meaning. */
 export type FieldView = {
   readonly name: string;
   readonly from: number;
@@ -112,7 +111,7 @@ export type StoredRecordView = {
   readonly index: number;
   readonly offset: number;
   readonly timestamp: number;
-  /** Bytes of the record in `records` (or in `bytes` of an uncompressed batch). */
+  /** Byte range of the record in `records`, or in `bytes` if the batch is uncompressed. */
   readonly from: number;
   readonly to: number;
   readonly key: string | null;
@@ -126,75 +125,76 @@ export type CompactionRecord = {
   readonly offset: number;
   readonly timestamp: number;
   readonly key: string | null;
-  /** null: a tombstone. */
+  /** Null for a tombstone. */
   readonly valueBytes: number | null;
   readonly deleteHorizonMs: number | null;
   readonly fate: 'stays' | 'superseded' | 'tombstone' | 'no key' | 'aborted';
-  /** The newer record of its key. */
+  /** Offset of the newer record with the same key. */
   readonly by: number | null;
 };
 
-/** What each request answers. */
 export type SegmentOutputs = {
   'partition.replicas': {
     readonly replicas: readonly ReplicaLog[];
     readonly producers: readonly ProducerView[];
-    /** Why the leader could not be asked. */
+    /** Why the producers could not be fetched from the leader. */
     readonly producersProblem: string | null;
   };
   'partition.segments': { readonly directory: string; readonly segments: readonly SegmentView[] };
   'partition.compaction': {
-    /** Where the last cleaning ended (`cleaner-offset-checkpoint`); null: none yet. */
+    /** The offset in `cleaner-offset-checkpoint`, or null if the log has never been cleaned. */
     readonly cleanedTo: number | null;
-    /** From here on nothing is cleaned. */
+    /** Base offset of the active segment, which is never compacted. */
     readonly activeBaseOffset: number;
     readonly scannedBytes: number;
-    /** False: the log is longer than what was counted. */
+    /** False if the counts cover only part of the log. */
     readonly scannedAll: boolean;
     readonly keys: number;
     readonly records: number;
     readonly stay: number;
-    /** Of the records themselves, uncompressed and without their batches' headers. */
+    /** Size of the retained records, uncompressed and excluding batch headers. */
     readonly stayBytes: number;
     readonly superseded: number;
-    /** Of those that stay: they go when `delete.retention.ms` is over. */
+    /** Number of retained records that are tombstones. They are removed after `delete.retention.ms`. */
     readonly tombstones: number;
-    /** Records without a key: the topic had no compaction when they were written, and a cleaning takes them. */
+    /**
+     * Number of records without a key. They were written before compaction was enabled, and the cleaner removes them.
+     */
     readonly withoutKey: number;
-    /** Of aborted transactions: a cleaning takes them, and no older record goes because of them. */
+    /** Number of records in aborted transactions. The cleaner removes them, and they do not supersede older records. */
     readonly aborted: number;
     readonly sample: readonly CompactionRecord[];
   };
   'segment.batches': {
     readonly batches: readonly BatchView[];
-    /** null: the file ends. */
+    /** Null at the end of the file. */
     readonly nextPosition: number | null;
-    /** What lies behind the last whole batch, or why reading stopped. */
+    /** Describes trailing bytes after the last complete batch, or why reading stopped. */
     readonly problem: string | null;
   };
   'segment.indexes': {
     readonly entries: readonly IndexEntryView[];
     readonly timeEntries: readonly TimeIndexEntryView[];
-    /** How many there are in all; the lists hold at most `indexEntriesShownMax`, thinned out evenly. */
+    /** Total entry counts. The lists are sampled evenly down to at most `indexEntriesShownMax` entries. */
     readonly entryCount: number;
     readonly timeEntryCount: number;
   };
   'segment.find': {
     readonly baseOffset: number;
-    /** The index entry that the search starts from; null: from the beginning of the segment. */
+    /** The index entry where the scan starts, or null if it starts at the beginning of the segment. */
     readonly entry: IndexEntryView | null;
     readonly entryIndex: number;
     readonly batchesScanned: number;
     readonly bytesScanned: number;
-    /** null: no batch of this replica holds the offset. */
+    /** Null if no batch in this replica contains the offset. */
     readonly position: number | null;
   };
   'segment.batch': {
     readonly batch: BatchView;
-    /** Base64, at most `batchBytesShownMax`. */
+    /** Base64 of at most `batchBytesShownMax` bytes of the batch. */
     readonly bytes: string;
     readonly fields: readonly FieldView[];
-    /** Decompressed records area, base64; null when the batch is not compressed. */
+    /** Base64 of the decompressed records, or null if the batch is not compressed. */
     readonly records: string | null;
     readonly uncompressedBytes: number;
     readonly list: readonly StoredRecordView[];

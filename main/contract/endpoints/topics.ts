@@ -1,5 +1,4 @@
-// Endpoints of the Topics screen: configs with their source, validation by Kafka before anything changes, partitions,
-// elections and the deletion of records.
+// Endpoints of the Topics screen: validation, configs, partitions, leader elections and record deletion.
 
 import * as v from 'valibot';
 
@@ -7,9 +6,8 @@ const topic = v.pipe(v.string(), v.minLength(1), v.maxLength(249));
 const partition = v.pipe(v.number(), v.integer(), v.minValue(0));
 const configs = v.record(v.string(), v.string());
 
-/** Input schemas. */
 export const topicInputs = {
-  /** Asks Kafka whether it would create this topic; nothing is created. */
+  /** Checks with the cluster whether the topic could be created, without creating it. */
   'topic.validate': v.object({
     topic: v.string(),
     partitions: v.pipe(v.number(), v.integer()),
@@ -17,61 +15,60 @@ export const topicInputs = {
     configs,
   }),
   'topic.configs': v.object({ topic }),
-  /** What a new topic would have, and what kind of value each config takes. */
+  /** Returns the default value and type of each config for a new topic. */
   'topic.configDefaults': v.object({}),
-  /** IncrementalAlterConfigs: `set` overrides, `unset` goes back to the default. */
+  /** Sends IncrementalAlterConfigs. `set` adds overrides and `unset` removes them. */
   'topic.alterConfigs': v.object({ topic, set: configs, unset: v.array(v.string()), validateOnly: v.boolean() }),
   'topic.addPartitions': v.object({ topic, count: v.pipe(v.number(), v.integer()), validateOnly: v.boolean() }),
-  /** Elects the preferred leaders (or, unclean, anyone alive) of some partitions, or of all with null. */
+  /** Runs a preferred or unclean leader election. Null `partitions` selects all partitions of the topic. */
   'topic.electLeaders': v.object({ topic, partitions: v.nullable(v.array(partition)), unclean: v.boolean() }),
-  /** What an unclean election of the partitions without a leader may lose. */
+  /** Estimates the data that an unclean election would lose in each leaderless partition. */
   'topic.electionLosses': v.object({ topic }),
-  /** The first offset whose record is not older than a time, by partition. */
+  /** Returns each partition's first offset with a timestamp at or after `wallMs`. */
   'topic.offsetsAt': v.object({ topic, wallMs: v.pipe(v.number(), v.integer()) }),
-  /** DeleteRecords: everything before `offset` goes; −1 means up to the high watermark. */
+  /** Sends DeleteRecords for all records before `offset`. −1 means the high watermark. */
   'topic.deleteRecords': v.object({
     topic,
     before: v.pipe(v.array(v.object({ partition, offset: v.pipe(v.number(), v.integer()) })), v.minLength(1)),
   }),
 } as const;
 
-/** Where a value comes from, Kafka's ConfigSource; `topic` is this topic's own override. */
+/** Kafka's ConfigSource: where a value comes from. `topic` is a topic-level override. */
 export type ConfigSource = 'topic' | 'broker' | 'cluster' | 'static' | 'default' | 'unknown';
 export type ConfigKind =
   'boolean' | 'string' | 'int' | 'short' | 'long' | 'double' | 'list' | 'class' | 'password' | 'unknown';
 
 export type ConfigView = {
   readonly name: string;
-  /** null: sensitive, or not set at all. */
+  /** Null if the value is sensitive or not set. */
   readonly value: string | null;
   readonly source: ConfigSource;
   readonly kind: ConfigKind;
   readonly readOnly: boolean;
   readonly sensitive: boolean;
   readonly documentation: string | null;
-  /** Where the value would come from without this topic's override, first to last. */
+  /** Kafka's config synonyms: the possible sources of the value, in order of precedence. */
   readonly synonyms: readonly { readonly name: string; readonly value: string | null; readonly source: ConfigSource }[];
 };
 
-/** A partition without a leader, and what it would be after an unclean election. */
+/** The predicted result of an unclean election for a leaderless partition. */
 export type ElectionLoss = {
   readonly partition: number;
-  /** Who would lead; null: no replica lives. */
+  /** The broker that would become leader, or null if no replica is alive. */
   readonly brokerId: number | null;
-  /** Where its log ends; null: it did not say. */
+  /** That broker's log end offset, or null if it did not report one. */
   readonly logEndOffset: number | null;
-  /** Where committed records ended when the partition last had a leader; null: nobody here heard of one. */
+  /** The high watermark when the partition last had a leader, or null if Highwater never observed it. */
   readonly lastEndOffset: number | null;
 };
 
 export type PartitionResult = {
   readonly partition: number;
-  /** NONE, or Kafka's error. */
+  /** Kafka's error name, or NONE on success. */
   readonly code: string;
   readonly message: string | null;
 };
 
-/** What each request answers. */
 export type TopicOutputs = {
   'topic.validate': null;
   'topic.configs': { readonly configs: readonly ConfigView[] };
@@ -81,7 +78,7 @@ export type TopicOutputs = {
   'topic.electLeaders': { readonly results: readonly PartitionResult[] };
   'topic.electionLosses': { readonly losses: readonly ElectionLoss[] };
   'topic.offsetsAt': {
-    /** −1: every record is older. */
+    /** The offset is −1 if every record is older. */
     readonly offsets: readonly { readonly partition: number; readonly offset: number; readonly timestamp: number }[];
   };
   'topic.deleteRecords': {

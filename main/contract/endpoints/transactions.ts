@@ -1,4 +1,4 @@
-// Endpoints of the transactions view: what the coordinators have, what an open one holds back, and how to end it.
+// Endpoints of the transactions view: listing transactions, showing what an open one blocks, and aborting it.
 
 import * as v from 'valibot';
 
@@ -7,11 +7,11 @@ const transactionalId = v.pipe(v.string(), v.minLength(1));
 
 export const transactionInputs = {
   'transactions.list': v.object({}),
-  /** The log of each partition that a transaction has written to. */
+  /** Returns the offsets of each partition that the transaction has written to. */
   'transactions.partitions': v.object({ transactionalId }),
-  /** A new epoch for the id: what is open is aborted, and whoever has it now is refused from then on. */
+  /** Bumps the producer epoch, which aborts any open transaction and fences the current producer. */
   'transactions.fence': v.object({ transactionalId }),
-  /** Open in a log, while its coordinator knows nothing of it (KIP-664). */
+  /** Finds transactions that are open in a partition but unknown to their coordinator (KIP-664). */
   'transactions.hanging': v.object({ openForMs: whole }),
   'transactions.abortHanging': v.object({
     topic: v.string(),
@@ -24,27 +24,30 @@ export const transactionInputs = {
 
 export type TransactionView = {
   readonly transactionalId: string;
-  /** Kafka's own word: Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, PrepareEpochFence, Dead. */
+  /**
+   * Kafka's state name: Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort, PrepareEpochFence
+   * or Dead.
+   */
   readonly state: string;
   readonly coordinator: number;
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly timeoutMs: number;
-  /** Null: none has begun yet. */
+  /** Null if no transaction has started. */
   readonly startedWallMs: number | null;
   readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 };
 
-/** Its end is still to come: records of it may stand between readers of committed records and the high watermark. */
+/** Whether the transaction is still incomplete, in which case it may hold back read_committed consumers. */
 export function isOpenState(state: TransactionView['state']): boolean {
   return state === 'Ongoing' || state.startsWith('Prepare');
 }
 
 export type TransactionList = {
-  /** Open ones first; at most `transactionsMax`. */
+  /** At most `transactionsMax` transactions, with open ones first. */
   readonly transactions: readonly TransactionView[];
   readonly total: number;
-  /** Brokers that did not answer: what they coordinate is missing. */
+  /** Brokers that did not respond. The transactions that they coordinate are missing from the list. */
   readonly silentBrokers: readonly number[];
 };
 
@@ -53,12 +56,12 @@ export const transactionsMax = 1000;
 export type TransactionPartition = {
   readonly topic: string;
   readonly partition: number;
-  /** Where its first record stands; null: nothing of it is open there. */
+  /** Offset of the transaction's first record, or null if it is not open in this partition. */
   readonly firstOffset: number | null;
-  /** null: its leader does not say. */
+  /** Null if the leader did not report it. */
   readonly lastStableOffset: number | null;
   readonly highWatermark: number | null;
-  /** Why its leader does not say; null: it does. */
+  /** Why the leader did not report the offsets, or null if it did. */
   readonly problem: string | null;
 };
 
@@ -70,13 +73,16 @@ export type HangingTransaction = {
   readonly coordinatorEpoch: number;
   readonly firstOffset: number;
   readonly lastWallMs: number;
-  /** Why it may still have a coordinator that ends it; null: none knows it. Only then may it be aborted. */
+  /**
+   * Why a coordinator might still complete this transaction. It may be aborted only if this is null, meaning that no
+   * coordinator knows it.
+   */
   readonly doubt: string | null;
 };
 
 export type HangingSearch = {
   readonly found: readonly HangingTransaction[];
-  /** Partitions whose open transactions nobody told, by the reason. */
+  /** Number of partitions that could not be checked, by reason. */
   readonly unseen: readonly { readonly reason: string; readonly partitions: number }[];
 };
 

@@ -1,4 +1,4 @@
-// Endpoints of the Workspaces screen. They speak to the app as a whole; all others to the cluster that a request names.
+// Endpoints of the Workspaces screen. Unlike all other endpoints, they address the app instead of one cluster.
 
 import * as v from 'valibot';
 import { environments, saslMechanisms, securityProtocols, type ConnectionProgress } from '../connection-views.ts';
@@ -25,7 +25,7 @@ const localSchema = v.object({
   schemaRegistry: v.optional(v.boolean()),
 });
 
-/** A certificate or a key is some kilobytes. */
+/** A certificate or key takes only a few kilobytes. */
 const pem = v.pipe(v.string(), v.trim(), v.maxLength(64 * 1024));
 
 const headerValue = v.pipe(v.string(), v.trim(), v.regex(/^[\w.,-]{0,256}$/, 'is not an id of Confluent Cloud'));
@@ -83,56 +83,57 @@ const externalSchema = v.object({
 export const settingsSchema = v.variant('kind', [localSchema, externalSchema]);
 
 export const secretsSchema = v.object({
-  // A token with many claims is long.
+  // The limit allows for a token with many claims.
   password: v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024))),
   privateKey: v.nullable(pem),
   sessionToken: v.optional(v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024)))),
   registryPassword: v.optional(v.nullable(v.pipe(v.string(), v.maxLength(64 * 1024)))),
   registryKey: v.optional(v.nullable(pem)),
 });
-/** What is left out stays as it is. */
+/** Omitted secrets keep their saved values. */
 const changedSecrets = v.optional(v.partial(secretsSchema));
-/** The person agreed to go on without the TLS that the connection had. */
+/** Confirms that the user agreed to turn off TLS for a connection that used it. */
 const withoutTls = v.optional(v.boolean());
 
-/** Input schemas. */
 export const workspaceInputs = {
   'workspaces.list': v.object({}),
   'workspaces.create': v.object({ name, settings: settingsSchema, secrets: changedSecrets }),
-  /** While it is stopped. The number of brokers of a cluster that has data stays. */
+  /** The workspace must be stopped. The broker count cannot change once the cluster has data. */
   'workspaces.update': v.object({ id, name, settings: settingsSchema, secrets: changedSecrets, withoutTls }),
   'workspaces.start': v.object({ id }),
   'workspaces.stop': v.object({ id }),
   'workspaces.duplicate': v.object({ id, name, withData: v.boolean() }),
-  /** Its data goes, its settings stay. */
+  /** Deletes the workspace's data and keeps its settings. */
   'workspaces.reset': v.object({ id }),
   'workspaces.delete': v.object({ id }),
-  /** Without secrets unless asked for: then whoever has the file can log in. */
+  /** Secrets are exported only with `withSecrets`, because anyone who has the file could then log in. */
   'workspaces.export': v.object({ id, withSecrets: v.optional(v.boolean()) }),
   'workspaces.import': v.object({ text: v.pipe(v.string(), v.maxLength(256 * 1024)), name: v.nullable(name) }),
-  /** Bytes of its data on the disk, which a reset or a delete would free. */
+  /** Returns the disk space that a reset or deletion would free. */
   'workspaces.dataSize': v.object({ id }),
-  /** What Kafka would say to these broker configs. */
+  /** Validates broker configs as Kafka would. */
   'workspaces.checkConfigs': v.object({ configs }),
-  /** Tests a connection as it stands in a form. `id`: the workspace whose secrets are meant where none are given. */
+  /** Starts a test of unsaved connection settings. Omitted secrets are taken from the workspace `id`. */
   'workspaces.testConnection': v.object({
     id: v.nullable(id),
     settings: externalSchema,
     secrets: changedSecrets,
     withoutTls,
   }),
-  /** A key store (PKCS #12, JKS) or PEM file in Base64, with its key where that has a file of its own, as PEM texts. */
+  /**
+   * Converts a Base64-encoded key store (PKCS #12 or JKS) or PEM file to PEM text. `key` is an optional separate key
+   * file.
+   */
   'workspaces.openKeyStore': v.object({
     store: storeFile,
     key: v.nullable(storeFile),
     password: v.nullable(v.pipe(v.string(), v.maxLength(4096))),
     keyPassword: v.nullable(v.pipe(v.string(), v.maxLength(4096))),
   }),
-  /** Answers as soon as there are more steps than `seen`, or the test is over. */
+  /** Responds as soon as the test has more than `seen` steps or has finished. */
   'workspaces.testProgress': v.object({ testId: v.string(), seen: whole(0, 10_000) }),
 } as const;
 
-/** What each request answers. */
 export type WorkspaceOutputs = {
   'workspaces.list': WorkspaceList;
   'workspaces.create': { readonly id: string };
@@ -147,7 +148,7 @@ export type WorkspaceOutputs = {
   'workspaces.dataSize': { readonly bytes: number };
   'workspaces.testConnection': { readonly testId: string };
   'workspaces.openKeyStore': {
-    /** Null here and below: it has none. */
+    /** Each field is null if the file does not contain that part. */
     readonly trusted: string | null;
     readonly chain: string | null;
     readonly privateKey: string | null;
