@@ -13,7 +13,7 @@ register('./build/typescript/hooks.mjs', { parentURL: import.meta.url, data: { f
 
 const executablePath = chromiumPath();
 /** These specs use a fixture and start no brokers, so they can run in parallel. */
-const ofThePage = ['renderer.spec.ts', 'topics.spec.ts', 'messages.spec.ts', 'dialogs.spec.ts'];
+const fixtureSpecs = ['renderer.spec.ts', 'topics.spec.ts', 'messages.spec.ts', 'dialogs.spec.ts'];
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -26,8 +26,8 @@ export default defineConfig({
   retries: 0,
   reporter: [['line']],
   projects: [
-    { name: 'page', testMatch: ofThePage, fullyParallel: true },
-    { name: 'browser', testIgnore: ['electron*.spec.ts', ...ofThePage] },
+    { name: 'page', testMatch: fixtureSpecs, fullyParallel: true },
+    { name: 'browser', testIgnore: ['electron*.spec.ts', ...fixtureSpecs] },
     // Runs the desktop app's bundles on a test double of Electron; see tests/support/electron-double/host.ts.
     { name: 'electron-double', testMatch: 'electron*.spec.ts', testIgnore: 'electron-installed.spec.ts' },
     // Runs specs on real Electron. The project exists only if the binary is installed, so that no test is skipped.

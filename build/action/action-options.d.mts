@@ -1,1 +1,1 @@
-export function optionsIn(text: string): string[];
+export function splitOptions(text: string): string[];

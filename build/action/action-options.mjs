@@ -8,6 +8,6 @@ const word = new RegExp(`(?:${quoted}|\\S)+`, 'g');
  * A quote counts only at the start of an argument or of a value: `--config "a=b c"`, `--config a="b c"`.
  * @param {string} text
  */
-export function optionsIn(text) {
+export function splitOptions(text) {
   return (text.match(word) ?? []).map((each) => each.replace(new RegExp(quoted, 'g'), '$1$2'));
 }

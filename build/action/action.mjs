@@ -4,11 +4,11 @@ import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { optionsIn } from './action-options.mjs';
+import { splitOptions } from './action-options.mjs';
 import { root } from '../root.mjs';
 
 const cli = join(root, 'dist/cli/main.js');
-const lookEveryMs = 50;
+const pollIntervalMs = 50;
 
 if (!existsSync(cli)) {
   const env = { ...process.env, npm_lifecycle_event: 'prepack' };
@@ -23,16 +23,16 @@ if (!existsSync(cli)) {
 const folder = mkdtempSync(join(tmpdir(), 'highwater-action-'));
 const [output, errors] = ['ready.json', 'errors.log'].map((name) => join(folder, name));
 const files = [openSync(output, 'w'), openSync(errors, 'w')];
-const args = [cli, 'up', '--json', '--ephemeral', ...optionsIn(process.env.HIGHWATER_OPTIONS ?? '')];
+const args = [cli, 'up', '--json', '--ephemeral', ...splitOptions(process.env.HIGHWATER_OPTIONS ?? '')];
 const cluster = spawn(process.execPath, args, { stdio: ['ignore', ...files], detached: true });
 files.forEach(closeSync);
 cluster.unref();
-let isOver = false;
-cluster.on('exit', () => (isOver = true));
+let hasExited = false;
+cluster.on('exit', () => (hasExited = true));
 
 let line = '';
-while (!line.endsWith('\n') && !isOver) {
-  await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
+while (!line.endsWith('\n') && !hasExited) {
+  await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   line = readFileSync(output, 'utf8');
 }
 const ready = line === '' ? {} : JSON.parse(line);
@@ -41,7 +41,8 @@ if (ready.bootstrap === undefined) {
   process.exit(1);
 }
 /** Appends `name=value` lines to the file named by one of GitHub's environment variables. */
-const hand = (variable, text) => process.env[variable] && appendFileSync(process.env[variable], `${text}\n`);
-hand('GITHUB_OUTPUT', `bootstrap=${ready.bootstrap}\njson=${JSON.stringify(ready)}`);
-hand('GITHUB_ENV', `KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}`);
+const appendToGithubFile = (variable, text) =>
+  process.env[variable] && appendFileSync(process.env[variable], `${text}\n`);
+appendToGithubFile('GITHUB_OUTPUT', `bootstrap=${ready.bootstrap}\njson=${JSON.stringify(ready)}`);
+appendToGithubFile('GITHUB_ENV', `KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}`);
 console.log(`Kafka clients connect to ${ready.bootstrap}`);

@@ -29,12 +29,12 @@ if (!existsSync(root)) {
 
 const [executable, , ...args] = process.argv;
 const broker = join(root, 'dist/broker/process.js');
-const at = args.indexOf(broker);
-if (at >= 0) {
+const brokerIndex = args.indexOf(broker);
+if (brokerIndex >= 0) {
   // A single executable does not parse Node's options, so pass them to V8 here.
-  for (const flag of args.slice(0, at)) v8.setFlagsFromString(flag);
+  for (const flag of args.slice(0, brokerIndex)) v8.setFlagsFromString(flag);
   globalThis.gc ??= require('node:vm').runInNewContext('gc');
 }
-const script = at >= 0 ? broker : join(root, 'dist/cli/main.js');
-process.argv = [executable, script, ...args.slice(at + 1)];
+const script = brokerIndex >= 0 ? broker : join(root, 'dist/cli/main.js');
+process.argv = [executable, script, ...args.slice(brokerIndex + 1)];
 createRequire(script)(script.replace(/\.js$/, '.cjs'));

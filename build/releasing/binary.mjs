@@ -23,7 +23,7 @@ import { root } from '../root.mjs';
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 const isWindows = process.platform === 'win32';
 const isMac = process.platform === 'darwin';
-const useless = /\.(map|bytecode|ts|mts|cts|md)$/;
+const excludedFiles = /\.(map|bytecode|ts|mts|cts|md)$/;
 
 /** The directories of the runtime dependencies, including the native packages that npm installed for this system. */
 function packageFolders() {
@@ -33,11 +33,11 @@ function packageFolders() {
 }
 
 /** @returns {string[]} */
-function filesBelow(/** @type {string} */ folder) {
+function listFiles(/** @type {string} */ folder) {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : filesBelow(path);
-    return useless.test(entry.name) ? [] : [path];
+    if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : listFiles(path);
+    return excludedFiles.test(entry.name) ? [] : [path];
   });
 }
 
@@ -53,8 +53,10 @@ const folders = [
   ...['broker', 'cli', 'drills', 'renderer'].map((each) => join(root, 'dist', each)),
   ...packageFolders(),
 ];
-const singles = ['package.json', 'LICENSE', 'NOTICE', 'dist/THIRD-PARTY-LICENSES.txt'].map((each) => join(root, each));
-const paths = [...folders.flatMap(filesBelow), ...singles];
+const topLevelFiles = ['package.json', 'LICENSE', 'NOTICE', 'dist/THIRD-PARTY-LICENSES.txt'].map((each) =>
+  join(root, each),
+);
+const paths = [...folders.flatMap(listFiles), ...topLevelFiles];
 const files = gzipSync(
   serialize(new Map(paths.map((path) => [relative(root, path).split(sep).join('/'), readFileSync(path)]))),
   { level: 9 },

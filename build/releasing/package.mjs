@@ -62,7 +62,7 @@ export function addNativePackages(folder, system, cpu) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const about = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const env = withoutEmptyKeys(process.env);
   const run = (/** @type {string[]} */ ...args) => {
     const { status } = spawnSync(process.execPath, args, { cwd: root, env, stdio: 'inherit' });
@@ -76,5 +76,5 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   }
   const builder = fileURLToPath(import.meta.resolve('electron-builder/cli.js'));
   const rest = given.filter((each) => each !== '--built');
-  run(builder, '--publish', 'never', ...packageOptions(env, process.platform, about), ...rest);
+  run(builder, '--publish', 'never', ...packageOptions(env, process.platform, manifest), ...rest);
 }

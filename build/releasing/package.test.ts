@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { packageOptions, withoutEmptyKeys } from './package.mjs';
-import { notesOf } from './release-notes.mjs';
+import { releaseNotes } from './release-notes.mjs';
 
 test('only a build on GitHub uses the repository as its homepage and update source', () => {
   const github = { GITHUB_REPOSITORY: 'owner/name', GITHUB_SERVER_URL: 'https://git.example' };
@@ -25,7 +25,7 @@ test('macOS builds are signed ad hoc without a certificate, and empty signing va
 test("release notes are the version's section of the changelog", () => {
   const changelog =
     '# Changelog\n\n## Unreleased\n\n- soon\n\n## 0.2.0 (2030-01-01)\n\n### Added\n\n- this\n\n## 0.1.0\n';
-  expect(notesOf(changelog, '0.2.0')).toBe('### Added\n\n- this\n');
-  expect(() => notesOf(changelog, '0.1.0')).toThrow('no section "## 0.1.0"');
-  expect(() => notesOf(changelog, '0.2')).toThrow('no section');
+  expect(releaseNotes(changelog, '0.2.0')).toBe('### Added\n\n- this\n');
+  expect(() => releaseNotes(changelog, '0.1.0')).toThrow('no section "## 0.1.0"');
+  expect(() => releaseNotes(changelog, '0.2')).toThrow('no section');
 });

@@ -11,14 +11,14 @@ import { installIfNeeded } from '../starting/install.mjs';
 const root = realpathSync(join(dirname(fileURLToPath(import.meta.url)), '../..'));
 
 /** npm also runs `prepare` after every install in the checkout, and again after `prepack`. Neither needs a build. */
-function isForOthers() {
+function needsBuild() {
   if (process.env.npm_lifecycle_event === 'prepack') return true;
-  const askedFrom = process.env.INIT_CWD;
-  const isHere = askedFrom !== undefined && existsSync(askedFrom) && realpathSync(askedFrom) === root;
-  return !isHere && !existsSync(join(root, 'dist/embed.d.ts'));
+  const npmDirectory = process.env.INIT_CWD;
+  const isRunInCheckout = npmDirectory !== undefined && existsSync(npmDirectory) && realpathSync(npmDirectory) === root;
+  return !isRunInCheckout && !existsSync(join(root, 'dist/embed.d.ts'));
 }
 
-if (isForOthers()) {
+if (needsBuild()) {
   installIfNeeded(root, { isQuiet: true });
   const build = spawnSync(process.execPath, [join(root, 'build/building/build.mjs'), '--package'], {
     cwd: root,

@@ -41,10 +41,10 @@ async function start() {
   const child = spawn(process.execPath, command, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });
   engine = child;
   return new Promise((resolve, reject) => {
-    let said = '';
+    let output = '';
     child.stdout.on('data', (part) => {
-      said += part;
-      const address = /http:\/\/\S+/.exec(said)?.[0];
+      output += part;
+      const address = /http:\/\/\S+/.exec(output)?.[0];
       if (address !== undefined) resolve(new URL(address));
     });
     child.on('exit', () => reject(new Error('the engine ended before it had an address')));
@@ -109,13 +109,13 @@ async function restart() {
 }
 
 /** @type {NodeJS.Timeout | undefined} */
-let soon;
+let debounceTimer;
 for (const folder of scenario === null ? ['main', 'app'] : ['renderer/dev']) {
   watch(join(root, folder), { recursive: true }, (_, name) => {
     if (name === null || /\.test\.|~$/.test(name)) return;
-    clearTimeout(soon);
+    clearTimeout(debounceTimer);
     // Debounce, because editors save a file in several steps.
-    soon = setTimeout(() => void restart(), 100);
+    debounceTimer = setTimeout(() => void restart(), 100);
   });
 }
 for (const signal of ['SIGINT', 'SIGTERM'])

@@ -9,12 +9,12 @@ const modules = join(root, 'node_modules/electron');
 const names = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 
 export function electronBinary() {
-  const given = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-  const named = join(modules, 'path.txt');
+  const overrideFolder = process.env.ELECTRON_OVERRIDE_DIST_PATH;
+  const pathFile = join(modules, 'path.txt');
   // The installer writes path.txt last. Without that file, the binary may exist while other files are still missing.
-  if (given === undefined && !existsSync(named)) return null;
-  const folder = given ?? join(modules, 'dist');
-  const name = existsSync(named) ? readFileSync(named, 'utf8').trim() : (names[process.platform] ?? 'electron');
+  if (overrideFolder === undefined && !existsSync(pathFile)) return null;
+  const folder = overrideFolder ?? join(modules, 'dist');
+  const name = existsSync(pathFile) ? readFileSync(pathFile, 'utf8').trim() : (names[process.platform] ?? 'electron');
   const path = join(folder, name);
   return existsSync(path) ? path : null;
 }

@@ -13,14 +13,14 @@ export async function downloadElectron(root) {
   const folder = join(root, 'node_modules/electron');
   if (!existsSync(join(folder, 'install.js'))) return 'the package electron is not installed';
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const refusals = join(root, 'node_modules/.cache/electron-refused.json');
-  const remembered = rememberedRefusal(refusals, version);
+  const failureFile = join(root, 'node_modules/.cache/electron-refused.json');
+  const remembered = cachedFailure(failureFile, version);
   if (remembered !== null) return remembered;
   const { reason, isFinal } = await install(join(folder, 'install.js'), progressPrinter(version));
-  if (reason === null) rmSync(refusals, { force: true });
+  if (reason === null) rmSync(failureFile, { force: true });
   else if (isFinal) {
-    mkdirSync(dirname(refusals), { recursive: true });
-    writeFileSync(refusals, JSON.stringify({ version, reason, atMs: Date.now() }));
+    mkdirSync(dirname(failureFile), { recursive: true });
+    writeFileSync(failureFile, JSON.stringify({ version, reason, atMs: Date.now() }));
   }
   return reason;
 }
@@ -40,7 +40,7 @@ function progressPrinter(version) {
   };
 }
 
-function rememberedRefusal(file, version) {
+function cachedFailure(file, version) {
   try {
     const refusal = JSON.parse(readFileSync(file, 'utf8'));
     const ageMs = Date.now() - refusal.atMs;
@@ -52,12 +52,12 @@ function rememberedRefusal(file, version) {
 
 /** Electron's installer uses a proxy only if that is enabled explicitly, and it does not read npm's proxy settings. */
 function withProxy(env) {
-  const ofNpm = {
+  const npmProxies = {
     HTTP_PROXY: env.npm_config_proxy,
     HTTPS_PROXY: env.npm_config_https_proxy || env.npm_config_proxy,
     NO_PROXY: env.npm_config_noproxy,
   };
-  const all = { ...Object.fromEntries(Object.entries(ofNpm).filter(([, value]) => value)), ...env };
+  const all = { ...Object.fromEntries(Object.entries(npmProxies).filter(([, value]) => value)), ...env };
   const hasProxy = ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'].some((name) => all[name]);
   return hasProxy ? { ...all, ELECTRON_GET_USE_PROXY: 'true', NODE_USE_ENV_PROXY: '1' } : env;
 }
@@ -84,13 +84,13 @@ function install(script, onProgress) {
     child.on('close', (code) => {
       if (code === 0) return resolve({ reason: null, isFinal: false });
       const isFinal = !hasBegun || /checksum/i.test(errors);
-      resolve({ reason: unreachable ?? (isFinal ? reasonIn(errors) : 'the connection broke off'), isFinal });
+      resolve({ reason: unreachable ?? (isFinal ? lastErrorMessage(errors) : 'the connection broke off'), isFinal });
     });
   });
 }
 
 /** Extracts the last error message from the installer's stderr, which is the innermost cause if there is one. */
-function reasonIn(errors) {
+function lastErrorMessage(errors) {
   const lines = errors.split('\n').filter((line) => /\w*Error\b.*: ./.test(line));
   return (lines.at(-1) ?? errors.trim().split('\n')[0] ?? '').replace(/^.*?\w*Error[^:]*: /, '').trim() || 'it failed';
 }

@@ -1,6 +1,6 @@
 // Preloaded into Electron's installer. It reports download progress to `npm start` and gives up on an unresponsive
 // server. On its own, the installer waits for minutes and prints nothing for the first 30 seconds.
-const answerWithinMs = Number(process.env.HIGHWATER_DOWNLOAD_PATIENCE_MS ?? 8000);
+const idleTimeoutMs = Number(process.env.HIGHWATER_DOWNLOAD_PATIENCE_MS ?? 8000);
 const reportEveryMs = 200;
 const send = (message) => process.connected && process.send(message, () => undefined);
 
@@ -11,14 +11,14 @@ process.channel?.unref();
 const plainFetch = globalThis.fetch;
 globalThis.fetch = async (url, options) => {
   const abort = new AbortController();
-  let patience;
-  const wait = (what) => {
-    clearTimeout(patience);
-    patience = setTimeout(() => abort.abort(new Error(what)), answerWithinMs);
+  let idleTimer;
+  const restartIdleTimer = (what) => {
+    clearTimeout(idleTimer);
+    idleTimer = setTimeout(() => abort.abort(new Error(what)), idleTimeoutMs);
   };
   const { host } = new URL(url);
   try {
-    wait(`${host} does not answer`);
+    restartIdleTimer(`${host} does not answer`);
     const response = await plainFetch(url, { ...options, signal: abort.signal });
     if (!response.ok) throw new Error(`${host} answered ${response.status} ${response.statusText}`.trim());
     const total = Number(response.headers.get('content-length') ?? 0);
@@ -26,7 +26,7 @@ globalThis.fetch = async (url, options) => {
     let reportedMs = -Infinity;
     const counted = new TransformStream({
       transform(chunk, controller) {
-        wait(`${host} stopped sending`);
+        restartIdleTimer(`${host} stopped sending`);
         transferred += chunk.length;
         if (performance.now() - reportedMs > reportEveryMs || transferred === total) {
           reportedMs = performance.now();
@@ -34,11 +34,11 @@ globalThis.fetch = async (url, options) => {
         }
         controller.enqueue(chunk);
       },
-      flush: () => clearTimeout(patience),
+      flush: () => clearTimeout(idleTimer),
     });
     return new Response(response.body.pipeThrough(counted), { status: response.status, headers: response.headers });
   } catch (error) {
-    clearTimeout(patience);
+    clearTimeout(idleTimer);
     const cause = error.cause ?? error;
     send({ unreachable: cause.message || cause.code || String(cause) });
     throw error;

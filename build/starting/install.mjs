@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const account = 'node_modules/.package-lock.json';
+const installedLockFile = 'node_modules/.package-lock.json';
 
 /**
  * Must match `engines` in package.json. Older versions fail in the middle of the build with an unhelpful stack trace.
@@ -24,9 +24,9 @@ export function nodeProblem(version = process.versions.node) {
  * packages may be missing, because they can be for other platforms.
  */
 export function isInstalled(root) {
-  if (!existsSync(join(root, account))) return false;
+  if (!existsSync(join(root, installedLockFile))) return false;
   const wanted = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages;
-  const present = JSON.parse(readFileSync(join(root, account), 'utf8')).packages;
+  const present = JSON.parse(readFileSync(join(root, installedLockFile), 'utf8')).packages;
   return Object.entries(wanted).every(([path, { version, optional }]) => {
     if (path === '') return true;
     return present[path] === undefined ? optional === true : present[path].version === version;
@@ -46,12 +46,12 @@ export function installIfNeeded(root, { isQuiet = false } = {}) {
   }
   if (isInstalled(root)) return;
   // `npm ci` deletes node_modules before it downloads anything. `npm install` restores it if a download fails.
-  const isUpdate = existsSync(join(root, account));
+  const isUpdate = existsSync(join(root, installedLockFile));
   const command = isUpdate ? ['install', '--no-save'] : ['ci'];
   console.error(`${isUpdate ? 'Updating' : 'Installing'} dependencies (npm ${command[0]})…`);
   const isWindows = process.platform === 'win32';
-  const whole = isQuiet ? ['--include=dev', '--include=optional', '--no-dry-run', '--no-global'] : [];
-  const result = spawnSync(isWindows ? 'npm.cmd' : 'npm', [...command, '--no-audit', '--no-fund', ...whole], {
+  const buildToolFlags = isQuiet ? ['--include=dev', '--include=optional', '--no-dry-run', '--no-global'] : [];
+  const result = spawnSync(isWindows ? 'npm.cmd' : 'npm', [...command, '--no-audit', '--no-fund', ...buildToolFlags], {
     cwd: root,
     stdio: isQuiet ? ['ignore', 2, 2] : 'inherit',
     shell: isWindows,

@@ -9,9 +9,9 @@ import { installIfNeeded } from './install.mjs';
 import { root } from '../root.mjs';
 
 /** Chromium exits within this time if its sandbox, its libraries or a display are unavailable. */
-const brokenStartMs = 10_000;
+const startupFailureWindowMs = 10_000;
 /** This switch belongs to Chromium, so it must not be passed to `highwater app`. */
-const withoutSandbox = '--no-sandbox';
+const noSandboxFlag = '--no-sandbox';
 
 const given = process.argv.slice(2);
 const args = given.filter((each) => each !== '--browser');
@@ -47,11 +47,11 @@ function run(command, commandArgs, env = process.env) {
 }
 
 /** Returns the reason to fall back to the browser, or null if the desktop app can run. Downloads Electron if needed. */
-async function whyBrowser() {
+async function browserFallbackReason() {
   if (process.platform === 'linux' && !process.env.DISPLAY && !process.env.WAYLAND_DISPLAY)
     return 'no display was found';
-  if (process.platform === 'linux' && process.getuid() === 0 && !args.includes(withoutSandbox))
-    return `Electron runs as root only with ${withoutSandbox}`;
+  if (process.platform === 'linux' && process.getuid() === 0 && !args.includes(noSandboxFlag))
+    return `Electron runs as root only with ${noSandboxFlag}`;
   if (electronBinary() !== null) return null;
   const reason = await downloadElectron(root);
   if (reason === null) return null;
@@ -59,7 +59,7 @@ async function whyBrowser() {
 }
 
 function openBrowser() {
-  const own = args.filter((each) => each !== withoutSandbox);
+  const own = args.filter((each) => each !== noSandboxFlag);
   return run(process.execPath, [join(root, 'dist/cli/main.js'), 'app', ...own]);
 }
 
@@ -71,7 +71,7 @@ async function openDesktop() {
   const beganMs = performance.now();
   const ended = await run(electronBinary(), [root, ...args], environment);
   const isBroken = ended.signal !== null || ended.code >= 126;
-  if (!isBroken || isEnding || performance.now() - beganMs > brokenStartMs) return ended;
+  if (!isBroken || isEnding || performance.now() - beganMs > startupFailureWindowMs) return ended;
   console.error('Opening the browser: Electron ended at once; its messages above say why.');
   return openBrowser();
 }
@@ -79,7 +79,7 @@ async function openDesktop() {
 installIfNeeded(root);
 const [build, reason] = await Promise.all([
   run(process.execPath, [join(root, 'build/building/build.mjs')]),
-  isBrowserWanted ? '' : whyBrowser(),
+  isBrowserWanted ? '' : browserFallbackReason(),
 ]);
 isOpen = true;
 if (build.code !== 0) {

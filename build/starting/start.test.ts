@@ -19,17 +19,17 @@ const script = '#!/bin/sh\nshift\necho "desktop app: $@"\n';
 let root: string;
 let server: Server;
 let requests: string[];
-let answer: (response: ServerResponse, archive: Buffer) => void;
+let respond: (response: ServerResponse, archive: Buffer) => void;
 let archive: Buffer;
 
 beforeEach(async () => {
   root = mkdtempSync(join(tmpdir(), 'highwater-start-'));
   requests = [];
-  answer = (response, bytes) => response.writeHead(200, { 'content-length': bytes.length }).end(bytes);
-  offer(script);
+  respond = (response, bytes) => response.writeHead(200, { 'content-length': bytes.length }).end(bytes);
+  prepareCheckout(script);
   server = createServer((request, response) => {
     requests.push(request.url ?? '');
-    answer(response, archive);
+    respond(response, archive);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
@@ -46,7 +46,7 @@ function write(path: string, text: string): void {
 }
 
 /** Creates the checkout, and makes the server offer an archive whose Electron binary is the script `text`. */
-function offer(text: string): void {
+function prepareCheckout(text: string): void {
   const { version } = JSON.parse(readFileSync(join(checkout, 'node_modules/electron/package.json'), 'utf8')) as {
     version: string;
   };
@@ -104,7 +104,7 @@ test('the first start downloads Electron and shows progress, and the second need
 });
 
 test('a refused download opens the browser, explains how to install Electron, and is not retried', async () => {
-  answer = (response) => response.writeHead(403).end();
+  respond = (response) => response.writeHead(403).end();
   const output = await start(['--brokers', '1']);
   expect(output).toMatch(
     /^Opening the browser: Electron could not be downloaded \(127\.0\.0\.1:\d+ answered 403 Forbidden\)/,
@@ -116,18 +116,18 @@ test('a refused download opens the browser, explains how to install Electron, an
 });
 
 test('an interrupted download opens the browser and is retried by the next start', async () => {
-  answer = (response, bytes) => {
+  respond = (response, bytes) => {
     response.writeHead(200, { 'content-length': bytes.length });
     response.write(bytes.subarray(0, bytes.length / 2), () => response.destroy());
   };
   expect(await start()).toMatch(/could not be downloaded \(the connection broke off\)[^]*browser: /);
-  answer = (response, bytes) => response.writeHead(200).end(bytes);
+  respond = (response, bytes) => response.writeHead(200).end(bytes);
   expect(await start()).toContain('desktop app: --no-sandbox');
   expect(requests).toHaveLength(2);
 });
 
 test('the browser opens if the download server is unresponsive or unreachable', async () => {
-  answer = () => undefined;
+  respond = () => undefined;
   const impatient = { HIGHWATER_DOWNLOAD_PATIENCE_MS: '300' };
   expect(await start([], impatient)).toMatch(/\(127\.0\.0\.1:\d+ does not answer\)[^]*browser: /);
   rmSync(join(root, 'node_modules/.cache'), { recursive: true });
@@ -139,11 +139,11 @@ test('the browser opens if the download server is unresponsive or unreachable', 
 });
 
 test("the download uses the proxy from npm's configuration", async () => {
-  const led: string[] = [];
+  const tunnelTargets: string[] = [];
   const { port } = server.address() as AddressInfo;
   // The server also acts as the proxy, and tunnels every connection to itself.
   server.on('connect', (request, socket) => {
-    led.push(request.url ?? '');
+    tunnelTargets.push(request.url ?? '');
     const there = connect(port, '127.0.0.1', () => socket.write('HTTP/1.1 200 OK\r\n\r\n'));
     socket.pipe(there).pipe(socket);
   });
@@ -152,12 +152,12 @@ test("the download uses the proxy from npm's configuration", async () => {
   const mirror = `127.0.0.1:${(elsewhere.address() as AddressInfo).port}`;
   const settings = { npm_config_proxy: `http://127.0.0.1:${port}`, NO_PROXY: '', ELECTRON_MIRROR: `http://${mirror}/` };
   expect(await start([], settings)).toContain('desktop app: --no-sandbox');
-  expect(led).toEqual([mirror]);
+  expect(tunnelTargets).toEqual([mirror]);
   elsewhere.close();
 });
 
 test('an archive with the wrong checksum is not unpacked', async () => {
-  answer = (response, bytes) => response.writeHead(200).end(Buffer.concat([bytes, Buffer.from('more')]));
+  respond = (response, bytes) => response.writeHead(200).end(Buffer.concat([bytes, Buffer.from('more')]));
   expect(await start()).toMatch(/could not be downloaded \(.*checksum.*\)[^]*browser: /i);
   expect(existsSync(join(root, 'node_modules/electron/dist'))).toBe(false);
 });
@@ -166,6 +166,6 @@ test('opens the browser with --browser, without a display, and when Electron exi
   expect(await start(['--browser', '--brokers', '1'])).toBe('browser: --brokers 1\n');
   expect(await start([], { DISPLAY: '', WAYLAND_DISPLAY: '' })).toContain('Opening the browser: no display was found.');
   expect(requests).toHaveLength(0);
-  offer('#!/bin/sh\necho "no sandbox" >&2\nkill -ABRT $$\n');
+  prepareCheckout('#!/bin/sh\necho "no sandbox" >&2\nkill -ABRT $$\n');
   expect(await start()).toMatch(/no sandbox\nOpening the browser: Electron ended at once[^]*browser: /);
 });

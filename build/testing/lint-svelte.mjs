@@ -8,7 +8,7 @@ import { isSpreadLiteral, spreadLiteralMessage } from './lint-rules.mjs';
 import { root } from '../root.mjs';
 
 /** Returns the rule that a syntax node violates, or null. */
-function faultOf(node) {
+function violatedRule(node) {
   const { type, operator } = node;
   if (isSpreadLiteral(node)) return spreadLiteralMessage;
   if (type === 'TSAnyKeyword') return 'no `any`';
@@ -24,7 +24,7 @@ export function lint(source) {
   const visit = (part) => {
     if (Array.isArray(part)) return part.forEach(visit);
     if (part === null || typeof part !== 'object') return;
-    const fault = faultOf(part);
+    const fault = violatedRule(part);
     if (fault !== null) faults.push({ line: source.slice(0, part.start).split('\n').length, fault });
     Object.values(part).forEach(visit);
   };

@@ -18,12 +18,12 @@ export async function load(url, context, nextLoad) {
   if (!file.endsWith('.ts') || folders?.every((folder) => !file.startsWith(folder))) return nextLoad(url, context);
   const path = fileURLToPath(file);
   const text = readFileSync(path, 'utf8');
-  const kept = join(cache, `${createHash('sha1').update(path).update(text).digest('hex')}.mjs`);
-  if (!existsSync(kept)) await translate(path, text, kept);
-  return { format: 'module', source: readFileSync(kept), shortCircuit: true };
+  const cacheFile = join(cache, `${createHash('sha1').update(path).update(text).digest('hex')}.mjs`);
+  if (!existsSync(cacheFile)) await compile(path, text, cacheFile);
+  return { format: 'module', source: readFileSync(cacheFile), shortCircuit: true };
 }
 
-async function translate(path, text, kept) {
+async function compile(path, text, cacheFile) {
   const { transform } = await import('esbuild');
   const { code } = await transform(text, {
     loader: 'ts',
@@ -33,7 +33,7 @@ async function translate(path, text, kept) {
     target: 'node20',
   });
   // Write and then rename, so that another process never reads a partial file.
-  const written = `${kept}.${process.pid}`;
+  const written = `${cacheFile}.${process.pid}`;
   writeFileSync(written, code);
-  renameSync(written, kept);
+  renameSync(written, cacheFile);
 }
