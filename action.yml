@@ -3,14 +3,14 @@ name: Highwater
 description: Starts a Kafka-compatible cluster of real broker processes
 inputs:
   options:
-    description: Options of `highwater up`, like `--brokers 1 --topic orders:3`; a value with blanks stands in quotes
+    description: Options of `highwater up`, such as `--brokers 1 --topic orders:3`; quote values that contain spaces
     default: ''
 outputs:
   bootstrap:
     description: Addresses for Kafka clients; also in the environment as KAFKA_BOOTSTRAP_SERVERS
     value: ${{ steps.start.outputs.bootstrap }}
   json:
-    description: The whole line that `highwater up --json` prints
+    description: The JSON line that `highwater up --json` prints
     value: ${{ steps.start.outputs.json }}
 runs:
   using: composite

@@ -110,7 +110,7 @@ jobs:
       - name: Checksums
         working-directory: packages
         run: sha256sum -- * > SHA256SUMS
-      - name: Draft of the release
+      - name: Create the draft release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

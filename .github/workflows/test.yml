@@ -26,7 +26,7 @@ jobs:
       - run: npm test
 
   systems:
-    name: A day on ${{ matrix.system }}
+    name: Platform checks on ${{ matrix.system }}
     strategy:
       fail-fast: false
       matrix:

@@ -18,7 +18,8 @@ export function writeBytecode(root) {
     cluster.stdout.once('data', () => cluster.kill());
     cluster.on('exit', (code) => {
       clearTimeout(timer);
-      if (code !== 0) console.warn('no bytecode of the broker was made: starts take a third longer');
+      if (code !== 0)
+        console.warn('Could not generate the broker’s bytecode. Clusters will take about a third longer to start.');
       resolve(undefined);
     });
   });
