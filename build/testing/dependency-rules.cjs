@@ -8,8 +8,8 @@ const main = (...places) => `^main/(${places.join('|')})/`;
 const brokerContract = '^main/broker/contract\\.ts$';
 
 /**
- * The subfolders of each folder, from the lowest to the highest. A folder may import only from the siblings before it, which
- * rules out cycles between them.
+ * The subfolders of each folder, from the lowest to the highest. A folder may import only from the siblings before it,
+ * which rules out cycles between them.
  */
 const layers = {
   main: 'core runtime wire broker serde contract cluster registry rehearsal host',

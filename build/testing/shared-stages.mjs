@@ -1,4 +1,5 @@
-// The stages that both `npm test` and `npm run check` run. Those that take `paths` check everything by default.
+// The stages that both `npm test` and `npm run check` run. A stage with a `paths` parameter checks everything by
+// default.
 import { bin, check } from './stage-runner.mjs';
 
 export const sharedStages = {
