@@ -77,8 +77,8 @@ export class CampaignClients {
   }): Promise<void> {
     for (;;) {
       const request = { topics: [topic], timeoutMs: 5000 };
-      const answer = await this.#watcher.ask(this.#watcher.anyBroker(), createTopicsApi, request);
-      const code = answer?.topics[0]?.errorCode;
+      const response = await this.#watcher.request(this.#watcher.anyBroker(), createTopicsApi, request);
+      const code = response?.topics[0]?.errorCode;
       if (code === ErrorCode.NONE || code === ErrorCode.TOPIC_ALREADY_EXISTS) return;
       await this.#watcher.sleep(pollIntervalMs);
     }

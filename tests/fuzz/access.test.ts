@@ -42,8 +42,8 @@ it.each(cases)(
           const request = make('request', apiVersion);
           const serve = (): never => make('response', apiVersion) as never;
           try {
-            const answer = await guarded(access, listener, api.key, asking, request, serve);
-            expect(api.response.encodeToBuffer(apiVersion, answer as never).length).toBeGreaterThan(0);
+            const response = await guarded(access, listener, api.key, asking, request, serve);
+            expect(api.response.encodeToBuffer(apiVersion, response as never).length).toBeGreaterThan(0);
           } catch (error) {
             // Produce with acks=0 can only report an error by closing the connection.
             if (!(error instanceof CloseConnection && name === 'Produce')) throw error;

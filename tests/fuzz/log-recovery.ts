@@ -142,10 +142,10 @@ function remember(directory: LogDirectory): Written {
   return { bodies, order };
 }
 
-export function filesUnder(disk: Disk, path: string): string[] {
+export function listFilesRecursively(disk: Disk, path: string): string[] {
   return disk.list(path).flatMap((name) => {
     const full = `${path}/${name}`;
-    return disk.isDirectory(full) ? filesUnder(disk, full) : [full];
+    return disk.isDirectory(full) ? listFilesRecursively(disk, full) : [full];
   });
 }
 
@@ -160,7 +160,7 @@ export type Damage = { readonly path: string; readonly how: string };
 
 /** Corrupts or removes one file, or swaps it with another. */
 export function damage(disk: Disk, path: string, random: Random): Damage {
-  const files = filesUnder(disk, path);
+  const files = listFilesRecursively(disk, path);
   const target = oneOf(random, files);
   switch (random.below(12)) {
     case 0:

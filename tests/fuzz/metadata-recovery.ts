@@ -7,7 +7,7 @@ import { RaftGroup, type Member } from '../../main/broker/raft/raft-group.test-k
 import { RecordsError } from '../../main/wire/records/errors.ts';
 import type { Disk, Random } from '../../main/runtime/runtime.ts';
 import { Finding, isBug, oneOf, type FuzzTarget } from './fuzz-target.ts';
-import { damage, filesUnder, overwriteFile, type Damage } from './log-recovery.ts';
+import { damage, listFilesRecursively, overwriteFile, type Damage } from './log-recovery.ts';
 
 const root = '/data';
 const nodeId = 1;
@@ -48,7 +48,10 @@ async function make(random: Random, config: Readonly<Record<string, number>>): P
   if (random.below(2) === 0) await node.shutdown(0);
   group.kill(nodeId);
   const { disk } = group.world.runtimeFor(nodeId);
-  return { files: new Map(filesUnder(disk, root).map((path) => [path, Buffer.from(disk.readFile(path))])), committed };
+  return {
+    files: new Map(listFilesRecursively(disk, root).map((path) => [path, Buffer.from(disk.readFile(path))])),
+    committed,
+  };
 }
 
 function put(disk: Disk, files: Made['files']): void {

@@ -2,7 +2,7 @@
 
 import { externalClusterTarget } from './answers/app.ts';
 import { interBrokerTarget } from './answers/brokers.ts';
-import { doctor } from './answers/doctor.ts';
+import { doctorTarget } from './answers/doctor.ts';
 import { drillClients } from './answers/drill-clients.ts';
 import { kafkajsClients } from './answers/kafkajs.ts';
 import { brokerWire } from './broker-wire.ts';
@@ -24,7 +24,7 @@ export const targets: readonly FuzzTarget[] = [
   externalClusterTarget,
   drillClients,
   interBrokerTarget,
-  doctor,
+  doctorTarget,
   kafkajsClients,
   doubledLists,
 ];

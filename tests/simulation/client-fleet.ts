@@ -17,17 +17,17 @@ import { ConsumerMember } from './clients/consumer-member.ts';
 import { GroupMember } from './clients/group-member.ts';
 import { Producer } from './clients/producer.ts';
 import { readCommittedOffsets, readTopic, type Isolation } from './clients/read-back.ts';
-import { recreatedTopic, Recreator } from './clients/recreator.ts';
+import { recreatedTopic, TopicRecreator } from './clients/recreator.ts';
 import { ReplicaMover } from './clients/replica-mover.ts';
 import { SettingsAdmin } from './clients/settings-admin.ts';
 import { ShareGroup } from './clients/share-group.ts';
 import { SimulatedClient } from './clients/simulated-client.ts';
 import { TailReader } from './clients/tail-reader.ts';
-import { Trimmer } from './clients/trimmer.ts';
+import { RecordDeleter } from './clients/trimmer.ts';
 import { VoterAdmin } from './clients/voter-admin.ts';
 import type { VotersPlan } from './fault-plan.ts';
 import type { HistoryRecorder } from './history-recorder.ts';
-import { directoryIdOn } from './log-directories.ts';
+import { readDirectoryId } from './log-directories.ts';
 import { drawSideTopics, type SideTopic } from './side-topics.ts';
 
 export type ClientFleetOptions = {
@@ -103,7 +103,7 @@ export class ClientFleet {
   readonly #compressionRandom: Random;
   #isEnding = false;
   #sideTopics: readonly SideTopic[] = [];
-  #trimmer: Trimmer | null = null;
+  #trimmer: RecordDeleter | null = null;
   #mover: ReplicaMover | null = null;
   #committedCopies: TailReader | null = null;
   readonly #modern: ConsumerMember[] = [];
@@ -164,7 +164,7 @@ export class ClientFleet {
     if (random.below(3) === 0) {
       const client = this.#client('recreator');
       this.#readerClients.push(client);
-      this.#recreatorLoop = new Recreator(client, this.#options.history, replicationFactor).run();
+      this.#recreatorLoop = new TopicRecreator(client, this.#options.history, replicationFactor).run();
     }
     this.#sideTopics = drawSideTopics(random, this.#options.sideTopics);
     for (const side of this.#sideTopics) await this.#startSideTopic(side, replicationFactor);
@@ -212,8 +212,8 @@ export class ClientFleet {
     for (;;) {
       const configs = [...(topic.configs ?? [])];
       const request = { topics: [{ assignments: [], ...topic, configs }], timeoutMs: 1500 };
-      const answer = await this.#watcher.ask(this.#watcher.anyBroker(), createTopicsApi, request);
-      const code = answer?.topics[0]?.errorCode;
+      const response = await this.#watcher.request(this.#watcher.anyBroker(), createTopicsApi, request);
+      const code = response?.topics[0]?.errorCode;
       if (code === ErrorCode.NONE || code === ErrorCode.TOPIC_ALREADY_EXISTS) return;
       await this.#watcher.sleep(pollIntervalMs);
     }
@@ -291,7 +291,7 @@ export class ClientFleet {
     if (!isTrimmed) return;
     const trimmer = this.#client('trimmer');
     this.#readerClients.push(trimmer);
-    this.#trimmer = new Trimmer(trimmer, name, history);
+    this.#trimmer = new RecordDeleter(trimmer, name, history);
     void this.#trimmer.run(300);
   }
 
@@ -408,14 +408,14 @@ export class ClientFleet {
     this.waitingFor = 'every node to vote in the metadata quorum';
     while (this.#options.voters === 'joining' && !(await this.#areAllVoting()))
       await this.#watcher.sleep(pollIntervalMs);
-    this.#voterAdmin?.takeStock();
+    this.#voterAdmin?.resetExpectations();
   }
 
   /** Whether every broker is a voter under the directory id of its current disk. */
   async #areAllVoting(): Promise<boolean> {
     const { world, brokerIds } = this.#options;
     const voting = (await this.#voterAdmin?.voterDirectories()) ?? [];
-    return brokerIds.every((id) => voting.includes(directoryIdOn(world.disk(id))));
+    return brokerIds.every((id) => voting.includes(readDirectoryId(world.disk(id))));
   }
 
   /**
@@ -423,14 +423,14 @@ export class ClientFleet {
    * as its leader, or as an ISR member other than the last one. `dependent` is that partition, null if there is none,
    * or undefined if the request failed.
    */
-  async reliedOn(
+  async findDependentPartition(
     broker: number,
     isOffline: (partition: string) => boolean,
   ): Promise<{ readonly dependent: string | null | undefined; readonly by: number }> {
     await this.#watcher.sleep(pollIntervalMs);
     const by = this.#watcher.anyBroker();
-    const answer = await this.#watcher.ask(by, metadataApi, { topics: null });
-    for (const { name, partitions } of answer?.topics ?? []) {
+    const response = await this.#watcher.request(by, metadataApi, { topics: null });
+    for (const { name, partitions } of response?.topics ?? []) {
       // Skip the recreated topic, because its files in the failed directory usually belong to an earlier incarnation.
       if (name === recreatedTopic) continue;
       const relied = partitions.find(
@@ -440,14 +440,14 @@ export class ClientFleet {
       );
       if (relied !== undefined) return { dependent: `${name}-${relied.partitionIndex}`, by };
     }
-    return { dependent: answer === null ? undefined : null, by };
+    return { dependent: response === null ? undefined : null, by };
   }
 
   /** Whether all of a broker's log directories are online and no replica is moving between them. */
   async #areDirectoriesSettled(broker: number): Promise<boolean> {
-    const answer = await this.#watcher.ask(broker, describeLogDirsApi, { topics: null });
-    if (answer === null) return false;
-    return answer.results.every(
+    const response = await this.#watcher.request(broker, describeLogDirsApi, { topics: null });
+    if (response === null) return false;
+    return response.results.every(
       ({ errorCode, topics: found }) =>
         errorCode === ErrorCode.NONE && !found.some((each) => each.partitions.some(({ isFutureKey }) => isFutureKey)),
     );

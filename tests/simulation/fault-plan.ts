@@ -3,7 +3,7 @@
 import type { JournalKind } from '../../main/core/journal.ts';
 import type { Random } from '../../main/runtime/runtime.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
-import { ledgerName, trimmedName } from './side-topics.ts';
+import { ledgerTopicName, trimmedTopicName } from './side-topics.ts';
 
 export type FaultKind =
   | 'kill' // Kills the process. Everything that it wrote survives.
@@ -195,11 +195,12 @@ export function planFaults(seed: number): Plan {
   for (const fault of atVoterChanges(ofVoters, brokerCount, voters, episodes[0] ?? [])) add(fault);
   const hasSlowMoves = hasTwoDirectories && ofDirectories.below(2) === 0;
   const isVoterAdminPatient = voters === 'changing' && seededRandom(seed, 'patience').below(2) === 0;
-  const hasLedger = hasTwoDirectories && brokerCount >= 3 && seededRandom(seed, ledgerName).below(ledgerOneIn) === 0;
+  const hasLedger =
+    hasTwoDirectories && brokerCount >= 3 && seededRandom(seed, ledgerTopicName).below(ledgerOneIn) === 0;
   const can = { hasTwoDirectories, hasLedger, voters };
   const exercises = planExercises(seededRandom(seed, 'exercises'), brokerCount, can);
   const isStopped = exercises.some(({ kind }) => kind === 'stop-all');
-  const sideTopics = [...(hasLedger ? [ledgerName] : []), ...(isStopped ? [trimmedName] : [])];
+  const sideTopics = [...(hasLedger ? [ledgerTopicName] : []), ...(isStopped ? [trimmedTopicName] : [])];
   const setting = { hasBlackout, hasTwoDirectories, hasSlowMoves, voters, isVoterAdminPatient, sideTopics, exercises };
   return { brokerCount, clockRates, episodes, ...setting };
 }

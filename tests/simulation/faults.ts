@@ -5,7 +5,7 @@ import type { Random, Timer } from '../../main/runtime/runtime.ts';
 import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
 import { describeFault, type Episode, type Fault, type TriggerEvent } from './fault-plan.ts';
 import { secondDirectory } from './log-directories.ts';
-import { ledgerName } from './side-topics.ts';
+import { ledgerTopicName } from './side-topics.ts';
 import type { SimulatedBrokers } from './simulated-brokers.ts';
 
 export type FaultsOptions = {
@@ -64,7 +64,7 @@ export class Faults {
 
   onEvent(broker: number, { entry }: JournalEvent): void {
     if (entry.kind === 'controller.active') this.#controller = broker;
-    if (entry.kind === 'replica.leading' && entry.topic === ledgerName) this.#leader = broker;
+    if (entry.kind === 'replica.leading' && entry.topic === ledgerTopicName) this.#leader = broker;
     if (entry.kind === 'log.directoryFailed') this.#withoutDirectory.add(broker);
     this.#trigger(broker, entry.kind);
   }
@@ -177,7 +177,7 @@ export class Faults {
       case 'lone-controller':
         return this.#isolate(this.#controller ?? broker, 'the controller');
       case 'lone-leader':
-        return this.#isolate(this.#leader ?? broker, `the leader of ${ledgerName}`);
+        return this.#isolate(this.#leader ?? broker, `the leader of ${ledgerTopicName}`);
       case 'cut':
         return this.#cut([broker], [other], false);
       case 'cut-clients':

@@ -7,7 +7,7 @@ import { logOverheadBytes } from '../../main/wire/records/record-batch.ts';
 const offsetBytes = 8;
 const epochBytes = 4;
 
-export function canFlipBeNoticed(name: string, bytes: Buffer, at: number): boolean {
+export function isBitFlipDetectable(name: string, bytes: Buffer, at: number): boolean {
   if (/\.(index|timeindex|txnindex)$/.test(name)) return true;
   if (!name.endsWith('.log')) return false;
   // An earlier flip may have corrupted a length, in which case nothing after it is read.

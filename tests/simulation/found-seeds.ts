@@ -1,7 +1,7 @@
 // Seeds that once failed, with the bug that each exposed. Run them with `npm run simulate -- --seeds found`. A seed's
 // plan changes with the generator, so each bug also has a regression test next to the fixed code.
 
-export const foundSeeds: readonly { readonly seed: number; readonly found: string }[] = [
+export const regressionSeeds: readonly { readonly seed: number; readonly found: string }[] = [
   { seed: 8, found: 'a follower rejected a fetch response larger than its segment size and stayed out of the ISR' },
   {
     seed: 56,

@@ -55,15 +55,15 @@ class CaseBlindCluster {
     await this.#world.runFor(100);
   }
 
-  async ask<Q, P>(broker: number, api: Api<Q, P>, request: Parameters<typeof encodeRequest<Q, P>>[3]): Promise<P> {
-    const answer = this.#client.send(broker, api, request, { timeoutMs });
-    const given = await this.#world.settle(answer, timeoutMs + 1000);
+  async request<Q, P>(broker: number, api: Api<Q, P>, request: Parameters<typeof encodeRequest<Q, P>>[3]): Promise<P> {
+    const response = this.#client.send(broker, api, request, { timeoutMs });
+    const given = await this.#world.settle(response, timeoutMs + 1000);
     await this.#world.runFor(500);
     return given;
   }
 
   async #place(name: string): Promise<{ topicId: string; leader: number }> {
-    const { topics } = await this.ask(1, metadataApi, { topics: null });
+    const { topics } = await this.request(1, metadataApi, { topics: null });
     const topic = topics.find((each) => each.name === name);
     return { topicId: topic?.topicId ?? '', leader: topic?.partitions[0]?.leaderId ?? -1 };
   }
@@ -74,7 +74,7 @@ class CaseBlindCluster {
       buildBatch({}, [{ key: null, value: Buffer.from(value), timestamp: 1_767_225_600_000 }]),
     );
     const topicData = [{ topicId, name, partitionData: [{ index: 0, records }] }];
-    const { responses } = await this.ask(leader, produceApi, { acks: -1, timeoutMs, topicData });
+    const { responses } = await this.request(leader, produceApi, { acks: -1, timeoutMs, topicData });
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(0);
   }
 
@@ -82,7 +82,7 @@ class CaseBlindCluster {
     const { topicId, leader } = await this.#place(name);
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1_000_000 }];
     const topics = [{ topicId, topic: name, partitions }];
-    const { responses } = await this.ask(leader, fetchApi, { maxWaitMs: 100, minBytes: 1, topics });
+    const { responses } = await this.request(leader, fetchApi, { maxWaitMs: 100, minBytes: 1, topics });
     const records = responses[0]?.partitions[0]?.records ?? Buffer.alloc(0);
     return [...batchesIn(records)].flatMap((batch) => [...recordsOf(batch)]).map(({ value }) => value?.toString());
   }
@@ -95,8 +95,8 @@ it(
     await cluster.start();
     for (const name of ['Orders', 'orders']) {
       const topics = [{ name, numPartitions: 1, replicationFactor: 3 }];
-      const answer = await cluster.ask(1, createTopicsApi, { topics, timeoutMs });
-      expect(answer.topics[0]?.errorCode).toBe(0);
+      const response = await cluster.request(1, createTopicsApi, { topics, timeoutMs });
+      expect(response.topics[0]?.errorCode).toBe(0);
       await cluster.write(name, `first of ${name}`);
     }
     await cluster.killAll();
@@ -105,7 +105,7 @@ it(
       await cluster.write(name, `second of ${name}`);
       expect(await cluster.read(name)).toEqual([`first of ${name}`, `second of ${name}`]);
     }
-    await cluster.ask(1, deleteTopicsApi, { topics: [{ name: 'Orders' }], topicNames: ['Orders'], timeoutMs });
+    await cluster.request(1, deleteTopicsApi, { topics: [{ name: 'Orders' }], topicNames: ['Orders'], timeoutMs });
     await cluster.killAll();
     await cluster.start();
     expect(await cluster.read('orders')).toEqual(['first of orders', 'second of orders']);

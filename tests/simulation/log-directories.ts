@@ -30,7 +30,7 @@ export function isReplicaOffline(disk: SimulatedDisk, name: string): boolean {
 }
 
 /** The `directory.id` of the directory that holds the metadata log, or an empty string if there is none. */
-export function directoryIdOn(disk: SimulatedDisk): string {
+export function readDirectoryId(disk: SimulatedDisk): string {
   const file = disk.find(`${mainDirectory}/meta.properties`);
   return /^directory\.id=(.*)$/m.exec(file?.kind === 'file' ? file.contents().toString() : '')?.[1]?.trim() ?? '';
 }

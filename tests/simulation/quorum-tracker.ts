@@ -61,8 +61,8 @@ export class QuorumTracker {
   /** Describes the nodes whose voter set differs from `voters`. Call it only when every node has the complete log. */
   differences(voters: readonly number[]): string[] {
     const text = (ids: readonly number[]): string => [...ids].sort((a, b) => a - b).join(', ');
-    const wrong = [...this.#voters].filter(([, told]) => text(told) !== text(voters));
-    return wrong.map(([node, told]) => `node ${node} counts ${text(told)}; the log says ${text(voters)}`);
+    const wrong = [...this.#voters].filter(([, reported]) => text(reported) !== text(voters));
+    return wrong.map(([node, reported]) => `node ${node} counts ${text(reported)}; the log says ${text(voters)}`);
   }
 
   /** Whether there is a leader, all nodes follow it, and all have committed its entire log. */

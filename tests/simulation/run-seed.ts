@@ -294,7 +294,7 @@ class SeedRun {
    */
   async #checkDirectoryFailover(broker: number): Promise<void> {
     const disk = this.#world.disk(broker);
-    const reliedOn = () => this.#clients.reliedOn(broker, (name) => isReplicaOffline(disk, name));
+    const reliedOn = () => this.#clients.findDependentPartition(broker, (name) => isReplicaOffline(disk, name));
     // A lagging broker may report old state. It is a violation only if a broker that has seen the failover reverts.
     const knowing = new Set<number>();
     for (let { dependent, by } = await reliedOn(); knowing.size === 0; { dependent, by } = await reliedOn()) {
@@ -361,9 +361,9 @@ class SeedRun {
       const reads = this.#history.events.filter(
         (event) => event.type === 'read' && event.topic === topic && event.partition === partition,
       );
-      const told = reads.find((event) => event.type === 'read' && (event.highWatermark ?? 0) >= offset);
-      if (told?.type === 'read') {
-        const { atMs, leaderEpoch } = told;
+      const firstRead = reads.find((event) => event.type === 'read' && (event.highWatermark ?? 0) >= offset);
+      if (firstRead?.type === 'read') {
+        const { atMs, leaderEpoch } = firstRead;
         if (isLossExcused({ topic, partition, atMs, leaderEpoch }, this.#history.history)) continue;
       }
       this.#violation('position-lost', message);

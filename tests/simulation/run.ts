@@ -5,7 +5,7 @@
 import { parseArgs } from 'node:util';
 import { NodeStopped } from '../../main/runtime/simulated/node-life.ts';
 import { describeFault, planFaults, type Plan } from './fault-plan.ts';
-import { foundSeeds } from './found-seeds.ts';
+import { regressionSeeds } from './found-seeds.ts';
 import { runSeed, type SeedOutcome } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 
@@ -64,7 +64,7 @@ function failsAlike(outcome: SeedOutcome, rules: ReadonlySet<string>): boolean {
 }
 
 function* seedsIn(text: string): Generator<number> {
-  if (text === 'found') return yield* foundSeeds.map(({ seed }) => seed);
+  if (text === 'found') return yield* regressionSeeds.map(({ seed }) => seed);
   for (const part of text.split(',')) {
     const [first = 1, last = first] = part.split('..').map(Number);
     for (let seed = first; seed <= last; seed++) yield seed;

@@ -41,8 +41,8 @@ it('applies topic configs after a restart of a broker with many partitions', asy
     const value = Buffer.alloc(5000, 'x');
     const records = Buffer.from(buildBatch({}, [{ key: null, value, timestamp: 1_767_225_600_000 }]));
     const topicData = [{ topicId, name, partitionData: [{ index: 0, records }] }];
-    const answer = client.send(1, produceApi, { acks: -1, timeoutMs, topicData }, { timeoutMs });
-    const { responses } = await world.settle(answer, timeoutMs);
+    const response = client.send(1, produceApi, { acks: -1, timeoutMs, topicData }, { timeoutMs });
+    const { responses } = await world.settle(response, timeoutMs);
     return responses[0]?.partitionResponses[0]?.errorCode;
   };
 

@@ -15,8 +15,8 @@ export type SideTopic = {
   readonly isMovedBetweenDirectories: boolean;
 };
 
-export const trimmedName = 'trimmed';
-export const ledgerName = 'ledger';
+export const trimmedTopicName = 'trimmed';
+export const ledgerTopicName = 'ledger';
 const smallSegments = { name: 'internal.segment.bytes', value: '2048' };
 const plain = { isCompacted: false, isTrimmed: false, isUnclean: false, isMovedBetweenDirectories: false };
 
@@ -32,7 +32,7 @@ const usual: readonly SideTopic[] = [
     ...plain,
     isCompacted: true,
   },
-  { name: trimmedName, configs: [smallSegments], ...plain, isTrimmed: true },
+  { name: trimmedTopicName, configs: [smallSegments], ...plain, isTrimmed: true },
   {
     name: 'loose',
     configs: [
@@ -46,7 +46,7 @@ const usual: readonly SideTopic[] = [
 
 /** This topic soon has more segments than a directory move copies in one step. */
 const ledger: SideTopic = {
-  name: ledgerName,
+  name: ledgerTopicName,
   configs: [smallSegments],
   producer: { pauseMs: 60 },
   ...plain,

@@ -4,7 +4,7 @@
 import { startBroker, type RunningBroker } from '../../main/broker/broker.ts';
 import type { BrokerReport } from '../../main/broker/contract.ts';
 import type { NodeFailure, SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts';
-import { canFlipBeNoticed } from './flippable.ts';
+import { isBitFlipDetectable } from './flippable.ts';
 import { hasCleanShutdownMarker, isMarkedClean, mainDirectory } from './log-directories.ts';
 import { clientPortOf, controllerPortOf } from './ports.ts';
 
@@ -120,7 +120,7 @@ export class SimulatedBrokers {
   constructor(options: SimulatedBrokersOptions) {
     this.#options = options;
     this.ids = Array.from({ length: options.brokerCount }, (_, index) => index + 1);
-    for (const id of this.ids) options.world.disk(id).mayFlip = canFlipBeNoticed;
+    for (const id of this.ids) options.world.disk(id).mayFlip = isBitFlipDetectable;
   }
 
   isRunning(id: number): boolean {

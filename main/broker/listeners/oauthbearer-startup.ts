@@ -3,7 +3,12 @@
 
 import { oauthbearerMechanism, TokenRefused, type BearerToken } from '../../wire/net/sasl/oauthbearer-mechanism.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
-import { readSignedToken, readUnsecuredToken, UnknownKey, type UnsecuredRules } from '../../wire/net/sasl/web-token.ts';
+import {
+  readSignedToken,
+  readUnsecuredToken,
+  UnknownSigningKey,
+  type UnsecuredRules,
+} from '../../wire/net/sasl/web-token.ts';
 import { DiskError, type Runtime } from '../../runtime/runtime.ts';
 import { listValues } from '../metadata/configs/config-definition.ts';
 import { StartupError } from '../startup-error.ts';
@@ -64,7 +69,7 @@ function signed({ setting, runtime, log }: OauthbearerStartup): Validate {
     try {
       return readSignedToken(token, keys.all, rules, runtime.clock.wallMs());
     } catch (error) {
-      if (error instanceof UnknownKey) keys.isOutdated();
+      if (error instanceof UnknownSigningKey) keys.isOutdated();
       throw error;
     }
   };

@@ -13,7 +13,7 @@ import { SaslAuthenticator } from '../../wire/net/sasl/sasl-authenticator.ts';
 import type { SaslMechanism } from '../../wire/net/sasl/sasl-mechanism.ts';
 import {
   credentialOfPassword,
-  scramMechanismNamed,
+  findScramMechanism,
   tokenHmac,
   type ScramMechanism,
 } from '../../wire/net/sasl/scram-keys.ts';
@@ -67,7 +67,7 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
       listenerSetting(settings, listener, `oauthbearer.${each}`) ?? listenerSetting(settings, listener, each);
     return oauthbearer({ runtime, setting, options, sessionMsMax, log });
   }
-  const mechanism = scramMechanismNamed(name);
+  const mechanism = findScramMechanism(name);
   if (mechanism === null) {
     throw new StartupError(
       `SASL mechanism ${name} is not served`,
@@ -146,7 +146,7 @@ export function peerCredentials(
 }
 
 function isClientMechanism(name: string): name is PasswordCredentials['mechanism'] {
-  return name === 'PLAIN' || scramMechanismNamed(name) !== null;
+  return name === 'PLAIN' || findScramMechanism(name) !== null;
 }
 
 function enabledMechanisms({ settings, listener }: Pick<SaslStartup, 'settings' | 'listener'>): string[] {

@@ -11,7 +11,7 @@ import type { InputOf } from '../../contract/contract.ts';
 import { type MessageOutputs, type ProducedRecord, perRecordErrorCodes } from '../../contract/endpoints/messages.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { produceApi, type ProduceRequest, type ProduceResponse } from '../../wire/protocol/messages/produce.ts';
-import { mayHaveAppended, sequenceErrors } from '../../wire/protocol/produce-errors.ts';
+import { ambiguousProduceErrors, sequenceErrors } from '../../wire/protocol/produce-errors.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { buildBatch, type BatchOptions, type NewRecord } from '../../wire/records/batch-builder.ts';
@@ -160,7 +160,7 @@ export class MessageProducer {
         return result.baseOffset;
       }
       const code = result?.errorCode ?? ErrorCode.LEADER_NOT_AVAILABLE;
-      mayBeWritten ||= asked.kind === 'lost' || mayHaveAppended.has(code);
+      mayBeWritten ||= asked.kind === 'lost' || ambiguousProduceErrors.has(code);
       const isForgotten = identity !== null && sequenceErrors.has(code);
       const isRecordError = perRecordErrorCodes.has(errorName(code));
       // With a producer id and sequence number the broker deduplicates retries. Without them, retry only if the batch

@@ -24,7 +24,7 @@ export type AdmissionLimits = {
 const waitingMax = 511;
 const delayedCloseMax = 511;
 
-export type AdmissionOutcome = {
+export type AdmissionCallbacks = {
   admit(connection: Connection, address: string): void;
   /** Called for each connection that is closed without being served. */
   refused(): void;
@@ -41,7 +41,7 @@ export type AdmissionOptions = {
    * True for a listener that brokers use. It is exempt from the node-wide limits, so clients cannot lock brokers out.
    */
   readonly isProtected: boolean;
-  readonly outcome: AdmissionOutcome;
+  readonly outcome: AdmissionCallbacks;
 };
 
 type Waiting = { readonly connection: HeldConnection; readonly address: string; notBeforeMs: number | null };
@@ -51,7 +51,7 @@ export class ConnectionAdmission {
   readonly #limits: AdmissionLimits;
   readonly #quotas: ConnectionQuotas;
   readonly #isProtected: boolean;
-  readonly #outcome: AdmissionOutcome;
+  readonly #outcome: AdmissionCallbacks;
   readonly #rate: QuotaRate;
   readonly #delayedCloses = new Map<HeldConnection, Timer>();
   #waiting: Waiting[] = [];

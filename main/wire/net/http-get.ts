@@ -19,12 +19,12 @@ export async function httpGet({ clock, network, url, timeoutMs, bytesMax }: Http
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   const host = url.hostname.replace(/^\[|\]$/g, '');
   const connection = await network.connect({ host, port, timeoutMs, tls: tlsFor(url, network) });
-  const answer = readUntilClosed(connection, bytesMax);
-  const timer = clock.at(deadlineMs, () => answer.fail(new NetworkError('timeout', `${url.host} did not answer`)));
+  const response = readUntilClosed(connection, bytesMax);
+  const timer = clock.at(deadlineMs, () => response.fail(new NetworkError('timeout', `${url.host} did not answer`)));
   const lines = [`GET ${url.pathname}${url.search} HTTP/1.1`, `Host: ${url.host}`, 'Accept: application/json'];
   connection.write([Buffer.from([...lines, 'Connection: close', '', ''].join('\r\n'))]);
   try {
-    return bodyOf(await answer.whole, url);
+    return bodyOf(await response.whole, url);
   } finally {
     timer.cancel();
     connection.destroy();
@@ -61,13 +61,13 @@ function readUntilClosed(
   return { whole, fail };
 }
 
-function bodyOf(answer: Buffer, url: URL): string {
-  const headEnd = answer.indexOf('\r\n\r\n');
-  const [status = '', ...headers] = answer.toString('latin1', 0, Math.max(0, headEnd)).split('\r\n');
+function bodyOf(response: Buffer, url: URL): string {
+  const headEnd = response.indexOf('\r\n\r\n');
+  const [status = '', ...headers] = response.toString('latin1', 0, Math.max(0, headEnd)).split('\r\n');
   const code = /^HTTP\/1\.[01] (\d{3})/.exec(status)?.[1];
   if (code !== '200')
     throw new NetworkError('refused', `${url.host} returned ${code ?? 'a response that is not HTTP'}`);
-  const body = answer.subarray(headEnd + 4);
+  const body = response.subarray(headEnd + 4);
   const isChunked = headers.some((each) => /^transfer-encoding:.*chunked/i.test(each));
   return (isChunked ? decodeChunked(body) : body).toString('utf8');
 }

@@ -1,6 +1,6 @@
-// The client side of Kafka's transaction protocol: the producer id, its epoch and sequence numbers, and the requests of a
-// transaction. The copiers of drills and of the simulation share it. They differ in how they find brokers and when they
-// retry, so each provides its own transport.
+// The client side of Kafka's transaction protocol: the producer id, its epoch and sequence numbers, and the requests of
+// a transaction. The copiers of drills and of the simulation share it. They differ in how they find brokers and when
+// they retry, so each provides its own transport.
 
 import { ErrorCode } from '../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../protocol/messages/add-offsets-to-txn.ts';

@@ -3,7 +3,7 @@
 //
 // Loops use indexes because iterators allocate until V8 has optimized the code, which never happens on an idle broker.
 
-import { locate, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
+import { withFieldPath, ProtocolError, UnsupportedVersionError } from './protocol-error.ts';
 import type { Field, Fields, PrimitiveKind, UnknownTaggedField } from './fields.ts';
 import {
   asFunctions,
@@ -156,7 +156,7 @@ function readTagged(reader: WireReader, values: Values, count: number, tagged: r
       if (reader.position !== end)
         throw new ProtocolError(`tagged field does not have its declared size of ${size} bytes`);
     } catch (error) {
-      throw locate(error, known.name);
+      throw withFieldPath(error, known.name);
     }
   }
   if (unknown.length > 0) values['unknownTaggedFields'] = unknown;
@@ -192,7 +192,7 @@ function writeKnownTag(writer: WireWriter, tagged: TaggedCodec, values: Values):
   try {
     tagged.codec.write(scratch, values[tagged.name]);
   } catch (error) {
-    throw locate(error, tagged.name);
+    throw withFieldPath(error, tagged.name);
   }
   writer.unsignedVarint(tagged.tag);
   writer.unsignedVarint(scratch.size);
@@ -290,7 +290,7 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
       try {
         for (; index < count; index++) values[index] = readElement(reader);
       } catch (error) {
-        throw locate(error, `[${index}]`);
+        throw withFieldPath(error, `[${index}]`);
       }
       return values;
     },
@@ -308,7 +308,7 @@ function compileArray(field: Field, version: number, flexible: boolean, nullable
       try {
         for (; index < values.length; index++) writeElement(writer, values[index]);
       } catch (error) {
-        throw locate(error, `[${index}]`);
+        throw withFieldPath(error, `[${index}]`);
       }
     },
   };

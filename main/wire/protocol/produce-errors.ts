@@ -3,7 +3,7 @@
 import { ErrorCode } from './errors.ts';
 
 /** Errors after which the leader may or may not have appended the batch. */
-export const mayHaveAppended: ReadonlySet<number> = new Set([
+export const ambiguousProduceErrors: ReadonlySet<number> = new Set([
   ErrorCode.REQUEST_TIMED_OUT,
   ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
   ErrorCode.UNKNOWN_SERVER_ERROR,

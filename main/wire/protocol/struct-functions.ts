@@ -2,7 +2,7 @@
 // by varying names, which V8 cannot optimize. The generated code contains only field and method names from the schemas,
 // and never data from the network.
 
-import { locate } from './protocol-error.ts';
+import { withFieldPath } from './protocol-error.ts';
 import type { WireReader } from './wire-reader.ts';
 import type { WireWriter } from './wire-writer.ts';
 
@@ -52,7 +52,7 @@ export function structReader({ fields, readTagged }: Struct): Read<Values> {
     try {
       values = { ${properties.join(', ')} };
     } catch (error) {
-      throw locate(error, name);
+      throw withFieldPath(error, name);
     }
     ${tagged}
     return values;
@@ -75,7 +75,7 @@ export function structWriter({ fields, readTagged, writeRest }: Struct): Write<V
     try {
       ${steps.join('\n')}
     } catch (error) {
-      throw locate(error, name);
+      throw withFieldPath(error, name);
     }
     if (${hasRest}) ${source.constant(writeRest)}(writer, values);
     ${readTagged === null ? '' : 'else writer.unsignedVarint(0);'}
@@ -112,7 +112,7 @@ class Source {
 
   compile<F>(text: string): F {
     const names = this.#constants.map((_, index) => `constant${index}`);
-    const make = new Function('locate', ...names, `return ${text};`) as (...constants: unknown[]) => F;
-    return make(locate, ...this.#constants);
+    const make = new Function('withFieldPath', ...names, `return ${text};`) as (...constants: unknown[]) => F;
+    return make(withFieldPath, ...this.#constants);
   }
 }

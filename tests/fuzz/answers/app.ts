@@ -180,20 +180,20 @@ class CorruptingCluster {
     const right = Buffer.concat([begin, api.response.encodeToBuffer(version, value as never)]);
     const kind = isRight ? 9 : random.below(10);
     // Usually keep the correlation id, because the client rejects a mismatched response without decoding it.
-    const answer =
+    const response =
       kind > 5
         ? right
         : kind > 0
           ? Buffer.concat([right.subarray(0, 4), mutate(right.subarray(4), random)])
           : mutate(right, random);
     const length = Buffer.alloc(4);
-    length.writeInt32BE(random.below(40) === 0 && !isRight ? oneOf(random, [-1, 0, 0x7fffffff]) : answer.length);
+    length.writeInt32BE(random.below(40) === 0 && !isRight ? oneOf(random, [-1, 0, 0x7fffffff]) : response.length);
     this.answers++;
     this.lastAnswers = [
       ...this.lastAnswers.slice(-5),
-      `${api.name} ${version}: ${answer.toString('hex').slice(0, 600)}`,
+      `${api.name} ${version}: ${response.toString('hex').slice(0, 600)}`,
     ];
-    connection.write([length, answer]);
+    connection.write([length, response]);
   }
 }
 

@@ -10,7 +10,7 @@ import { fetchApi } from '../../../main/wire/protocol/messages/fetch.ts';
 import { WireReader } from '../../../main/wire/protocol/wire-reader.ts';
 import { Finding, type FuzzTarget } from '../fuzz-target.ts';
 import { type SentRequest, ResponseCorrupter, corruptingNetwork } from './response-corrupter.ts';
-import { textOf, HealthMonitor } from './health-monitor.ts';
+import { errorDetails, HealthMonitor } from './health-monitor.ts';
 
 const rounds = 3;
 const roundMs = 3000;
@@ -73,7 +73,7 @@ async function run(random: Random): Promise<number> {
       if (made.topics[0]?.errorCode !== ErrorCode.NONE) throw new Finding(`no new topic: ${JSON.stringify(made)}`);
     });
   } catch (error) {
-    throw error instanceof Finding ? error : new Finding(`${textOf(error)}\nafter ${corrupter.last.join('\n')}`);
+    throw error instanceof Finding ? error : new Finding(`${errorDetails(error)}\nafter ${corrupter.last.join('\n')}`);
   }
   watch.check(corrupter);
   return corrupter.count;

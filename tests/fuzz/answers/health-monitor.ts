@@ -7,7 +7,7 @@ const stallMsMax = 1000;
 /** This many events in one second of virtual time indicate a retry loop without backoff. */
 const eventsPerSecondMax = 100_000;
 
-export function textOf(error: unknown): string {
+export function errorDetails(error: unknown): string {
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
 
@@ -18,7 +18,7 @@ export class HealthMonitor {
   #events = 0;
 
   trouble(what: string, error: unknown): void {
-    this.#troubles.push(`${what}: ${textOf(error)}`);
+    this.#troubles.push(`${what}: ${errorDetails(error)}`);
   }
 
   /** Call this after each event of a simulated world, with the world's current time. */

@@ -107,8 +107,8 @@ export class Admin {
     }
   }
 
-  #ask<Q, P>(api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
-    return this.#client.ask(this.#client.anyBroker(), api, request);
+  #request<Q, P>(api: Api<Q, P>, request: Writable<Q>): Promise<P | null> {
+    return this.#client.request(this.#client.anyBroker(), api, request);
   }
 
   async #create(): Promise<void> {
@@ -126,7 +126,7 @@ export class Admin {
         configs: [],
       },
     ];
-    const code = (await this.#ask(createTopicsApi, { topics, timeoutMs }))?.topics[0]?.errorCode;
+    const code = (await this.#request(createTopicsApi, { topics, timeoutMs }))?.topics[0]?.errorCode;
     if (code === ErrorCode.NONE) expected.exists = true;
     this.#logResult(`create ${name}`, code);
   }
@@ -135,7 +135,7 @@ export class Admin {
     const expected = this.#expected.get(name);
     if (expected !== undefined) expected.exists = null;
     const request = { topics: [{ name }], topicNames: [], timeoutMs };
-    const code = (await this.#ask(deleteTopicsApi, request))?.responses[0]?.errorCode;
+    const code = (await this.#request(deleteTopicsApi, request))?.responses[0]?.errorCode;
     if (expected !== undefined && code === ErrorCode.NONE) expected.exists = false;
     this.#logResult(`delete ${name}`, code);
   }
@@ -145,7 +145,7 @@ export class Admin {
     if (expected === undefined || expected.partitionsMin >= partitionsMax) return;
     const count = expected.partitionsMin + 1;
     const request = { topics: [{ name, count, assignments: null }], timeoutMs, validateOnly: false };
-    const code = (await this.#ask(createPartitionsApi, request))?.results[0]?.errorCode;
+    const code = (await this.#request(createPartitionsApi, request))?.results[0]?.errorCode;
     // INVALID_PARTITIONS means that an earlier, unconfirmed attempt already added the partition.
     if (code === ErrorCode.NONE || code === ErrorCode.INVALID_PARTITIONS) expected.partitionsMin = count;
     this.#logResult(`${count} partitions for ${name}`, code);
@@ -158,14 +158,15 @@ export class Admin {
     const value = String(3_600_000 + this.#client.random.below(1_000_000));
     const configs = [{ name: 'retention.ms', configOperation: setOperation, value }];
     const resources = [{ resourceType: topicResource, resourceName: name, configs }];
-    const answer = await this.#ask(incrementalAlterConfigsApi, { resources, validateOnly: false });
-    const code = answer?.responses[0]?.errorCode;
+    const response = await this.#request(incrementalAlterConfigsApi, { resources, validateOnly: false });
+    const code = response?.responses[0]?.errorCode;
     if (code === ErrorCode.NONE) expected.retentionMs = value;
     this.#logResult(`retention.ms=${value} for ${name}`, code);
   }
 
   async #electPreferred(): Promise<void> {
-    const code = (await this.#ask(electLeadersApi, { electionType: 0, topicPartitions: null, timeoutMs }))?.errorCode;
+    const code = (await this.#request(electLeadersApi, { electionType: 0, topicPartitions: null, timeoutMs }))
+      ?.errorCode;
     this.#logResult('elect preferred leaders', code);
   }
 
@@ -179,8 +180,8 @@ export class Admin {
     const turned = [...this.#world.brokerIds].sort(() => random.next() - 0.5);
     const count = random.below(3) === 0 ? 2 : 3;
     const partitions = [{ partitionIndex: partition.partitionIndex, replicas: turned.slice(0, count) }];
-    const answer = await this.#ask(alterPartitionReassignmentsApi, { timeoutMs, topics: [{ name, partitions }] });
-    const code = answer?.responses[0]?.partitions[0]?.errorCode ?? answer?.errorCode;
+    const response = await this.#request(alterPartitionReassignmentsApi, { timeoutMs, topics: [{ name, partitions }] });
+    const code = response?.responses[0]?.partitions[0]?.errorCode ?? response?.errorCode;
     this.#logResult(`replicas ${turned.slice(0, count).join(',')} for ${name}-${partition.partitionIndex}`, code);
   }
 
@@ -194,16 +195,16 @@ export class Admin {
     const known = await this.#client.describe(broker, topic);
     const partitions = (known?.partitions ?? []).map(({ partitionIndex }) => partitionIndex);
     const request = { dirs: [{ path, topics: [{ name: topic, partitions }] }] };
-    const answer = await this.#client.ask(broker, alterReplicaLogDirsApi, request);
-    const code = answer?.results[0]?.partitions[0]?.errorCode;
+    const response = await this.#client.request(broker, alterReplicaLogDirsApi, request);
+    const code = response?.results[0]?.partitions[0]?.errorCode;
     this.#logResult(`replicas of ${topic} on broker ${broker} to ${path}`, code);
   }
 
   async #retentionMs(broker: number, topic: string): Promise<string | null> {
     const resource = { resourceType: topicResource, resourceName: topic, configurationKeys: ['retention.ms'] };
     for (;;) {
-      const answer = await this.#client.ask(broker, describeConfigsApi, { resources: [resource] });
-      if (answer !== null) return answer.results[0]?.configs[0]?.value ?? null;
+      const response = await this.#client.request(broker, describeConfigsApi, { resources: [resource] });
+      if (response !== null) return response.results[0]?.configs[0]?.value ?? null;
       await this.#client.sleep(retryMs);
     }
   }

@@ -17,8 +17,8 @@ export async function applyClientQuotas(admin: SimulatedClient): Promise<void> {
     return { entity: [{ entityType: 'client-id', entityName: client }], ops: [{ key, value, remove: false }] };
   });
   for (;;) {
-    const answer = await admin.ask(admin.anyBroker(), alterClientQuotasApi, { entries, validateOnly: false });
-    if (answer?.entries.every(({ errorCode }) => errorCode === ErrorCode.NONE) === true) return;
+    const response = await admin.request(admin.anyBroker(), alterClientQuotasApi, { entries, validateOnly: false });
+    if (response?.entries.every(({ errorCode }) => errorCode === ErrorCode.NONE) === true) return;
     await admin.sleep(retryMs);
   }
 }

@@ -72,7 +72,7 @@ export class ConsumerMember {
     if (this.#epoch > 0 && this.#coordinator !== null) {
       await this.#commit();
       const request = { groupId: this.#options.group, memberId: this.#memberId, memberEpoch: leaveEpoch };
-      await this.#client.ask(this.#coordinator, consumerGroupHeartbeatApi, request);
+      await this.#client.request(this.#coordinator, consumerGroupHeartbeatApi, request);
     }
   }
 
@@ -88,12 +88,12 @@ export class ConsumerMember {
     const topicPartitions = this.#epoch === 0 ? [] : owned;
     const startMs = this.#client.nowMs;
     const coordinator = this.#coordinator;
-    const answer = await this.#client.ask(coordinator, consumerGroupHeartbeatApi, {
+    const response = await this.#client.request(coordinator, consumerGroupHeartbeatApi, {
       ...request,
       topicPartitions,
     });
-    if (answer === null || answer.errorCode !== ErrorCode.NONE) {
-      this.#failed(answer?.errorCode ?? null);
+    if (response === null || response.errorCode !== ErrorCode.NONE) {
+      this.#failed(response?.errorCode ?? null);
       return false;
     }
     this.#isIntroduced = true;
@@ -101,9 +101,10 @@ export class ConsumerMember {
     for (const partition of topicPartitions[0]?.partitions ?? []) {
       this.#history.held({ startMs, group, member, coordinator, topic, partition });
     }
-    this.#epoch = answer.memberEpoch;
-    if (answer.assignment !== null) {
-      this.#target = answer.assignment.topicPartitions.find((each) => each.topicId === this.#topicId)?.partitions ?? [];
+    this.#epoch = response.memberEpoch;
+    if (response.assignment !== null) {
+      this.#target =
+        response.assignment.topicPartitions.find((each) => each.topicId === this.#topicId)?.partitions ?? [];
       for (const partition of this.#target) {
         this.#history.owned({ group, member, coordinator, epoch: this.#epoch, topic, partition });
       }
@@ -130,8 +131,8 @@ export class ConsumerMember {
     const topics = [{ name: topic, partitionIndexes: [...partitionIndexes] }];
     const asked = { groupId: group, memberId: this.#memberId, memberEpoch: this.#epoch, topics };
     const request = { groups: [asked], requireStable: true };
-    const answer = await this.#client.ask(this.#coordinator, offsetFetchApi, request, offsetFetchVersion);
-    const found = answer?.groups[0];
+    const response = await this.#client.request(this.#coordinator, offsetFetchApi, request, offsetFetchVersion);
+    const found = response?.groups[0];
     if (found?.errorCode !== ErrorCode.NONE) {
       this.#failed(found?.errorCode ?? null);
       return false;
@@ -159,9 +160,9 @@ export class ConsumerMember {
     const startMs = this.#client.nowMs;
     const member = { memberId: this.#memberId, generationIdOrMemberEpoch: this.#epoch };
     const request = { groupId: group, ...member, topics: [{ name: topic, partitions }] };
-    const answer = await this.#client.ask(this.#coordinator, offsetCommitApi, request, commitVersion);
-    if (answer === null) return this.#failed(null);
-    for (const { partitionIndex: partition, errorCode } of answer.topics[0]?.partitions ?? []) {
+    const response = await this.#client.request(this.#coordinator, offsetCommitApi, request, commitVersion);
+    if (response === null) return this.#failed(null);
+    for (const { partitionIndex: partition, errorCode } of response.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
       // The next heartbeat returns the new epoch.
       if (errorCode === ErrorCode.STALE_MEMBER_EPOCH) continue;
@@ -173,7 +174,7 @@ export class ConsumerMember {
 
   async #findCoordinator(): Promise<number | null> {
     const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const found = (await this.#client.ask(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
+    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 

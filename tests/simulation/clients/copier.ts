@@ -244,7 +244,7 @@ export class Copier {
 
   async #toLeader(topic: string, partition: number, request: Writable<ProduceRequest>, version: number) {
     const leader = this.#client.leaderOf(topic, partition);
-    const response = leader === null ? null : await this.#client.ask(leader.id, produceApi, request, version);
+    const response = leader === null ? null : await this.#client.request(leader.id, produceApi, request, version);
     if (produceErrorOf(response) !== ErrorCode.NONE) await this.#client.refresh(topic);
     return response;
   }
@@ -280,7 +280,7 @@ export class Copier {
     const known = cached ?? (await this.#findCoordinator(keyType, key));
     if (known === null) return null;
     this.#coordinators.set(name, known);
-    const answer = await this.#client.ask(known, api, request, version);
+    const answer = await this.#client.request(known, api, request, version);
     // After any error, look up the coordinator again in case it has moved.
     if (answer === null || !isFlawless(answer)) this.#coordinators.delete(name);
     return answer;
@@ -288,7 +288,8 @@ export class Copier {
 
   async #findCoordinator(keyType: 0 | 1, key: string): Promise<number | null> {
     const request = { keyType, coordinatorKeys: [key] };
-    const found = (await this.#client.ask(this.#client.anyBroker(), findCoordinatorApi, request, 4))?.coordinators[0];
+    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request, 4))
+      ?.coordinators[0];
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 }

@@ -84,37 +84,37 @@ export class Fetcher {
       topics: [{ topic, partitions: wanted }],
     };
     const startMs = this.#client.nowMs;
-    const answer = await this.#client.ask(leader, fetchApi, request, lastNameBasedVersion);
-    if (answer === null || answer.errorCode !== ErrorCode.NONE) return false;
+    const response = await this.#client.request(leader, fetchApi, request, lastNameBasedVersion);
+    if (response === null || response.errorCode !== ErrorCode.NONE) return false;
     if (!isStillWanted()) return true;
     let isWell = true;
-    for (const each of answer.responses[0]?.partitions ?? []) {
+    for (const each of response.responses[0]?.partitions ?? []) {
       if (each.errorCode === ErrorCode.NONE) this.#take(each, known.get(each.partitionIndex) ?? null, startMs);
       else isWell = await this.#failed(each, leader);
     }
     return isWell;
   }
 
-  #take(answer: PartitionResponse, leader: Leader | null, startMs: number): void {
+  #take(response: PartitionResponse, leader: Leader | null, startMs: number): void {
     const { topic, reader, group, isolation } = this.#options;
-    const { partitionIndex: partition, highWatermark } = answer;
+    const { partitionIndex: partition, highWatermark } = response;
     const position = this.positions.get(partition);
     if (position === undefined) return;
-    const batches = [...batchesIn(answer.records ?? Buffer.alloc(0))];
+    const batches = [...batchesIn(response.records ?? Buffer.alloc(0))];
     const isCommittedOnly = isolation === 'read_committed';
-    const shown = isCommittedOnly ? dropAbortedBatches(batches, answer.abortedTransactions ?? []) : batches;
+    const shown = isCommittedOnly ? dropAbortedBatches(batches, response.abortedTransactions ?? []) : batches;
     const records = storedRecords(shown, position);
     const next = batches.at(-1)?.nextOffset ?? position;
     this.positions.set(partition, Math.max(position, next));
     const epoch = batches.at(-1)?.partitionLeaderEpoch;
     if (epoch !== undefined) this.epochs.set(partition, epoch);
-    const told = this.highWatermarks.get(partition);
+    const previous = this.highWatermarks.get(partition);
     this.highWatermarks.set(partition, highWatermark);
-    this.logStartOffsets.set(partition, answer.logStartOffset);
+    this.logStartOffsets.set(partition, response.logStartOffset);
     this.#options.onRead?.(partition, records);
-    if (records.length === 0 && told === highWatermark) return;
-    const lastStableOffset = isCommittedOnly ? answer.lastStableOffset : null;
-    const { logStartOffset } = answer;
+    if (records.length === 0 && previous === highWatermark) return;
+    const lastStableOffset = isCommittedOnly ? response.lastStableOffset : null;
+    const { logStartOffset } = response;
     const marks = { highWatermark, lastStableOffset, logStartOffset };
     const source = { leader: leader?.id ?? null, leaderEpoch: leader?.epoch ?? null, ...marks };
     this.#history.read({ startMs, topic, partition, reader, group, isolation, ...source, records });
@@ -125,8 +125,8 @@ export class Fetcher {
     const { topic, reader } = this.#options;
     const position = this.positions.get(partition) ?? 0;
     const topics = [{ name: topic, partitions: [{ partitionIndex: partition, timestamp: earliest }] }];
-    const answer = await this.#client.ask(leader, listOffsetsApi, { replicaId: -1, isolationLevel: 0, topics });
-    const start = answer?.topics[0]?.partitions[0];
+    const response = await this.#client.request(leader, listOffsetsApi, { replicaId: -1, isolationLevel: 0, topics });
+    const start = response?.topics[0]?.partitions[0];
     if (start?.errorCode !== ErrorCode.NONE || !this.positions.has(partition)) return false;
     // If the log start offset has passed the position, continue from there. Otherwise record the anomaly and do not
     // reset: the position was served as committed, so that offset must become available again.

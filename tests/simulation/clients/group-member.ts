@@ -51,14 +51,14 @@ export class GroupMember {
     }
     if (this.#memberId !== '' && this.#coordinator !== null) {
       const request = { groupId: this.#options.group, members: [{ memberId: this.#memberId }] };
-      await this.#client.ask(this.#coordinator, leaveGroupApi, request);
+      await this.#client.request(this.#coordinator, leaveGroupApi, request);
     }
   }
 
   async #findCoordinator(): Promise<number | null> {
     const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const answer = await this.#client.ask(this.#client.anyBroker(), findCoordinatorApi, request);
-    const found = answer?.coordinators[0];
+    const response = await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request);
+    const found = response?.coordinators[0];
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
@@ -76,7 +76,7 @@ export class GroupMember {
       protocolType: 'consumer',
       protocols: [{ name: 'range', metadata: encodeNames([topic]) }],
     };
-    const joined = await this.#client.ask(coordinator, joinGroupApi, request, undefined, joinTimeoutMs);
+    const joined = await this.#client.request(coordinator, joinGroupApi, request, undefined, joinTimeoutMs);
     if (joined === null || joined.errorCode !== ErrorCode.NONE) {
       this.#handleError(joined?.errorCode ?? null, joined);
       return null;
@@ -92,7 +92,7 @@ export class GroupMember {
       protocolName: 'range',
       assignments,
     };
-    const synced = await this.#client.ask(coordinator, syncGroupApi, sync, undefined, joinTimeoutMs);
+    const synced = await this.#client.request(coordinator, syncGroupApi, sync, undefined, joinTimeoutMs);
     if (synced?.errorCode !== ErrorCode.NONE) {
       this.#handleError(synced?.errorCode ?? null, null);
       return null;
@@ -145,12 +145,12 @@ export class GroupMember {
     const startMs = this.#client.nowMs;
     const topics = [{ name: topic, partitionIndexes: [...generation.partitions] }];
     const request = { groupId: group, topics, requireStable: true };
-    const answer = await this.#client.ask(generation.coordinator, offsetFetchApi, request, offsetFetchVersion);
-    if (answer === null || answer.errorCode !== ErrorCode.NONE) {
-      this.#handleError(answer?.errorCode ?? null, null);
+    const response = await this.#client.request(generation.coordinator, offsetFetchApi, request, offsetFetchVersion);
+    if (response === null || response.errorCode !== ErrorCode.NONE) {
+      this.#handleError(response?.errorCode ?? null, null);
       return false;
     }
-    for (const row of answer.topics[0]?.partitions ?? []) {
+    for (const row of response.topics[0]?.partitions ?? []) {
       const { partitionIndex: partition, committedOffset, committedLeaderEpoch, errorCode } = row;
       if (errorCode !== ErrorCode.NONE) return false;
       const offset = committedOffset < 0 ? null : committedOffset;
@@ -167,9 +167,9 @@ export class GroupMember {
     while (!isOver() && !this.#client.isStopped) {
       await this.#client.sleep(sessionTimeoutMs / 6);
       const request = { groupId: group, generationId: generation.id, memberId: generation.memberId };
-      const answer = await this.#client.ask(generation.coordinator, heartbeatApi, request);
-      if (answer?.errorCode === ErrorCode.NONE) lastAnswerMs = this.#client.clock.monotonicMs();
-      else if (answer !== null) return this.#handleError(answer.errorCode, null);
+      const response = await this.#client.request(generation.coordinator, heartbeatApi, request);
+      if (response?.errorCode === ErrorCode.NONE) lastAnswerMs = this.#client.clock.monotonicMs();
+      else if (response !== null) return this.#handleError(response.errorCode, null);
       else if (this.#client.clock.monotonicMs() - lastAnswerMs > sessionTimeoutMs) return this.#handleError(null, null);
     }
   }
@@ -191,12 +191,12 @@ export class GroupMember {
       memberId: generation.memberId,
       topics: [{ name: topic, partitions }],
     };
-    const answer = await this.#client.ask(generation.coordinator, offsetCommitApi, request, commitVersion);
-    if (answer === null) {
+    const response = await this.#client.request(generation.coordinator, offsetCommitApi, request, commitVersion);
+    if (response === null) {
       this.#handleError(null, null);
       return false;
     }
-    for (const { partitionIndex: partition, errorCode } of answer.topics[0]?.partitions ?? []) {
+    for (const { partitionIndex: partition, errorCode } of response.topics[0]?.partitions ?? []) {
       const offset = offsets.find(([each]) => each === partition)?.[1] ?? 0;
       if (errorCode === ErrorCode.NONE) this.#history.committed({ startMs, group, topic, partition, offset });
       else {

@@ -125,9 +125,9 @@ export class Producer {
   async #initProducerId(): Promise<void> {
     while (this.#identity === null) {
       const request = { transactionalId: null, transactionTimeoutMs: 1000 };
-      const answer = await this.#client.ask(this.#client.anyBroker(), initProducerIdApi, request);
-      if (answer?.errorCode === ErrorCode.NONE) {
-        this.#identity = { id: answer.producerId, epoch: answer.producerEpoch };
+      const response = await this.#client.request(this.#client.anyBroker(), initProducerIdApi, request);
+      if (response?.errorCode === ErrorCode.NONE) {
+        this.#identity = { id: response.producerId, epoch: response.producerEpoch };
       } else {
         if (this.#client.isStopped) return;
         await this.#client.sleep(retryBackoffMs);
@@ -185,9 +185,9 @@ export class Producer {
       timeoutMs: 1500,
       topicData: [{ name: topic, partitionData: [{ index: lane.partition, records }] }],
     };
-    const answer = await this.#client.ask(leader, produceApi, request, lastNameBasedVersion);
+    const response = await this.#client.request(leader, produceApi, request, lastNameBasedVersion);
     lane.inFlight.delete(batch);
-    const result = answer?.responses[0]?.partitionResponses[0];
+    const result = response?.responses[0]?.partitionResponses[0];
     const code = result?.errorCode ?? ErrorCode.NETWORK_EXCEPTION;
     if (code === ErrorCode.NONE || code === ErrorCode.DUPLICATE_SEQUENCE_NUMBER) {
       const baseOffset =

@@ -44,8 +44,8 @@ export async function readCommittedOffsets(
   for (;;) {
     const startMs = client.nowMs;
     const groups = [{ groupId: group, topics: [{ name: topic, partitionIndexes: client.partitionsOf(topic) }] }];
-    const answer = await client.ask(client.anyBroker(), offsetFetchApi, { groups, requireStable: true }, 9);
-    const found = answer?.groups[0];
+    const response = await client.request(client.anyBroker(), offsetFetchApi, { groups, requireStable: true }, 9);
+    const found = response?.groups[0];
     const rows = found?.topics[0]?.partitions ?? [];
     if (found?.errorCode === ErrorCode.NONE && rows.every((row) => row.errorCode === ErrorCode.NONE)) {
       for (const { partitionIndex: partition, committedOffset } of rows) {

@@ -23,7 +23,7 @@ const attemptsMax = 60;
 const fetchVersion = 13;
 const produceVersion = 13;
 
-export class Recreator {
+export class TopicRecreator {
   readonly #client: SimulatedClient;
   readonly #history: HistoryRecorder;
   readonly #replicationFactor: number;
@@ -60,7 +60,7 @@ export class Recreator {
       configs: [],
     };
     const request = { topics: [topic], timeoutMs };
-    const found = (await this.#client.ask(this.#client.anyBroker(), createTopicsApi, request))?.topics[0];
+    const found = (await this.#client.request(this.#client.anyBroker(), createTopicsApi, request))?.topics[0];
     if (found?.errorCode === ErrorCode.NONE) return found.topicId;
     if (found?.errorCode === ErrorCode.TOPIC_ALREADY_EXISTS) await this.#delete();
     await this.#pause();
@@ -70,8 +70,8 @@ export class Recreator {
   async #delete(): Promise<void> {
     const request = { topics: [{ name: recreatedTopic }], topicNames: [], timeoutMs };
     while (!this.#client.isStopped) {
-      const answer = await this.#client.ask(this.#client.anyBroker(), deleteTopicsApi, request);
-      const code = answer?.responses[0]?.errorCode;
+      const response = await this.#client.request(this.#client.anyBroker(), deleteTopicsApi, request);
+      const code = response?.responses[0]?.errorCode;
       if (code === ErrorCode.NONE || code === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) return;
       await this.#pause();
     }
@@ -87,8 +87,13 @@ export class Recreator {
         const value = Buffer.from(nameToText({ producer: writer, number: written }));
         const records = buildBatch({}, [{ key: null, value, timestamp: this.#client.clock.wallMs() }]);
         const topicData = [{ topicId, partitionData: [{ index: 0, records }] }];
-        const answer = await this.#client.ask(leader, produceApi, { acks: -1, timeoutMs, topicData }, produceVersion);
-        if (answer?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE) written++;
+        const response = await this.#client.request(
+          leader,
+          produceApi,
+          { acks: -1, timeoutMs, topicData },
+          produceVersion,
+        );
+        if (response?.responses[0]?.partitionResponses[0]?.errorCode === ErrorCode.NONE) written++;
       }
       await this.#pause();
     }
@@ -106,8 +111,8 @@ export class Recreator {
   async #fetch(topicId: string, writer: string, leader: number): Promise<number> {
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 65_536 }];
     const request = { maxWaitMs: 0, minBytes: 0, topics: [{ topicId, partitions }] };
-    const answer = await this.#client.ask(leader, fetchApi, request, fetchVersion);
-    const found = answer?.responses[0]?.partitions[0];
+    const response = await this.#client.request(leader, fetchApi, request, fetchVersion);
+    const found = response?.responses[0]?.partitions[0];
     if (found?.errorCode !== ErrorCode.NONE) return 0;
     const records = storedRecords(batchesIn(found.records ?? Buffer.alloc(0)), 0);
     const ghost = records.find((record) => record.producer !== writer);

@@ -36,10 +36,10 @@ export class ReplicaMover {
     const path = await this.#nextDirectory(broker, partitions);
     if (path === null) return;
     const request = { dirs: [{ path, topics: [{ name: this.#topic, partitions }] }] };
-    const answer = await this.#client.ask(broker, alterReplicaLogDirsApi, request);
-    const code = answer?.results[0]?.partitions[0]?.errorCode;
-    const told = code === undefined ? 'no answer' : errorName(code);
-    this.#note(`replicas of ${this.#topic} on broker ${broker} to ${path}: ${told}`);
+    const response = await this.#client.request(broker, alterReplicaLogDirsApi, request);
+    const code = response?.results[0]?.partitions[0]?.errorCode;
+    const result = code === undefined ? 'no answer' : errorName(code);
+    this.#note(`replicas of ${this.#topic} on broker ${broker} to ${path}: ${result}`);
   }
 
   /**
@@ -48,10 +48,10 @@ export class ReplicaMover {
    */
   async #nextDirectory(broker: number, partitions: readonly number[]): Promise<string | null> {
     const request = { topics: [{ topic: this.#topic, partitions }] };
-    const answer = await this.#client.ask(broker, describeLogDirsApi, request);
+    const response = await this.#client.request(broker, describeLogDirsApi, request);
     const isHere = ({ topics }: { readonly topics: readonly { readonly partitions: readonly unknown[] }[] }) =>
       topics.some((topic) => topic.partitions.length > 0);
-    const free = answer?.results.filter((each) => !isHere(each)) ?? [];
+    const free = response?.results.filter((each) => !isHere(each)) ?? [];
     return free[0]?.logDir ?? null;
   }
 }

@@ -22,24 +22,24 @@ export type SettingKind = {
   readonly isSingle?: boolean;
   draw(random: Random): string;
   /** Sets the value, or removes it if `value` is null. Returns the error code, or null if there was no response. */
-  set(ask: SendRequest, key: string, value: string | null): Promise<number | null>;
+  set(send: SendRequest, key: string, value: string | null): Promise<number | null>;
   /** Returns the value, null if it is not set, or undefined if the request failed. */
-  get(ask: SendRequest, key: string): Promise<string | null | undefined>;
+  get(send: SendRequest, key: string): Promise<string | null | undefined>;
 };
 
 const quota: SettingKind = {
   name: 'quota of user',
   draw: (random) => String(1_000_000 + random.below(1000)),
-  async set(ask, key, value) {
+  async set(send, key, value) {
     const op = { key: 'consumer_byte_rate', value: Number(value ?? 0), remove: value === null };
     const entries = [{ entity: [{ entityType: 'user', entityName: key }], ops: [op] }];
-    return (await ask(alterClientQuotasApi, { entries, validateOnly: false }))?.entries[0]?.errorCode ?? null;
+    return (await send(alterClientQuotasApi, { entries, validateOnly: false }))?.entries[0]?.errorCode ?? null;
   },
-  async get(ask, key) {
+  async get(send, key) {
     const components = [{ entityType: 'user', matchType: 0, match: key }];
-    const answer = await ask(describeClientQuotasApi, { components, strict: true });
-    if (answer?.errorCode !== ErrorCode.NONE) return undefined;
-    const value = answer.entries?.[0]?.values[0]?.value;
+    const response = await send(describeClientQuotasApi, { components, strict: true });
+    if (response?.errorCode !== ErrorCode.NONE) return undefined;
+    const value = response.entries?.[0]?.values[0]?.value;
     return value === undefined ? null : String(value);
   },
 };
@@ -48,16 +48,16 @@ const scramSha256 = 1;
 const scram: SettingKind = {
   name: 'SCRAM iterations of user',
   draw: (random) => String(4096 + random.below(1000)),
-  async set(ask, name, value) {
+  async set(send, name, value) {
     const mechanism = scramSha256;
     const secrets = { salt: Buffer.from('salt'), saltedPassword: Buffer.alloc(32, 7) };
     const upsertions = value === null ? [] : [{ name, mechanism, iterations: Number(value), ...secrets }];
     const deletions = value === null ? [{ name, mechanism }] : [];
-    return (await ask(alterUserScramCredentialsApi, { upsertions, deletions }))?.results[0]?.errorCode ?? null;
+    return (await send(alterUserScramCredentialsApi, { upsertions, deletions }))?.results[0]?.errorCode ?? null;
   },
-  async get(ask, name) {
-    const answer = await ask(describeUserScramCredentialsApi, { users: [{ name }] });
-    const found = answer?.results[0];
+  async get(send, name) {
+    const response = await send(describeUserScramCredentialsApi, { users: [{ name }] });
+    const found = response?.results[0];
     if (found?.errorCode === ErrorCode.RESOURCE_NOT_FOUND) return null;
     if (found?.errorCode !== ErrorCode.NONE) return undefined;
     const iterations = found.credentialInfos[0]?.iterations;
@@ -78,22 +78,22 @@ const anyPermission = 1;
 const acl: SettingKind = {
   name: 'ACL of topic',
   draw: () => '10.0.0.1',
-  async set(ask, key, value) {
+  async set(send, key, value) {
     const filter = { resourceTypeFilter: topicResource, resourceNameFilter: key, patternTypeFilter: literal };
     const filters = [
       { ...filter, principalFilter: null, hostFilter: null, operation: anyOperation, permissionType: anyPermission },
     ];
-    if (value === null) return (await ask(deleteAclsApi, { filters }))?.filterResults[0]?.errorCode ?? null;
+    if (value === null) return (await send(deleteAclsApi, { filters }))?.filterResults[0]?.errorCode ?? null;
     const resource = { resourceType: topicResource, resourceName: key, resourcePatternType: literal };
     const entry = { principal: 'User:somebody', host: value, operation: readOperation, permissionType: allow };
-    return (await ask(createAclsApi, { creations: [{ ...resource, ...entry }] }))?.results[0]?.errorCode ?? null;
+    return (await send(createAclsApi, { creations: [{ ...resource, ...entry }] }))?.results[0]?.errorCode ?? null;
   },
-  async get(ask, key) {
+  async get(send, key) {
     const filter = { resourceTypeFilter: topicResource, resourceNameFilter: key, patternTypeFilter: literal };
     const entry = { principalFilter: null, hostFilter: null, operation: anyOperation, permissionType: anyPermission };
-    const answer = await ask(describeAclsApi, { ...filter, ...entry });
-    if (answer?.errorCode !== ErrorCode.NONE) return undefined;
-    const hosts = answer.resources.flatMap(({ acls }) => acls.map(({ host }) => host));
+    const response = await send(describeAclsApi, { ...filter, ...entry });
+    if (response?.errorCode !== ErrorCode.NONE) return undefined;
+    const hosts = response.resources.flatMap(({ acls }) => acls.map(({ host }) => host));
     return hosts.length === 0 ? null : hosts.sort().join(' and ');
   },
 };
@@ -105,15 +105,15 @@ function config(name: string, resourceType: number, setting: string, least: numb
     name,
     isSingle,
     draw: (random) => String(least + random.below(1000)),
-    async set(ask, resourceName, value) {
+    async set(send, resourceName, value) {
       const configs = [{ name: setting, configOperation: value === null ? removeOperation : setOperation, value }];
       const resources = [{ resourceType, resourceName, configs }];
-      const answer = await ask(incrementalAlterConfigsApi, { resources, validateOnly: false });
-      return answer?.responses[0]?.errorCode ?? null;
+      const response = await send(incrementalAlterConfigsApi, { resources, validateOnly: false });
+      return response?.responses[0]?.errorCode ?? null;
     },
-    async get(ask, resourceName) {
+    async get(send, resourceName) {
       const resources = [{ resourceType, resourceName, configurationKeys: [setting] }];
-      const found = (await ask(describeConfigsApi, { resources }))?.results[0];
+      const found = (await send(describeConfigsApi, { resources }))?.results[0];
       if (found?.errorCode !== ErrorCode.NONE) return undefined;
       const entry = found.configs.find((each) => each.name === setting);
       return entry === undefined || defaultSources.has(entry.configSource) ? null : entry.value;

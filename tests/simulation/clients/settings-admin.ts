@@ -86,6 +86,6 @@ export class SettingsAdmin {
   }
 
   #asking(broker: number): SendRequest {
-    return (api, request) => this.#client.ask(broker, api, request);
+    return (api, request) => this.#client.request(broker, api, request);
   }
 }

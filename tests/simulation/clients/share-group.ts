@@ -65,8 +65,10 @@ export class ShareGroup {
     const configs = [{ name: 'share.auto.offset.reset', configOperation: setOperation, value: 'earliest' }];
     const resources = [{ resourceType: groupResource, resourceName: group, configs }];
     for (;;) {
-      const answer = await this.#watcher.ask(this.#watcher.anyBroker(), incrementalAlterConfigsApi, { resources });
-      if (answer?.responses[0]?.errorCode === ErrorCode.NONE) return;
+      const response = await this.#watcher.request(this.#watcher.anyBroker(), incrementalAlterConfigsApi, {
+        resources,
+      });
+      if (response?.responses[0]?.errorCode === ErrorCode.NONE) return;
       await this.#watcher.sleep(retryMs);
     }
   }

@@ -75,23 +75,23 @@ export class ShareMember {
     if (this.#coordinator === null) return false;
     const member = { groupId, memberId: this.#memberId, memberEpoch: this.#memberEpoch };
     const request = { ...member, subscribedTopicNames: [topic] };
-    const answer = await this.#client.ask(this.#coordinator, shareGroupHeartbeatApi, request);
-    if (answer?.errorCode !== ErrorCode.NONE) {
+    const response = await this.#client.request(this.#coordinator, shareGroupHeartbeatApi, request);
+    if (response?.errorCode !== ErrorCode.NONE) {
       this.#coordinator = null;
-      const code = answer?.errorCode;
+      const code = response?.errorCode;
       if (code === ErrorCode.FENCED_MEMBER_EPOCH || code === ErrorCode.UNKNOWN_MEMBER_ID) this.#memberEpoch = 0;
       return false;
     }
-    this.#memberEpoch = answer.memberEpoch;
-    const [assigned] = answer.assignment?.topicPartitions ?? [];
-    if (answer.assignment !== null) this.#assigned = assigned?.partitions ?? [];
+    this.#memberEpoch = response.memberEpoch;
+    const [assigned] = response.assignment?.topicPartitions ?? [];
+    if (response.assignment !== null) this.#assigned = assigned?.partitions ?? [];
     if (assigned !== undefined) this.#topicId = assigned.topicId;
     return true;
   }
 
   async #findCoordinator(): Promise<number | null> {
     const request = { keyType: 0, coordinatorKeys: [this.#options.group] };
-    const found = (await this.#client.ask(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
+    const found = (await this.#client.request(this.#client.anyBroker(), findCoordinatorApi, request))?.coordinators[0];
     return found?.errorCode === ErrorCode.NONE ? found.nodeId : null;
   }
 
@@ -117,9 +117,9 @@ export class ShareMember {
     const { held } = session;
     session.held = [];
     // Also acknowledge held records of partitions that are no longer assigned.
-    const told = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
+    const requested = [...new Set([...partitions, ...held.map(({ record }) => record.partition)])];
     const startMs = this.#client.nowMs;
-    const answer = await this.#client.ask(leader, shareFetchApi, {
+    const response = await this.#client.request(leader, shareFetchApi, {
       groupId: this.#options.group,
       memberId: this.#memberId,
       shareSessionEpoch: session.epoch,
@@ -127,10 +127,10 @@ export class ShareMember {
       minBytes: 1,
       maxRecords: recordsMax,
       batchSize: recordsMax,
-      topics: [{ topicId: this.#topicId, partitions: told.map((each) => rowOf(each, held)) }],
+      topics: [{ topicId: this.#topicId, partitions: requested.map((each) => rowOf(each, held)) }],
     });
-    if (!this.#advanceSession(session, held, answer)) return false;
-    const rows = answer?.responses.flatMap((each) => each.partitions) ?? [];
+    if (!this.#advanceSession(session, held, response)) return false;
+    const rows = response?.responses.flatMap((each) => each.partitions) ?? [];
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.acknowledgeErrorCode);
     this.#take(session, rows, { startMs, leader });
     return rows.every(({ errorCode }) => errorCode === ErrorCode.NONE);
@@ -141,21 +141,21 @@ export class ShareMember {
     session.held = [];
     if (session.epoch === initialEpoch) return;
     const partitions = [...new Set(held.map(({ record }) => record.partition))].map((each) => rowOf(each, held));
-    const answer = await this.#client.ask(leader, shareAcknowledgeApi, {
+    const response = await this.#client.request(leader, shareAcknowledgeApi, {
       groupId: this.#options.group,
       memberId: this.#memberId,
       shareSessionEpoch: epoch,
       topics: partitions.length === 0 ? [] : [{ topicId: this.#topicId, partitions }],
     });
-    if (!this.#advanceSession(session, held, answer)) return;
-    const rows = answer?.responses.flatMap((each) => each.partitions) ?? [];
+    if (!this.#advanceSession(session, held, response)) return;
+    const rows = response?.responses.flatMap((each) => each.partitions) ?? [];
     this.#confirm(held, (partition) => rows.find((each) => each.partitionIndex === partition)?.errorCode);
   }
 
   /** Advances the session epoch and returns true if the request succeeded. Otherwise resets the session. */
-  #advanceSession(session: Session, held: readonly Held[], answer: { readonly errorCode: number } | null): boolean {
-    if (answer === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
-    if (answer?.errorCode === ErrorCode.NONE) {
+  #advanceSession(session: Session, held: readonly Held[], response: { readonly errorCode: number } | null): boolean {
+    if (response === null) for (const each of held) if (isFinal(each)) this.#ledger.unsure(each.record);
+    if (response?.errorCode === ErrorCode.NONE) {
       session.epoch++;
       return true;
     }

@@ -69,7 +69,7 @@ export class SimulatedClient {
   }
 
   /** Resolves to null if there was no response, in which case the request may or may not have taken effect. */
-  async ask<Q, P>(
+  async request<Q, P>(
     broker: number,
     api: Api<Q, P>,
     request: Writable<Q>,
@@ -80,10 +80,10 @@ export class SimulatedClient {
       const options = { timeoutMs, ...(version === undefined ? {} : { version }) };
       const quietMs = (this.#quietUntilMs.get(broker) ?? 0) - this.clock.monotonicMs();
       if (quietMs > 0) await this.sleep(quietMs);
-      const answer = await this.#connections.send(broker, api, request, options);
-      const throttleMs = throttleMsOf(answer);
+      const response = await this.#connections.send(broker, api, request, options);
+      const throttleMs = throttleMsOf(response);
       if (throttleMs > 0) this.#quietUntilMs.set(broker, this.clock.monotonicMs() + throttleMs);
-      return answer;
+      return response;
     } catch (error) {
       // A broker that is shutting down serves fewer APIs, which causes ProtocolError. Treat that as no response.
       if (error instanceof NetworkError || error instanceof ProtocolError) return null;
@@ -107,7 +107,7 @@ export class SimulatedClient {
 
   async describe(broker: number, topic: string): Promise<MetadataResponse['topics'][number] | null> {
     const request = { topics: [{ name: topic }], allowAutoTopicCreation: false };
-    return (await this.ask(broker, metadataApi, request))?.topics[0] ?? null;
+    return (await this.request(broker, metadataApi, request))?.topics[0] ?? null;
   }
 
   /** Refreshes the topic's leaders from any broker. Concurrent calls share one request. */
@@ -120,10 +120,10 @@ export class SimulatedClient {
   }
 
   async #refresh(topic: string): Promise<void> {
-    const answer = await this.describe(this.anyBroker(), topic);
+    const response = await this.describe(this.anyBroker(), topic);
     const known = this.#leaders.get(topic) ?? new Map<number, Leader>();
     this.#leaders.set(topic, known);
-    for (const { partitionIndex, leaderId, leaderEpoch } of answer?.partitions ?? []) {
+    for (const { partitionIndex, leaderId, leaderEpoch } of response?.partitions ?? []) {
       if (leaderEpoch >= (known.get(partitionIndex)?.epoch ?? -1)) {
         known.set(partitionIndex, { id: leaderId, epoch: leaderEpoch });
       }
@@ -131,7 +131,7 @@ export class SimulatedClient {
   }
 }
 
-function throttleMsOf(answer: unknown): number {
-  if (typeof answer !== 'object' || answer === null || !('throttleTimeMs' in answer)) return 0;
-  return Number(answer.throttleTimeMs);
+function throttleMsOf(response: unknown): number {
+  if (typeof response !== 'object' || response === null || !('throttleTimeMs' in response)) return 0;
+  return Number(response.throttleTimeMs);
 }

@@ -7,7 +7,7 @@ import type { SimulatedClient } from './simulated-client.ts';
 
 const timeoutMs = 1500;
 
-export class Trimmer {
+export class RecordDeleter {
   readonly #client: SimulatedClient;
   readonly #topic: string;
   readonly #history: HistoryRecorder;
@@ -35,8 +35,8 @@ export class Trimmer {
     const offset = 1 + this.#client.random.below(highWatermark - 1);
     const startMs = this.#client.nowMs;
     const topics = [{ name: this.#topic, partitions: [{ partitionIndex: partition, offset }] }];
-    const answer = await this.#client.ask(leader.id, deleteRecordsApi, { topics, timeoutMs });
-    const found = answer?.topics[0]?.partitions[0];
+    const response = await this.#client.request(leader.id, deleteRecordsApi, { topics, timeoutMs });
+    const found = response?.topics[0]?.partitions[0];
     if (found?.errorCode !== ErrorCode.NONE) return;
     this.answeredCount++;
     this.#history.onRecordsDeleted(leader.id);

@@ -51,7 +51,7 @@ export class VoterAdmin {
   doneCount = 0;
   /** While true, the admin keeps checking the quorum but changes no voters. */
   isResting = false;
-  #isStockDue = false;
+  #isResetDue = false;
   /** Violations found by the periodic checks. */
   readonly #broken: string[] = [];
 
@@ -74,7 +74,7 @@ export class VoterAdmin {
         await this.#client.sleep(retryMs);
         continue;
       }
-      this.#takeStock(quorum);
+      this.#checkQuorum(quorum);
       if (!quorum.isDynamic) await this.#raise(broker);
       else if (!this.isResting) await this.#change(broker, quorum);
       await this.#client.sleep(pauseMs * (0.5 + random.next()));
@@ -93,8 +93,8 @@ export class VoterAdmin {
 
   async #raise(broker: number): Promise<void> {
     const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType }];
-    const answer = await this.#client.ask(broker, updateFeaturesApi, { timeoutMs, featureUpdates });
-    this.#note(`kraft.version 1: ${answer === null ? 'no answer' : errorName(answer.errorCode)}`);
+    const response = await this.#client.request(broker, updateFeaturesApi, { timeoutMs, featureUpdates });
+    this.#note(`kraft.version 1: ${response === null ? 'no answer' : errorName(response.errorCode)}`);
   }
 
   /**
@@ -118,20 +118,20 @@ export class VoterAdmin {
     const voter = { voterId, voterDirectoryId, listeners };
     const recordResult = this.#expect(voterId, true);
     const request = { clusterId: null, timeoutMs, ...voter, ackWhenCommitted: true };
-    const answer = await this.#client.ask(broker, addRaftVoterApi, request);
-    recordResult(answer?.errorCode, `add voter ${voterId}`);
+    const response = await this.#client.request(broker, addRaftVoterApi, request);
+    recordResult(response?.errorCode, `add voter ${voterId}`);
   }
 
   async #remove(broker: number, { id: voterId, directoryId: voterDirectoryId }: Replica): Promise<void> {
     const recordResult = this.#expect(voterId, false);
     const request = { clusterId: null, voterId, voterDirectoryId };
-    const answer = await this.#client.ask(broker, removeRaftVoterApi, request);
-    recordResult(answer?.errorCode, `remove voter ${voterId}`);
+    const response = await this.#client.request(broker, removeRaftVoterApi, request);
+    recordResult(response?.errorCode, `remove voter ${voterId}`);
   }
 
   /**
    * Marks a node's voter status as unknown, and returns a callback that records the result. After any outcome other
-   * than success, the status stays unknown until the next `takeStock`.
+   * than success, the status stays unknown until the next `resetExpectations`.
    */
   #expect(id: number, votes: boolean): (code: number | undefined, what: string) => void {
     const before = this.#expected.get(id);
@@ -148,14 +148,14 @@ export class VoterAdmin {
    * Adopts the next observed voter set as the expected one. Call it after recovery, when no earlier request can be
    * pending.
    */
-  takeStock(): void {
-    this.#isStockDue = true;
+  resetExpectations(): void {
+    this.#isResetDue = true;
   }
 
-  #takeStock(quorum: Quorum): void {
+  #checkQuorum(quorum: Quorum): void {
     this.#broken.push(...this.#differences(quorum));
-    if (!this.#isStockDue) return;
-    this.#isStockDue = false;
+    if (!this.#isResetDue) return;
+    this.#isResetDue = false;
     const epoch = this.#world.epochNow();
     for (const { id } of quorum.observers) this.#expected.set(id, { votes: false, epoch });
     for (const { id } of quorum.voters) this.#expected.set(id, { votes: true, epoch });
@@ -190,9 +190,9 @@ export class VoterAdmin {
 
   async #describe(broker: number): Promise<Quorum | null> {
     const topics = [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }];
-    const answer = await this.#client.ask(broker, describeQuorumApi, { topics }, undefined, describeTimeoutMs);
-    const found = answer?.topics[0]?.partitions[0];
-    if (answer?.errorCode !== ErrorCode.NONE || found?.errorCode !== ErrorCode.NONE) return null;
+    const response = await this.#client.request(broker, describeQuorumApi, { topics }, undefined, describeTimeoutMs);
+    const found = response?.topics[0]?.partitions[0];
+    if (response?.errorCode !== ErrorCode.NONE || found?.errorCode !== ErrorCode.NONE) return null;
     const replica = (each: (typeof found.currentVoters)[number]): Replica => ({
       id: each.replicaId,
       directoryId: each.replicaDirectoryId,

@@ -7,7 +7,7 @@ import { topicInAnswer } from '../../../cluster/client/topic-in-answer.ts';
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';
-import { mayHaveAppended, sequenceErrors } from '../../../wire/protocol/produce-errors.ts';
+import { ambiguousProduceErrors, sequenceErrors } from '../../../wire/protocol/produce-errors.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
 import { LeaderSearch, type LeaderSearchEvent } from './leader-search.ts';
 import type { PartitionQueue } from './partition-queue.ts';
@@ -319,7 +319,7 @@ export class Sender {
 
   #onError(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string | null): void {
     if (batch.isSettled) return;
-    if (mayHaveAppended.has(errorCode)) batch.mayBeWritten = true;
+    if (ambiguousProduceErrors.has(errorCode)) batch.mayBeWritten = true;
     if (invalidatesMetadata(errorCode)) this.#upkeep.noteStale();
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;

@@ -32,11 +32,11 @@ function userOf(token: Buffer, users: ReadonlyMap<string, string>): string {
   if (expected === undefined || !isSameSecret(Buffer.from(password), Buffer.from(expected))) {
     throw refusal('Authentication failed: Invalid username or password');
   }
-  if (authorizationId !== '' && authorizationId !== user) throw refusal(otherAuthorizationId);
+  if (authorizationId !== '' && authorizationId !== user) throw refusal(authorizationIdMismatchMessage);
   return user;
 }
 
-export const otherAuthorizationId =
+export const authorizationIdMismatchMessage =
   'Authentication failed: Client requested an authorization id that is different from username';
 
 function refusal(message: string): SaslError {

@@ -9,9 +9,9 @@ import type { LoginChannel } from '../peer-security.ts';
 import {
   hmac,
   isSameSecret,
-  proofOf,
+  clientProof,
   saltedPassword,
-  scramMechanismNamed,
+  findScramMechanism,
   serverKeyOf,
   type ScramMechanism,
 } from './scram-keys.ts';
@@ -75,11 +75,11 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
   }
   let sessionMs = 0;
   const exchange = async (token: string): Promise<string> => {
-    const answer = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(token, 'utf8') });
-    sessionMs = answer.sessionLifetimeMs;
-    if (answer.errorCode === ErrorCode.NONE) return answer.authBytes.toString('utf8');
-    const name = errorName(answer.errorCode);
-    throw new LoginError('refused', answer.errorMessage ?? name);
+    const response = await client.send(saslAuthenticateApi, { authBytes: Buffer.from(token, 'utf8') });
+    sessionMs = response.sessionLifetimeMs;
+    if (response.errorCode === ErrorCode.NONE) return response.authBytes.toString('utf8');
+    const name = errorName(response.errorCode);
+    throw new LoginError('refused', response.errorMessage ?? name);
   };
   if (mechanism === 'OAUTHBEARER') {
     const refusal = await exchange(bearerMessage(token ?? { value: '', extensions: {} }));
@@ -91,7 +91,7 @@ export async function logIn(client: LoginChannel, credentials: SaslCredentials, 
     throw new LoginError('refused', `the token was rejected: ${refusal}`);
   }
   const { user, password } = credentials;
-  const scram = scramMechanismNamed(mechanism);
+  const scram = findScramMechanism(mechanism);
   if (scram === null) {
     await exchange(`\0${user}\0${password}`);
     return sessionMs;
@@ -147,7 +147,7 @@ export class ScramLogin {
     const unproved = `c=biws,r=${nonce}`;
     const authMessage = `${this.#bare},${challenge},${unproved}`;
     this.#expected = hmac(this.#mechanism, serverKeyOf(this.#mechanism, salted), authMessage);
-    return `${unproved},p=${proofOf(this.#mechanism, salted, authMessage).toString('base64')}`;
+    return `${unproved},p=${clientProof(this.#mechanism, salted, authMessage).toString('base64')}`;
   }
 
   verify(final: string): void {

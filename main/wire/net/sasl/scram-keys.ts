@@ -22,7 +22,7 @@ export function scramMechanismOfType(type: number): ScramMechanism | null {
   return scramMechanisms.find((each) => each.type === type) ?? null;
 }
 
-export function scramMechanismNamed(name: string): ScramMechanism | null {
+export function findScramMechanism(name: string): ScramMechanism | null {
   return scramMechanisms.find((each) => each.name === name) ?? null;
 }
 
@@ -85,7 +85,7 @@ export function storedKeyOfProof(mechanism: ScramMechanism, clientSignature: Buf
 }
 
 /** Computes the ClientProof (RFC 5802), which the client sends instead of the password. */
-export function proofOf(mechanism: ScramMechanism, salted: Uint8Array, authMessage: string): Buffer {
+export function clientProof(mechanism: ScramMechanism, salted: Uint8Array, authMessage: string): Buffer {
   const clientKey = hmac(mechanism, salted, 'Client Key');
   return xor(clientKey, hmac(mechanism, digest(mechanism, clientKey), authMessage));
 }

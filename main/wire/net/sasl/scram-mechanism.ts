@@ -4,7 +4,7 @@
 // With `tokenauth=true`, the user name is a delegation token's id and the password is its HMAC (KIP-48). The client is
 // then authenticated as the token's owner.
 
-import { otherAuthorizationId } from './plain-mechanism.ts';
+import { authorizationIdMismatchMessage } from './plain-mechanism.ts';
 import { SaslError, type SaslExchange, type SaslMechanism, type SaslStep } from './sasl-mechanism.ts';
 import { hmac, isSameSecret, storedKeyOfProof, type ScramCredential, type ScramMechanism } from './scram-keys.ts';
 
@@ -87,7 +87,7 @@ class ScramExchange implements SaslExchange {
     if (credential === null) throw failure('Authentication failed: Invalid user credentials');
     const authorizationId = first['authorizationId'] ?? '';
     if (authorizationId !== '' && authorizationId !== user) {
-      throw new SaslError(otherAuthorizationId, { isForClient: true });
+      throw new SaslError(authorizationIdMismatchMessage, { isForClient: true });
     }
     if (credential.iterations < mechanism.iterationsMin) {
       throw failure(

@@ -59,9 +59,9 @@ export type WebKey = {
 };
 
 /** The token's signing key is not in the key set. The issuer may have published new keys since it was loaded. */
-export class UnknownKey extends TokenRefused {}
+export class UnknownSigningKey extends TokenRefused {}
 
-/** Throws TokenRefused or its subclass UnknownKey. */
+/** Throws TokenRefused or its subclass UnknownSigningKey. */
 export function readSignedToken(
   token: string,
   keys: readonly WebKey[],
@@ -116,7 +116,8 @@ function checkSignature(header: Claims, signed: string, signature: Buffer, keys:
       (each.algorithm === null || each.algorithm === header['alg']) &&
       (header['kid'] === undefined || each.id === header['kid']),
   );
-  if (candidates.length === 0) throw new UnknownKey(`its key (${String(header['kid'])}) is not among the issuer's`);
+  if (candidates.length === 0)
+    throw new UnknownSigningKey(`its key (${String(header['kid'])}) is not among the issuer's`);
   const isSigned = candidates.some(({ key }) => verify(hash, Buffer.from(signed), { key, ...options }, signature));
   if (!isSigned) throw new TokenRefused('its signature is wrong');
 }

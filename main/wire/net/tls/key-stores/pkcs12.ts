@@ -4,7 +4,7 @@
 import { createHmac, X509Certificate } from 'node:crypto';
 import { derElements, objectIdentifier, type DerElement } from '../der.ts';
 import { berToDer, octetsOf } from './ber.ts';
-import { decryptWithPassword, derivedKey, digestOf, numberOf } from './password-encryption.ts';
+import { decryptWithPassword, derivedKey, digestOf, readInteger } from './password-encryption.ts';
 import { KeyStoreError, type KeyStore } from './stored.ts';
 
 const plainData = '1.2.840.113549.1.7.1';
@@ -113,7 +113,7 @@ function checkMac(mac: DerElement, content: Buffer, password: string): void {
   const digest = digestOf(algorithm);
   const key = derivedKey(digest, 'mac', password, {
     salt: salt?.content ?? Buffer.alloc(0),
-    iterations: iterations === undefined ? 1 : numberOf(iterations),
+    iterations: iterations === undefined ? 1 : readInteger(iterations),
     keyBytes: digest.bytes,
   });
   const found = createHmac(digest.name, key).update(content).digest();
