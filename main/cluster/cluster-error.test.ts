@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { ErrorCode } from '../wire/protocol/errors.ts';
 import { refusalOf } from './cluster-error.ts';
 
-test('who may not do something is not told to try again', () => {
+test('authorization errors carry no retry advice', () => {
   expect(refusalOf(ErrorCode.GROUP_AUTHORIZATION_FAILED, '', 'try again').advice).toBeNull();
   expect(refusalOf(ErrorCode.COORDINATOR_NOT_AVAILABLE, '', 'try again').advice).toBe('try again');
 });
 
-test('a request that Kafka writes out is not shown to people, its own words are', () => {
+test('Kafka’s request dumps are replaced with a readable message, and other messages are kept', () => {
   const dump =
     'Request Request(processor=3, connectionId=127.0.0.1:1-127.0.0.1:2-3-1, buffer=null, envelope=None) needs DESCRIBE permission.';
   const code = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;

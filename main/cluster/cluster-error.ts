@@ -1,4 +1,4 @@
-// A refusal that a person reads: what happened, to what, and what to do now.
+// An error shown to the user, with a code, a message and optional advice on how to fix it.
 
 import { ErrorCode, errorName } from '../wire/protocol/errors.ts';
 
@@ -13,7 +13,10 @@ export class ClusterError extends Error {
   }
 }
 
-/** Throws what a broker refused, in its own words where it gave any. No code at all is an answer without its subject. */
+/**
+ * Throws ClusterError unless the code is NONE. An undefined code means that the response lacked the expected entry, and
+ * is treated as UNKNOWN_SERVER_ERROR.
+ */
 export function requireOk(
   errorCode: number | undefined,
   message: string | null = null,
@@ -23,7 +26,9 @@ export function requireOk(
   throw refusalOf(errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR, message, advice);
 }
 
-/** In the broker's own words where it gave any that are meant for people. `advice`: for whoever may do it at all. */
+/**
+ * Builds a ClusterError, using the broker's message if it is readable. `advice` is dropped for authorization errors.
+ */
 export function refusalOf(errorCode: number, message: string | null, advice: string | null = null): ClusterError {
   const name = errorName(errorCode);
   const permission = requestDump.exec(message ?? '')?.[1];
@@ -32,7 +37,7 @@ export function refusalOf(errorCode: number, message: string | null, advice: str
   return new ClusterError(name, isWordless ? denial(name) : words, isDenied(name) ? null : advice);
 }
 
-/** Waiting does not help, nor another broker. */
+/** Whether the code is an authorization error, which retrying cannot fix. */
 export const isDenied = (code: string): boolean => code.endsWith('_AUTHORIZATION_FAILED');
 
 function denial(code: string): string {
@@ -41,5 +46,5 @@ function denial(code: string): string {
   return `this user lacks a permission on the ${what}`;
 }
 
-/** Kafka writes out the whole request, with its buffers, to whoever may not ask for something of the cluster. */
+/** Matches the message for a denied cluster operation, in which Kafka dumps the whole request with its buffers. */
 const requestDump = /^Request Request\(.*\) needs (\w+) permission\.?$/s;

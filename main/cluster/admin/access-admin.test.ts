@@ -28,7 +28,7 @@ async function adminOf(properties: Record<string, string> = {}) {
   };
 }
 
-test('users get passwords that the cluster never sees, and go again', async () => {
+test('setPassword creates credentials for both SCRAM mechanisms, and deleteUser removes them', async () => {
   const { handlers, settle } = await adminOf();
   await settle(handlers['access.setPassword']({ user: 'alice', password: 'secret' }));
   const credentials = ['SCRAM-SHA-256', 'SCRAM-SHA-512'].map((mechanism) => ({ mechanism, iterations: 4096 }));
@@ -37,7 +37,7 @@ test('users get passwords that the cluster never sees, and go again', async () =
   expect(await settle(handlers['access.users']({}))).toEqual([]);
 });
 
-test('a new password leaves a user its mechanisms, and nobody’s is replaced by adding a user', async () => {
+test('a password change keeps the user’s mechanisms, and isNew rejects an existing user', async () => {
   const { handlers, settle, client, random } = await adminOf();
   const [, sha512] = scramMechanisms;
   if (sha512 === undefined) throw new Error('no such mechanism');
@@ -50,7 +50,7 @@ test('a new password leaves a user its mechanisms, and nobody’s is replaced by
   expect(await settle(handlers['access.users']({}))).toEqual([{ user: 'alice', credentials }]);
 });
 
-test('quotas are set for one, for all others, and taken away', async () => {
+test('quotas can be set for named and default entities, and removed', async () => {
   const { handlers, settle } = await adminOf();
   const setQuota = handlers['access.setQuota'];
   await settle(setQuota({ entity: { clientId: 'reporting' }, values: { consumer_byte_rate: 2e6 } as never }));
@@ -67,7 +67,7 @@ test('quotas are set for one, for all others, and taken away', async () => {
   await expect(settle(wrong)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
 });
 
-test('a quota that goes is not waited for because another kind of entity has one, too', async () => {
+test('removing a default quota is not delayed by the same quota on another entity type', async () => {
   const { handlers, settle, clock } = await adminOf();
   const setQuota = handlers['access.setQuota'];
   const set = (entity: Parameters<typeof setQuota>[0]['entity'], percent: number | null) =>
@@ -80,7 +80,7 @@ test('a quota that goes is not waited for because another kind of entity has one
   expect(clock.monotonicMs() - startedMs).toBeLessThan(1000);
 });
 
-test('without an authorizer the lists say that they are off; with one entries are made and deleted', async () => {
+test('ACLs are reported as off without an authorizer, and can be created and deleted with one', async () => {
   const open = await adminOf();
   expect(await open.settle(open.handlers['access.acls']({}))).toEqual({ isOff: true, acls: [] });
   const { handlers, settle } = await adminOf(authorizer);

@@ -1,5 +1,5 @@
-// What the Access screen asks of a cluster and does to it, over the wire like kafka-acls and kafka-configs: entries of
-// access control lists, SCRAM users, client quotas. What Kafka refuses is refused in Kafka's words.
+// Handlers of the Access screen: ACLs, SCRAM users and client quotas. They use the Kafka protocol, like kafka-acls and
+// kafka-configs, and pass Kafka's error messages through unchanged.
 
 import {
   aclOperations,
@@ -36,7 +36,7 @@ import { scramUpsertion } from './scram-upsertion.ts';
 import { untilSeen } from '../client/until-seen.ts';
 
 const any = 1;
-/** Kafka takes null for all, too, but never answers it to whoever may not ask. */
+/** An empty list selects all users. So does null, but Kafka then never responds to an unauthorized client. */
 const everybody: readonly { readonly name: string }[] = [];
 const entityTypes = { user: 'user', clientId: 'client-id', ip: 'ip' } as const;
 const entityParts = ['user', 'clientId', 'ip'] as const;
@@ -140,7 +140,10 @@ export class AccessAdmin {
     }));
   }
 
-  /** A user who is there keeps its mechanisms and their iterations; a new one gets all. One request each, as Kafka wants it. */
+  /**
+   * An existing user keeps its mechanisms and iteration counts, and a new user gets all mechanisms. Kafka requires one
+   * request per mechanism.
+   */
   async #setPassword(name: string, password: string, isNew: boolean): Promise<null> {
     const before = (await this.#users()).find(({ user }) => user === name)?.credentials ?? [];
     if (isNew && before.length > 0) {

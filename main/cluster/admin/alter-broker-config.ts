@@ -1,4 +1,4 @@
-// Changes a dynamic setting of one broker, or of all. One broker's own it takes itself.
+// Changes a dynamic config of one broker or of the whole cluster. A per-broker change is sent to that broker.
 
 import { incrementalAlterConfigsApi } from '../../wire/protocol/messages/incremental-alter-configs.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -7,7 +7,7 @@ import { resourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
-/** `brokerId` null: of all brokers; `value` null: back to its default. Throws ClusterError. */
+/** A null `brokerId` changes the cluster-wide default, and a null `value` removes the override. Throws ClusterError. */
 export async function alterBrokerConfig(
   client: ClusterClient,
   brokerId: number | null,
@@ -25,7 +25,7 @@ export async function alterBrokerConfig(
   requireOk(result?.errorCode, result?.errorMessage ?? null);
 }
 
-/** Throws ClusterError where the cluster does not name it among its brokers. */
+/** Throws ClusterError if the broker is not in the cluster's metadata. */
 export async function findBroker(client: ClusterClient, brokerId: number): Promise<void> {
   if (!client.nodeIds.includes(brokerId)) await client.refresh([]);
   if (client.nodeIds.includes(brokerId)) return;

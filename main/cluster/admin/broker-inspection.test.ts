@@ -3,7 +3,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { BrokerInspection } from './broker-inspection.ts';
 
-test('the log is followed line by line, and over a line that is longer than an answer', async () => {
+test('broker.logTail returns whole lines, and splits a line that exceeds the response size', async () => {
   const runtime = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const path = '/broker.log';
   const long = 'x'.repeat(100_000);

@@ -1,4 +1,5 @@
-// What the Brokers screen asks of one broker: its configs and log directories over the wire, its log file from disk.
+// Handlers of the Brokers screen. Configs and log directories are fetched over the Kafka protocol, and the log file is
+// read from disk.
 
 import {
   type BrokerOutputs,
@@ -58,7 +59,7 @@ export class BrokerInspection {
     };
   }
 
-  /** Only the broker itself knows what stands in its own properties. */
+  /** Queries the broker itself, because no other broker knows its static configs. */
   async #configs(brokerId: number): Promise<readonly ConfigView[]> {
     await findBroker(this.#client, brokerId);
     const question = allConfigsOf(resourceType.broker, String(brokerId));
@@ -78,7 +79,7 @@ export class BrokerInspection {
     if (!validateOnly) await untilSeen(this.#clock, () => this.#isSeen(brokerId, name, value));
   }
 
-  /** By the broker whose setting it is, or by every one that answers. */
+  /** Whether the change is visible on the given broker or, for a cluster-wide change, on every broker that responds. */
   async #isSeen(brokerId: number | null, name: string, value: string | null): Promise<boolean> {
     const source = brokerId === null ? 'cluster' : 'broker';
     const isShownBy = async (id: number): Promise<boolean> => {
@@ -133,7 +134,7 @@ export class BrokerInspection {
       const start = from === null || restarted ? Math.max(0, size - tailBytes) : from;
       const bytes = Buffer.alloc(Math.min(tailBytes, size - start));
       const read = file.read(bytes, 0, bytes.length, start);
-      // A line that is being written is shown whole with the next piece, unless it is longer than a piece.
+      // Leave a partly written line for the next read, unless it fills the whole buffer.
       const lines = bytes.lastIndexOf(10, read - 1) + 1;
       const end = lines === 0 && read === tailBytes ? read : lines;
       const begin = from === null && start > 0 ? bytes.indexOf(10) + 1 : 0;

@@ -1,5 +1,5 @@
-// What the screens change in the cluster, done over the wire like any client: create and delete topics, elect the
-// preferred leader. Kafka's own error messages come back unchanged.
+// Creates and deletes topics and elects preferred leaders over the Kafka protocol. Kafka's error messages are passed
+// through unchanged.
 
 import type { ClusterOutputs } from '../../contract/endpoints/cluster.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -11,7 +11,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
 const timeoutMs = 10_000;
-/** From here on topics are deleted by name or id; before, by a list of names. */
+/** First DeleteTopics version that takes name-or-id entries instead of a list of names. */
 const deleteByIdFrom = 6;
 const preferred = 0;
 

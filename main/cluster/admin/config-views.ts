@@ -1,10 +1,10 @@
-// Configs as DescribeConfigs answers them, in the words of the screens.
+// Builds DescribeConfigs requests and converts their responses to ConfigView.
 
 import type { ConfigKind, ConfigSource, ConfigView } from '../../contract/endpoints/topics.ts';
 import type { DescribeConfigsRequest, DescribeConfigsResponse } from '../../wire/protocol/messages/describe-configs.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-/** Kafka's resource types. */
+/** Kafka's config resource type codes. */
 export const resourceType = { topic: 2, broker: 4, brokerLogger: 8 } as const;
 
 const sources: readonly ConfigSource[] = ['unknown', 'topic', 'broker', 'cluster', 'static', 'default'];
@@ -21,10 +21,10 @@ const kinds: readonly ConfigKind[] = [
   'password',
 ];
 
-/** Brokers before 2.6 have no documentation. */
+/** First DescribeConfigs version that can include documentation (Kafka 2.6). */
 const documentationFrom = 3;
 
-/** Asks for all configs of one topic or broker. */
+/** Builds a request for all configs of one topic or broker. */
 export function allConfigsOf(type: number, name: string): (version: number) => Writable<DescribeConfigsRequest> {
   const resources = [{ resourceType: type, resourceName: name, configurationKeys: null }];
   return (version) => ({

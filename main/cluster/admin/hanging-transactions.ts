@@ -1,6 +1,8 @@
-// Transactions that a log has open while no coordinator will ever end them: they hold the last stable offset for ever. The
-// rule is that of `kafka-transactions find-hanging`, but for one thing: where a coordinator could not be heard, its
-// transactions may well go on, and must not be offered to be aborted.
+// Finds hanging transactions, which are open in a partition although no coordinator will ever end them. They block the
+// last stable offset permanently.
+//
+// The rule is that of `kafka-transactions find-hanging`, with one addition: if a coordinator could not be queried, its
+// transactions may still be running and must not be offered for aborting.
 
 import { isOpenState, type HangingSearch } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -10,10 +12,13 @@ import { producersIn, type ActiveProducer } from '../client/open-producers.ts';
 import { describeListed, listTransactions } from './transaction-coordinators.ts';
 
 const transactionsTopic = '__transaction_state';
-/** Asked for to learn whether any id may be asked for. */
+/** An unused id, described only to find out whether this user may describe arbitrary transactional ids. */
 const nobodysId = 'an id that no producer has';
 
-/** Open since `olderThanWallMs` or longer, going by their last record. Throws ClusterError when no broker answers. */
+/**
+ * Finds hanging transactions whose last record is at or before `olderThanWallMs`. Throws ClusterError if no broker
+ * responds.
+ */
 export async function findHanging(client: ClusterClient, olderThanWallMs: number): Promise<HangingSearch> {
   await client.refresh(null);
   const everywhere = client
@@ -36,7 +41,10 @@ export async function findHanging(client: ClusterClient, olderThanWallMs: number
   return { found, unseen };
 }
 
-/** `goesOn`: its coordinator has it open, too. `doubt`: why some coordinator may, though none said so; null: none has. */
+/**
+ * `goesOn` is true if the coordinator also has the transaction open. `doubt` explains why an unqueried coordinator
+ * might have it, and is null if that is ruled out.
+ */
 type Verdict = { readonly goesOn: boolean; readonly doubt: string | null };
 
 async function askCoordinators(
@@ -61,9 +69,12 @@ async function askCoordinators(
   };
 }
 
-/** Why a transaction that no coordinator named may have one; null: all were heard, and of all ids. */
+/**
+ * Explains why an unlisted transaction might still have a coordinator. Returns null if every coordinator responded and
+ * this user may see all ids.
+ */
 async function unheard(client: ClusterClient, silentBrokers: readonly number[]): Promise<string | null> {
-  // Null where this user may not see the topic: any broker may coordinate then.
+  // Null if this user cannot describe the topic, in which case any broker could be the coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
   if (silent !== undefined) return `broker ${silent} does not answer, and may coordinate it`;

@@ -1,5 +1,5 @@
-// Levels of a broker's loggers (KIP-412), as kafka-configs --entity-type broker-loggers shows and sets them. They hold
-// until the broker ends.
+// Reads and sets broker log levels (KIP-412), like kafka-configs --entity-type broker-loggers. Changes last until the
+// broker exits.
 
 import type { LoggerView } from '../../contract/endpoints/brokers.ts';
 import type { LogLevel } from '../../core/loggers.ts';
@@ -13,7 +13,7 @@ import { allConfigsOf, resourceType } from './config-views.ts';
 
 const operation = { set: 0, delete: 1 } as const;
 
-/** By name. Throws ClusterError. */
+/** Returns the broker's loggers sorted by name. Throws ClusterError. */
 export async function loggersOf(client: ClusterClient, brokerId: number): Promise<readonly LoggerView[]> {
   await findBroker(client, brokerId);
   const question = allConfigsOf(resourceType.brokerLogger, String(brokerId));
@@ -25,7 +25,7 @@ export async function loggersOf(client: ClusterClient, brokerId: number): Promis
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Null takes a logger back to the level of the root. Throws ClusterError. */
+/** A null level reverts the logger to the root logger's level. Throws ClusterError. */
 export async function setLogLevel(
   client: ClusterClient,
   brokerId: number,

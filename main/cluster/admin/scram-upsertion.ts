@@ -1,4 +1,4 @@
-// What a cluster is told of a password: the outcome of a salt and many rounds, as kafka-configs sends it. The password stays here.
+// Builds the salted SCRAM credential that kafka-configs would send. The password itself is never sent to the cluster.
 
 import { saltedPassword, type ScramMechanism } from '../../wire/net/sasl/scram-keys.ts';
 import type { AlterUserScramCredentialsRequest } from '../../wire/protocol/messages/alter-user-scram-credentials.ts';
@@ -6,7 +6,7 @@ import type { Random } from '../../runtime/runtime.ts';
 
 const saltBytes = 20;
 
-/** A salt of its own each time, and the fewest rounds that the mechanism takes unless `iterations` says more. */
+/** Uses a fresh salt on every call. `iterations` defaults to the mechanism's minimum. */
 export function scramUpsertion(
   mechanism: ScramMechanism,
   { name, password }: { readonly name: string; readonly password: string },

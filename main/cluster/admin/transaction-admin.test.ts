@@ -19,10 +19,11 @@ let admin: TransactionAdmin;
 const settle = <T>(work: Promise<T>): Promise<T> => cluster.world.settle(work, 30_000);
 
 beforeEach(async () => {
-  // Without verification a partition takes what no coordinator knows of, as brokers before Kafka 3.6 did.
+  // With verification off, a partition accepts transactional writes that no coordinator knows about, as before Kafka
+  // 3.6.
   cluster = new SimulatedCluster(7, 3, {
     'transaction.partition.verification.enable': 'false',
-    // So that one broker alone coordinates.
+    // A single partition means that there is only one coordinator.
     'transaction.state.log.num.partitions': '1',
   });
   await cluster.startAll();
@@ -60,7 +61,10 @@ async function begin(): Promise<Producer> {
   }
 }
 
-/** Into partition 0; answers the error code. Before version 12 a client adds the partition by itself, or fails to. */
+/**
+ * Writes to partition 0 and returns the error code. Before Produce version 12, the broker does not add the partition to
+ * the transaction.
+ */
 async function write({ producerId, producerEpoch }: Producer, count: number, version: 11 | 12 = 12): Promise<number> {
   const records = buildBatch(
     { producerId, producerEpoch, baseSequence: 0, isTransactional: true },
@@ -72,7 +76,7 @@ async function write({ producerId, producerEpoch }: Producer, count: number, ver
   return answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1;
 }
 
-test('an open transaction is listed with what it writes to, and with the records that wait for its end', async () => {
+test('an open transaction is listed with its partitions and the offsets it holds back', async () => {
   await write(await begin(), 5);
   const { transactions, total, silentBrokers } = await settle(admin.list());
   expect(total).toBe(1);
@@ -85,12 +89,12 @@ test('an open transaction is listed with what it writes to, and with the records
   ]);
 });
 
-test('a new leader says as well where readers of committed records wait for an open transaction', async () => {
+test('an open transaction’s last stable offset is still reported after a leader change', async () => {
   await write(await begin(), 5);
   const before = client.leaderOf('ledger', 0);
   await cluster.stop(before);
   await cluster.until(cluster.ids.find((id) => id !== before) ?? 0, 'ledger', ([first]) => first?.leaderId !== before);
-  // The coordinator may have been the same broker.
+  // Retry, because the stopped broker may also have been the coordinator.
   for (;;) {
     const partitions = await settle(admin.partitions(transactionalId).catch(() => null));
     if (partitions === null) await cluster.world.runFor(100);
@@ -101,7 +105,7 @@ test('a new leader says as well where readers of committed records wait for an o
   }
 });
 
-test('a fenced producer’s transaction is aborted, and it can’t write any more', async () => {
+test('fencing aborts the open transaction and rejects the producer’s further writes', async () => {
   const producer = await begin();
   await write(producer, 2);
   await settle(admin.fence(transactionalId));
@@ -111,10 +115,10 @@ test('a fenced producer’s transaction is aborted, and it can’t write any mor
   expect(await write(producer, 1)).toBe(47);
 });
 
-test('a transaction that only the log knows hangs, and its marker lets readers go on', async () => {
+test('a transaction unknown to its coordinator is found as hanging and can be aborted', async () => {
   await write(await begin(), 1);
   await cluster.world.runFor(5000);
-  // However old it is: its coordinator will end it.
+  // A transaction that its coordinator knows is not hanging, however old it is.
   expect(await settle(hanging(1000))).toEqual(nothing);
   await settle(admin.fence(transactionalId));
   await write(await begin(), 3, 11);
@@ -126,7 +130,7 @@ test('a transaction that only the log knows hangs, and its marker lets readers g
   expect(await settle(hanging(0))).toEqual(nothing);
 });
 
-/** `answer` decides what becomes of each question of the client; undefined: it goes to the cluster. */
+/** Intercepts the client's requests. If `answer` returns undefined, the request goes to the cluster. */
 function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | undefined): void {
   const send = client.send.bind(client) as (...question: unknown[]) => Promise<unknown>;
   client.send = ((nodeId: number, api: unknown, ...rest: unknown[]) =>
@@ -134,10 +138,10 @@ function intercept(answer: (nodeId: number, api: unknown) => Promise<unknown> | 
 }
 const silence = (): Promise<never> => Promise.reject(new NetworkError('timeout', 'no answer'));
 
-/** Of a producer that no coordinator has heard of. */
+/** A producer that no coordinator knows. */
 const stranger = { producerId: 777, producerEpoch: 0 };
 
-test('a transaction that a silent coordinator may have is in doubt, and the broker is named', async () => {
+test('transactions are marked as doubtful when their possible coordinator does not respond', async () => {
   const own = await begin();
   await write(own, 1);
   await write(stranger, 1, 11);
@@ -152,7 +156,7 @@ test('a transaction that a silent coordinator may have is in doubt, and the brok
   ]);
 });
 
-test('a silent broker that coordinates no transaction leaves no doubt', async () => {
+test('an unresponsive broker that is not a coordinator does not make a transaction doubtful', async () => {
   await write(await begin(), 1);
   await write(stranger, 1, 11);
   await cluster.world.runFor(5000);
@@ -162,7 +166,7 @@ test('a silent broker that coordinates no transaction leaves no doubt', async ()
   expect(found).toMatchObject([{ producerId: stranger.producerId, doubt: null }]);
 });
 
-test('a leader that does not answer is named, and keeps nothing from the others', async () => {
+test('an unresponsive leader is reported as a problem without failing the request', async () => {
   await write(await begin(), 5);
   await write(stranger, 1, 11);
   const silent = client.leaderOf('ledger', 0);

@@ -1,5 +1,5 @@
-// What the transactions view asks of a cluster and does to it, over the wire as kafka-transactions does: list, describe,
-// find what hangs (KIP-664), fence a producer. What Kafka refuses is refused in Kafka's words.
+// Lists and describes transactions, finds hanging ones (KIP-664) and fences producers, like kafka-transactions. Kafka's
+// error messages are passed through unchanged.
 
 import {
   isOpenState,
@@ -28,7 +28,7 @@ const transactionKeyType = 1;
 const readUncommitted = 0;
 const readCommitted = 1;
 const latest = -1;
-/** Of the producer that is made to fence another; Kafka's admin client gives its request timeout. */
+/** Transaction timeout of the producer created for fencing. Kafka's admin client uses its request timeout here. */
 const fencingTimeoutMs = 10_000;
 const retryMs = 100;
 
@@ -65,7 +65,7 @@ export class TransactionAdmin {
     };
   }
 
-  /** What it has written to, and how far readers of committed records get there. */
+  /** Returns the transaction's partitions with their last stable offsets and high watermarks. */
   async partitions(transactionalId: string): Promise<readonly TransactionPartition[]> {
     const coordinator = await this.#coordinatorOf(transactionalId);
     const [view] = await describeTransactions(this.#client, coordinator, [transactionalId]);
@@ -97,7 +97,7 @@ export class TransactionAdmin {
     });
   }
 
-  /** As a new process with the same id does: aborts what is open. Throws ClusterError. */
+  /** Sends InitProducerId as a restarted producer would, which aborts any open transaction. Throws ClusterError. */
   async fence(transactionalId: string): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + fencingTimeoutMs;
     for (;;) {
@@ -106,7 +106,7 @@ export class TransactionAdmin {
         transactionTimeoutMs: fencingTimeoutMs,
       });
       if (errorCode === ErrorCode.NONE) return;
-      // The markers of what was open are being written; the new epoch is given once they are.
+      // The coordinator returns a retriable error until it has written the abort markers.
       if (!isPassing(errorCode) || this.#clock.monotonicMs() > deadlineMs) {
         throw refusalOf(errorCode, `the producer of ${transactionalId} could not be fenced`);
       }
@@ -114,7 +114,7 @@ export class TransactionAdmin {
     }
   }
 
-  /** Writes the marker that its coordinator never sent. Throws ClusterError. */
+  /** Writes the abort marker that the coordinator never sent. Throws ClusterError. */
   async abortHanging(
     input: TopicPartition & Pick<HangingTransaction, 'producerId' | 'producerEpoch' | 'coordinatorEpoch'>,
   ): Promise<void> {
@@ -148,7 +148,7 @@ export class TransactionAdmin {
     return found.nodeId;
   }
 
-  /** Without those whose leader does not say. */
+  /** Returns end offsets, omitting partitions whose leader does not report one. */
   async #endsOf(partitions: readonly TopicPartition[], isolationLevel: number): Promise<ReadonlyMap<string, number>> {
     const led = withLeader(this.#client, partitions);
     const listed = await askLeaders(this.#client, led, (leader, topics) =>

@@ -1,5 +1,5 @@
-// What the coordinators of transactions say of them: each broker knows those that it coordinates. One that does not
-// answer is named, and keeps nothing from the others.
+// Lists and describes transactions by querying every broker, since each knows only those that it coordinates.
+// Unresponsive brokers are reported alongside the results from the others.
 
 import type { TransactionView } from '../../contract/endpoints/transactions.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -14,7 +14,7 @@ export type ListedTransaction = ListTransactionsResponse['transactionStates'][nu
 type Listed = { readonly listed: readonly ListedTransaction[]; readonly silentBrokers: readonly number[] };
 type Described = { readonly transactions: readonly TransactionView[]; readonly silentBrokers: readonly number[] };
 
-/** Of these producers, or of all when none is named. */
+/** Lists the transactions of the given producers, or all transactions if the list is empty. */
 export async function listTransactions(client: ClusterClient, producerIds: readonly number[]): Promise<Listed> {
   const filters = { stateFilters: [], producerIdFilters: producerIds };
   const answers = await Promise.all(
@@ -46,7 +46,7 @@ export async function describeListed(client: ClusterClient, listed: readonly Lis
   return { transactions: described.flat(), silentBrokers };
 }
 
-/** Those that the broker coordinates. Throws when it does not answer. */
+/** Describes those of the ids that the broker coordinates. Throws if it does not respond. */
 export async function describeTransactions(
   client: ClusterClient,
   coordinator: number,

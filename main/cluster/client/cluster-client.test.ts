@@ -1,4 +1,4 @@
-// Clusters whose brokers answer late, and one that is replaced by another.
+// Tests the client against slow brokers, and against a cluster that is replaced at the same address.
 
 import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -10,7 +10,7 @@ import { ClusterClient } from './cluster-client.ts';
 const clientNode = 200;
 const apiKeyOffset = 4;
 
-test('a change whose answer does not come in time is not sent to the next broker', async () => {
+test('a non-idempotent request that times out is not resent to another broker', async () => {
   const cluster = new SimulatedCluster(3);
   await cluster.startAll();
   const { world } = cluster;
@@ -29,7 +29,7 @@ test('a change whose answer does not come in time is not sent to the next broker
   expect((await cluster.metadata(1, 'late')).partitions).toHaveLength(1);
 });
 
-test('what is for the controller is not asked of every broker where two wait in vain', async () => {
+test('a controller request fails after two brokers time out', async () => {
   const cluster = new SimulatedCluster(5);
   await cluster.startAll();
   const { world } = cluster;
@@ -44,7 +44,7 @@ test('what is for the controller is not asked of every broker where two wait in 
   expect(runtime.clock.monotonicMs() - startedMs).toBeLessThan(4500);
 });
 
-test('a different cluster at the same address is neither read nor changed', async () => {
+test('requests are rejected when a different cluster responds at the same address', async () => {
   const cluster = new SimulatedCluster(4, 1);
   await cluster.startAll();
   const { world } = cluster;

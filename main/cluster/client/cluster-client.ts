@@ -1,5 +1,5 @@
-// What any Kafka client keeps of a cluster: where the nodes are, who leads which partition, who coordinates a group;
-// and a connection to each node. Learns everything over the wire, so it works with any cluster.
+// A Kafka client's view of a cluster (broker addresses, partition leaders and group coordinators), with a connection to
+// each broker. It uses only the Kafka protocol, so it works with any cluster.
 
 import { NodeConnections, type NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { RequestBody, SendOptions } from '../../wire/net/rpc-client.ts';
@@ -28,7 +28,7 @@ export type TopicMetadata = {
   readonly name: string;
   readonly topicId: string;
   readonly isInternal: boolean;
-  /** By partition; leader −1 while there is none. */
+  /** Indexed by partition. The leader is −1 while there is none. */
   readonly partitions: readonly PartitionLeader[];
 };
 
@@ -36,9 +36,9 @@ export type PartitionLeader = { readonly leader: number; readonly leaderEpoch: n
 
 const defaultConnectTimeoutMs = 2000;
 const defaultRequestTimeoutMs = 10_000;
-/** A node that is asked something that any node can answer is given up after this, and the next one asked. */
+/** Timeout for a request that any broker can serve. When it expires, the next broker is tried. */
 const anyNodeTimeoutMs = 3000;
-/** So many brokers that wait in vain for the controller are enough. */
+/** After this many brokers time out on a forwarded request, the controller is considered unreachable. */
 const controllerWaitsMax = 2;
 const coordinatorsMax = 1000;
 const refusedLoginMs = 60_000;
@@ -50,13 +50,16 @@ export class ClusterClient {
   readonly #nodes = new Map<number, NodeEndpoint>();
   readonly #topics = new Map<string, TopicMetadata>();
   readonly #coordinators = new Map<string, number>();
-  /** Nobody waits for these: see {@link noteSilent}. */
+  /** Brokers known to be unresponsive. Requests to them fail immediately. See {@link noteSilent}. */
   readonly #silent = new Set<number>();
   #clusterId: string | null = null;
-  /** A different cluster answers where this one was. It is only asked who it is, so that nothing of it is read or changed. */
+  /**
+   * Set while a cluster with a different id responds at this address. Only Metadata requests are then allowed, so the
+   * wrong cluster is neither read nor changed.
+   */
   #stranger: ClusterError | null = null;
   #controllerId = -1;
-  /** Where the last answer came from: asked first the next time. */
+  /** The node that responded last. It is tried first for the next request. */
   #preferred: number | null = null;
 
   constructor(options: ClusterClientOptions) {
@@ -71,7 +74,7 @@ export class ClusterClient {
         : { security: { tls: () => null, logIn: (line) => logIn(line, credentials, runtime.random) }, refusedLoginMs }),
       connectTimeoutMs: options.connectTimeoutMs ?? defaultConnectTimeoutMs,
       requestTimeoutMs: options.requestTimeoutMs ?? defaultRequestTimeoutMs,
-      // Bootstrap addresses are nodes −1, −2 …, as in Kafka's clients.
+      // Bootstrap addresses get the node ids −1, −2 and so on, as in Kafka's clients.
       endpointOf: (id) => (id < 0 ? (options.bootstrap[-1 - id] ?? null) : (this.#nodes.get(id) ?? null)),
     });
   }
@@ -84,7 +87,7 @@ export class ClusterClient {
     return this.#controllerId;
   }
 
-  /** Ids of the brokers that the cluster last named. */
+  /** Ids of the brokers in the latest metadata. */
   get nodeIds(): readonly number[] {
     return [...this.#nodes.keys()];
   }
@@ -93,7 +96,7 @@ export class ClusterClient {
     return this.#topics.get(name) ?? null;
   }
 
-  /** Every topic that was asked for and exists. */
+  /** Returns the cached metadata of all topics fetched so far. */
   topics(): readonly TopicMetadata[] {
     return [...this.#topics.values()];
   }
@@ -102,12 +105,12 @@ export class ClusterClient {
     return this.#topics.get(topic)?.partitions[partition]?.leader ?? -1;
   }
 
-  /** −1 while the partition is not known. */
+  /** Returns −1 if the partition is unknown. */
   leaderEpochOf(topic: string, partition: number): number {
     return this.#topics.get(topic)?.partitions[partition]?.leaderEpoch ?? -1;
   }
 
-  /** Takes over a newer leader that an answer named (KIP-951). */
+  /** Updates the cached leader from a response (KIP-951), if its epoch is newer. */
   noteLeader(topic: string, partition: number, leader: PartitionLeader): void {
     const known = this.#topics.get(topic);
     const before = known?.partitions[partition];
@@ -115,28 +118,35 @@ export class ClusterClient {
     this.#topics.set(topic, { ...known, partitions: known.partitions.with(partition, leader) });
   }
 
-  /** Asks for some topics, or for all with null. False when the answer named no topic and no leader epoch that is new. */
+  /**
+   * Refreshes the metadata of the given topics, or of all topics if `names` is null. Returns whether it found a new
+   * partition or leader epoch.
+   */
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;
     const answer = await this.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
     return this.#take(answer, names);
   }
 
-  /** All brokers and topics, as the cluster answers; taken over as {@link refresh} does. */
+  /** Fetches and returns the full metadata, and updates the cache like {@link refresh}. */
   async metadata(timeoutMs: number): Promise<MetadataResponse> {
     const answer = await this.sendToAny(metadataApi, { topics: null, allowAutoTopicCreation: false }, timeoutMs);
     this.#take(answer, null);
     return answer;
   }
 
-  /** A broker stopped answering somebody else who polls it, or answers again. Until then questions to it fail at once. */
+  /**
+   * Records that a health check found a broker unresponsive, or responsive again. Requests to an unresponsive broker
+   * fail immediately.
+   */
   noteSilent(nodeId: number, isSilent: boolean): void {
     if (!isSilent) {
       this.#silent.delete(nodeId);
       return;
     }
     this.#silent.add(nodeId);
-    // What waits for it fails now. A bootstrap address may be the same broker.
+    // Closing the connections fails their pending requests. Bootstrap addresses are included because they may lead to
+    // the same broker.
     for (const id of [nodeId, ...this.#bootstrapIds]) this.#connections.close(id);
     if (this.#preferred === nodeId || (this.#preferred ?? 0) < 0) this.#preferred = null;
   }
@@ -145,7 +155,7 @@ export class ClusterClient {
     return this.#silent.has(nodeId);
   }
 
-  /** Where the brokers are, as another client of the same cluster has learnt. */
+  /** Replaces the broker addresses with those discovered by another client of the same cluster. */
   learnNodes(nodes: Iterable<NodeEndpoint & { readonly id: number }>): void {
     this.#nodes.clear();
     for (const { id, host, port } of nodes) this.#nodes.set(id, { host, port });
@@ -157,12 +167,15 @@ export class ClusterClient {
     return this.#connections.send(nodeId, api, body, options);
   }
 
-  /** Sends what has no answer. */
+  /** Sends a request that has no response, such as Produce with acks=0. */
   post<Q, P>(nodeId: number, api: Api<Q, P>, body: Writable<Q>): Promise<boolean> {
     return this.#connections.post(nodeId, api, body);
   }
 
-  /** Asks the nodes in turn until one answers. A change that may not be made twice is sent to one that is alive, once. */
+  /**
+   * Tries the brokers in turn until one responds. A non-idempotent request is sent only once, to a broker that just
+   * responded.
+   */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
     this.#refuseStranger(api as Api);
     if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
@@ -170,8 +183,8 @@ export class ClusterClient {
   }
 
   /**
-   * Asks what brokers pass on to the controller. Where two of them wait in vain it is the controller that does not answer, and
-   * the others would wait as long. Throws ClusterError.
+   * Sends a request that brokers forward to the controller. If two brokers time out, the controller is unreachable and
+   * the others would time out too. Throws ClusterError.
    */
   async askController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
     this.#refuseStranger(api as Api);
@@ -210,7 +223,7 @@ export class ClusterClient {
         this.#preferred = nodeId;
         return answer;
       } catch (error) {
-        // The others would refuse the same login, or not know the version either.
+        // The other brokers would reject the same login or version.
         if (error instanceof LoginError) throw new ClusterError('LOGIN_REFUSED', error.message, loginAdvice, error);
         if (error instanceof UnsupportedVersionError) throw tooOld(api.name, error);
         lastError = error;
@@ -222,7 +235,7 @@ export class ClusterClient {
     throw unreachable(lastError);
   }
 
-  /** For changes of topics: before KRaft only the controller takes them, since then any broker passes them on. */
+  /** Sends a topic change. Before KRaft only the controller accepts these, and with KRaft any broker forwards them. */
   async sendToController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs: number): Promise<P> {
     if (this.#preferred === null) await this.refresh([]);
     if (this.serves(describeQuorumApi as Api)) {
@@ -232,12 +245,12 @@ export class ClusterClient {
     return this.send(this.#controllerId, api, body, { timeoutMs });
   }
 
-  /** False: the broker that answered last does not serve this API. */
+  /** Returns false if the broker that responded last does not support the API. */
   serves(api: Api): boolean {
     return this.#preferred === null || this.#connections.serves(this.#preferred, api);
   }
 
-  /** The broker that coordinates a group; asked for once and kept until {@link forgetCoordinator}. */
+  /** Returns the group's coordinator, which is cached until {@link forgetCoordinator} is called. */
   async coordinatorOf(groupId: string): Promise<number> {
     const known = this.#coordinators.get(groupId);
     if (known !== undefined) return known;
@@ -262,12 +275,12 @@ export class ClusterClient {
     return this.#connections.isConnected(nodeId);
   }
 
-  /** Opens the connection to a node; throws NetworkError. */
+  /** Opens the connection to a node. Throws NetworkError. */
   connect(nodeId: number): Promise<void> {
     return this.#connections.connect(nodeId);
   }
 
-  /** Before this a node that could not be reached is not tried again; monotonic clock. */
+  /** Returns the monotonic time at which the node's reconnect backoff ends. */
   connectableAtMs(nodeId: number): number {
     return this.#connections.connectableAtMs(nodeId);
   }
@@ -280,7 +293,10 @@ export class ClusterClient {
     return this.#options.bootstrap.map((_, index) => -1 - index);
   }
 
-  /** For questions that another client of the same cluster asks. Throws ClusterError when a different one answers here. */
+  /**
+   * Throws ClusterError if a different cluster responds at this address. It lets callers guard requests sent by another
+   * client.
+   */
   requireSameCluster(): void {
     if (this.#stranger !== null) throw this.#stranger;
   }
@@ -311,7 +327,7 @@ export class ClusterClient {
       }
       const { name, topicId, isInternal } = each;
       const known = this.#topics.get(name);
-      // A broker that is behind must not undo what a newer answer said.
+      // Keep the cached leader if its epoch is newer, because the responding broker may have stale metadata.
       const newest = partitions.map((partition, index) => {
         const before = known?.topicId === topicId ? known.partitions[index] : undefined;
         if (before === undefined || before.leaderEpoch < partition.leaderEpoch) isNews = true;

@@ -1,5 +1,5 @@
-// Who has written to partitions and is remembered by their leaders (KIP-664). What a leader does not tell is named with the
-// reason, and keeps nothing from the others.
+// Fetches the active producers of partitions with DescribeProducers (KIP-664). Partitions that fail are reported with a
+// reason, alongside the results for the others.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -17,11 +17,11 @@ export type ActiveProducer = TopicPartition &
 
 export type SeenProducers = {
   readonly producers: readonly ActiveProducer[];
-  /** Why nothing is known of a partition; by `topic-partition`. */
+  /** Why a partition could not be described, keyed by `topic-partition`. */
   readonly problems: ReadonlyMap<string, string>;
 };
 
-/** Of partitions that the client has heard of. */
+/** The client must already have metadata for the partitions. */
 export async function producersIn(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
@@ -53,7 +53,7 @@ export async function producersIn(
   return { producers, problems };
 }
 
-/** Why a broker's answer is missing, in words that name it. */
+/** Describes why a request to a broker failed. */
 export function silenceOf(brokerId: number, error: unknown): string {
   return error instanceof NetworkError ? `broker ${brokerId} does not answer` : errorMessage(error);
 }

@@ -1,4 +1,4 @@
-// Requests about many partitions at once go to their leaders, one to each.
+// Splits a request about many partitions into one request per leader.
 
 import { groupBy } from '../../core/group-by.ts';
 import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
@@ -10,21 +10,21 @@ export type TopicPartition = { readonly topic: string; readonly partition: numbe
 export type LedTopic = { readonly name: string; readonly partitions: readonly number[] };
 export type ListedOffset = TopicPartition & {
   readonly errorCode: number;
-  /** −1: no record is that young. */
+  /** −1 if no record is at or after the requested timestamp. */
   readonly offset: number;
   readonly timestamp: number;
 };
 
 type OffsetsAt = {
-  /** −1: the end, −2: the start. */
+  /** −1 requests the latest offset, and −2 the earliest. */
   readonly timestamp: number;
-  /** 1: the end of what readers of committed records see. */
+  /** 1 is read_committed, for which the latest offset is the last stable offset. */
   readonly isolationLevel?: number;
 };
 
 const timeoutMs = 10_000;
 
-/** Throws ClusterError when there is no such topic. */
+/** Returns the topic's partition numbers. Throws ClusterError if the topic does not exist. */
 export async function partitionsOf(client: ClusterClient, topic: string): Promise<readonly number[]> {
   await client.refresh([topic]);
   const known = client.topic(topic);
@@ -32,12 +32,12 @@ export async function partitionsOf(client: ClusterClient, topic: string): Promis
   throw new ClusterError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${topic}`, 'it may have been deleted');
 }
 
-/** Those that have a leader, as the client last heard. */
+/** Returns the partitions that have a leader in the cached metadata. */
 export function withLeader(client: ClusterClient, partitions: readonly TopicPartition[]): readonly TopicPartition[] {
   return partitions.filter(({ topic, partition }) => client.leaderOf(topic, partition) >= 0);
 }
 
-/** One request to each leader. Throws ClusterError when a partition has none. */
+/** Calls `ask` once per leader. Throws ClusterError if a partition has no leader. */
 export async function askLeaders<Answer>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
@@ -64,7 +64,7 @@ export async function listOffsets(
   return answers.flat();
 }
 
-/** Of partitions that one broker leads. */
+/** Lists the offsets of partitions that one broker leads. */
 export async function listLedOffsets(
   client: ClusterClient,
   leader: number,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import { topicInAnswer } from './topic-in-answer.ts';
 
-test('a topic is found by its name, also where no topic has an id, and else by its id', () => {
+test('a topic is matched by name, or by id if the response has no names', () => {
   const byName = [
     { name: 'orders', topicId: zeroUuid },
     { name: 'payments', topicId: zeroUuid },

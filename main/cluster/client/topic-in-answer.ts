@@ -1,8 +1,8 @@
-// Which part of an answer is about a topic: it has the topic's name or, in newer versions, its id. Pure.
+// Finds a topic's entry in a response, by name or, in newer API versions, by topic id. Pure.
 
 type Named = { readonly name: string; readonly topicId: string };
 
-/** Clusters without topic ids give all topics the same one: where there is a name, it alone counts. */
+/** A name takes precedence, because clusters without topic ids give every topic the same zero id. */
 export function topicInAnswer<Topic extends Named>(
   topics: readonly Topic[],
   wanted: { readonly name: string; readonly topicId: string | undefined },

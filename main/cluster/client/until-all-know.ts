@@ -1,5 +1,5 @@
-// Brokers hear of a new topic one after another. Clients such as kafkajs give up when the one that they ask does not know it, so
-// whoever makes a topic for them waits for all.
+// Waits until every broker knows a new topic. Metadata reaches brokers at different times, and clients such as kafkajs
+// fail if the broker that they query does not know the topic yet.
 
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -8,7 +8,7 @@ import { untilSeen } from './until-seen.ts';
 
 const answerWithinMs = 2000;
 
-/** Gives up on a broker that is down, or that does not know the topics after about two seconds. */
+/** Skips brokers that are down, and stops waiting for a broker after about two seconds. */
 export async function untilAllKnow(client: ClusterClient, clock: Clock, names: readonly string[]): Promise<void> {
   const question = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
   const knows = async (brokerId: number): Promise<boolean> => {

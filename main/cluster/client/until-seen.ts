@@ -1,5 +1,5 @@
-// The controller has taken a change; the broker that a page asks next hears of it a moment later, and the page would show
-// what was. So whoever changed something is answered once it can be seen. A producer waits for a new topic by it, too.
+// Waits for a change to become visible. Brokers apply a change shortly after the controller accepts it, so a page that
+// reloaded immediately would show the old state. Producers also use this to wait for a new topic.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -7,7 +7,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 const defaultWithinMs = 2000;
 const lookAgainMs = 20;
 
-/** Looks again and again until `look` sees it; gives up in silence: the change holds all the same. */
+/** Polls until the check returns true. It returns normally on timeout, because the change has been made either way. */
 export async function untilSeen(clock: Clock, look: () => Promise<boolean>, withinMs = defaultWithinMs): Promise<void> {
   const deadlineMs = clock.monotonicMs() + withinMs;
   while (clock.monotonicMs() < deadlineMs) {

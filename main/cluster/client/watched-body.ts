@@ -1,4 +1,4 @@
-// Whether a request has left: one that has may have been carried out, whatever went wrong afterwards.
+// Tracks whether a request was sent. Once sent, it may have been executed, whatever error follows.
 
 import type { RequestBody } from '../../wire/net/rpc-client.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
@@ -11,7 +11,7 @@ export class WatchedBody<Q> {
     this.#body = body;
   }
 
-  /** Called in the moment in which the request is written. */
+  /** The connection calls this when it writes the request. */
   readonly write = (version: number): Writable<Q> => {
     this.isSent = true;
     const body = this.#body;

@@ -1,5 +1,5 @@
-// Every address that a cluster gives its clients, tried from here: the usual reason why a client connects and then hangs
-// (`advertised.listeners`). Says per broker what happened and which line would mend it.
+// Tries to reach each broker's advertised address. A wrong `advertised.listeners` is the usual reason why a client
+// connects and then hangs. Reports a result per broker, with a suggested fix for each failure.
 
 import { isIP } from 'node:net';
 import type { ConnectionFix, ConnectionStep, SecurityProtocol } from '../../contract/connection-views.ts';
@@ -14,9 +14,9 @@ import type { Cause } from './causes.ts';
 type Broker = MetadataResponse['brokers'][number];
 
 export type Reach = {
-  /** Addresses of a name; throws what {@link Cause} explains. */
+  /** Resolves a host name. Throws a {@link Cause} on failure. */
   resolve(host: string): Promise<readonly string[]>;
-  /** A connection as a client of this cluster makes it, up to TLS; null when it works. */
+  /** Connects as a client would, including the TLS handshake. Returns null on success. */
   tryConnect(where: NodeEndpoint): Promise<Cause | null>;
 };
 
@@ -77,16 +77,17 @@ async function fixesOf(
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);
-  // Known of the broker that was asked only; otherwise a listener is called as its protocol unless somebody mapped it.
+  // Only the connected broker reports its listeners. For the others, assume that the listener is named after its
+  // protocol.
   const listeners = own ?? `${protocol}://${addressText(broker)}`;
   const here = addressText({ host: where.host, port: own === null ? broker.port : where.port });
   const line = `advertised.listeners=${listeners.replace(addressText(broker), here)}`;
   const fixes: ConnectionFix[] = [{ where: `server.properties of broker ${broker.nodeId}`, line }];
-  // Highwater's own brokers advertise this unless they are told otherwise, and take no such line.
+  // Highwater's own brokers advertise loopback by default, and are configured with a flag instead of that property.
   if (isLoopback(broker.host) && !isLoopback(address)) {
     fixes.push({ where: 'the start of a cluster that Highwater runs', line: `highwater up --advertise ${where.host}` });
   }
-  // A name that leads to the machine that answered helps only where the broker's port is open there.
+  // A hosts entry that points at the bootstrap host helps only if the broker's port is open on that host.
   const isThere = (await reach.tryConnect({ host: where.host, port: broker.port })) === null;
   if (isIP(broker.host) === 0 && broker.host !== 'localhost' && isThere) {
     fixes.push({ where: hostsFile, line: `${address} ${broker.host}` });
@@ -94,7 +95,10 @@ async function fixesOf(
   return fixes;
 }
 
-/** Only a broker itself knows its static settings: null unless it is the one that was asked, and tells. */
+/**
+ * Returns null unless `brokerId` is the connected broker and describes the config. Only a broker itself knows its
+ * static configs.
+ */
 async function advertisedListeners(client: RpcClient, brokerId: number): Promise<string | null> {
   try {
     const names = ['advertised.listeners'];
@@ -105,7 +109,7 @@ async function advertisedListeners(client: RpcClient, brokerId: number): Promise
     if (result?.errorCode !== ErrorCode.NONE) return null;
     return result.configs.find(({ name }) => name === 'advertised.listeners')?.value ?? null;
   } catch {
-    // Not allowed to ask: the line is made of what Metadata says.
+    // The config is not readable, so the caller builds the fix from the metadata instead.
     return null;
   }
 }

@@ -20,16 +20,16 @@ function start(answerMs: () => number | null) {
   return { world, told, pulse };
 }
 
-test('a broker whose first connection takes long is not taken for a silent one', async () => {
+test('a broker with a slow first connection is not reported as unresponsive', async () => {
   let count = 0;
-  // TCP, TLS and a login over a slow line, then answers at once.
+  // The first request waits for TCP, TLS and SASL over a slow link. Later ones are fast.
   const { world, told, pulse } = start(() => (count++ === 0 ? 6000 : 200));
   await world.runFor(20_000);
   expect(told).toEqual([]);
   expect(pulse.lastAnswerWallMs(1)).not.toBeNull();
 });
 
-test('one that answered and stops is silent within 5 s, one that never answers a little later', async () => {
+test('a broker is unresponsive within 5 s of freezing, or after 10 s if it never responded', async () => {
   const state = { answers: true };
   const known = start(() => (state.answers ? 10 : null));
   await known.world.runFor(5000);

@@ -1,28 +1,29 @@
-// Polls each broker of an external cluster for itself: one that is frozen or dead must not hold up what is known of the
-// others. A round of questions can take long and waits for many brokers; this asks one small question on its own connection.
+// Checks the health of each external broker independently, with one small request on a dedicated connection. A full
+// poll can be slow and waits for many brokers, so one frozen or dead broker would otherwise delay the status of the
+// others.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
 export type BrokerPulseOptions = {
   readonly clock: Clock;
-  /** Asks a broker something that costs it nothing. Rejects when the broker did not answer in time. */
+  /** Sends a cheap request to the broker. Rejects if it does not respond in time. */
   ask(brokerId: number, timeoutMs: number): Promise<unknown>;
-  /** From an answer to the next question. */
+  /** Delay between a response and the next request. */
   everyMs(): number;
-  /** A broker stopped answering, or answers again. */
+  /** Called when a broker stops responding or responds again. */
   onChange(brokerId: number): void;
 };
 
-/** With the pause between two questions: how long a frozen broker is taken for a live one. */
+/** Response timeout. Together with the check interval, it bounds how long a frozen broker appears alive. */
 const answerMsMax = 3000;
-/** Of a broker that never answered: its first question waits for TCP, TLS and a login, perhaps from another continent. */
+/** Timeout until a broker's first response, which includes TCP, TLS and SASL setup over a possibly slow link. */
 const firstAnswerMsMax = 10_000;
-/** A connection can end for other reasons, so one lost answer is not enough. */
+/** Delay before retrying a failed check. Connections close for many reasons, so one failure is not conclusive. */
 const secondTryMs = 200;
 
 type Beat = {
   lastAnswerWallMs: number | null;
-  /** When the first question was asked that had no answer yet. */
+  /** When the oldest unanswered request was sent. */
   unansweredSinceMs: number | null;
   misses: number;
   timer: Timer | null;
@@ -36,14 +37,14 @@ export class BrokerPulse {
     this.#options = options;
   }
 
-  /** Polls these brokers from now on, and no others. */
+  /** Replaces the set of monitored brokers. */
   follow(brokerIds: readonly number[]): void {
     for (const [id, beat] of this.#beats) {
       if (brokerIds.includes(id)) continue;
       const wasSilent = this.isSilent(id);
       beat.timer?.cancel();
       this.#beats.delete(id);
-      // Nobody would say when it is back.
+      // Clear the broker's unresponsive status, because no later check would.
       if (wasSilent) this.#options.onChange(id);
     }
     for (const id of brokerIds) {
@@ -54,7 +55,7 @@ export class BrokerPulse {
     }
   }
 
-  /** Somebody looks on now: asks those at once whose next question is further away than that allows. */
+  /** Reschedules the pending checks with the current interval, for example after a page has opened. */
   soon(): void {
     for (const [id, beat] of this.#beats) if (beat.timer !== null) this.#plan(id, beat, this.#options.everyMs());
   }
@@ -63,7 +64,7 @@ export class BrokerPulse {
     return (this.#beats.get(brokerId)?.misses ?? 0) >= missesMax;
   }
 
-  /** Null: it never answered. */
+  /** Returns null if the broker has never responded. */
   lastAnswerWallMs(brokerId: number): number | null {
     return this.#beats.get(brokerId)?.lastAnswerWallMs ?? null;
   }
@@ -78,7 +79,7 @@ export class BrokerPulse {
     const wasSilent = this.isSilent(id);
     beat.timer = null;
     beat.unansweredSinceMs ??= nowMs;
-    // Second tries share the time of the first; whether a silent broker is back has time of its own.
+    // A retry shares the first attempt's deadline. Each check of an already unresponsive broker gets a new one.
     const answerMs = beat.lastAnswerWallMs === null && !wasSilent ? firstAnswerMsMax : answerMsMax;
     const deadlineMs = (wasSilent ? nowMs : beat.unansweredSinceMs) + answerMs;
     let isSettled = false;

@@ -1,4 +1,4 @@
-// What lies behind a failed stage of a connection test, and the way out, in words. Pure.
+// Turns the failure of a connection test stage into a message and advice. Pure.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -81,7 +81,7 @@ export function certificateRefused(host: string, problem: string, certificate: M
   }
 }
 
-/** `isTls`: what listens there speaks TLS, though we did not. */
+/** `isTls` is true if the server speaks TLS although the client connected without it. */
 export function notKafka(where: NodeEndpoint, error: unknown, isTls: boolean): Cause {
   if (isTls) {
     return {
@@ -138,7 +138,7 @@ export function notLoggedIn(error: unknown, mechanism: string): Cause {
   }
 }
 
-/** `mechanisms`: what a login would need; null: the listener wants none. */
+/** `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no login. */
 export function notDescribed(error: unknown, mechanisms: readonly string[] | null): Cause {
   if (mechanisms !== null) {
     return {

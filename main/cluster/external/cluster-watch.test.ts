@@ -1,4 +1,4 @@
-// A cluster of real brokers under a virtual clock, looked at from outside: how often, and what of it is noticed.
+// Watches a simulated cluster as an external one, and checks how often it is polled and which changes are detected.
 
 import { expect, test, vi } from 'vitest';
 import type { ExternalSettings } from '../../contract/connection-views.ts';
@@ -27,7 +27,7 @@ const settings: ExternalSettings = {
   readOnly: false,
 };
 
-/** `slowMs`: how long the first connection takes. */
+/** `slowMs` delays the first Metadata request. */
 async function watched(seed: number, slowMs = 0) {
   const cluster = new SimulatedCluster(seed);
   await cluster.startAll();
@@ -63,13 +63,13 @@ function processesOf({ watch }: Pick<Watched, 'watch'>): readonly string[] {
   return brokers.map(({ process }) => process);
 }
 
-/** Groups on every coordinator; without members, as those of programs that assign partitions to themselves. */
+/** Commits an offset for each group without joining it, like a consumer that assigns its own partitions. */
 async function commitFor(groupIds: readonly string[], { cluster, client }: Watched): Promise<void> {
   const partitions = [{ partitionIndex: 0, committedOffset: 0, committedMetadata: '' }];
   const topicId = client.topic('orders')?.topicId ?? '';
   for (const groupId of groupIds) {
     let coordinator: number | null = null;
-    // The first question makes the topic that holds the offsets.
+    // The first FindCoordinator request creates the offsets topic, so retry until it is ready.
     while (coordinator === null) {
       coordinator = await cluster.world.settle(
         client.coordinatorOf(groupId).catch(() => null),
@@ -81,7 +81,7 @@ async function commitFor(groupIds: readonly string[], { cluster, client }: Watch
   }
 }
 
-test('a frozen broker is shown as unreachable within 5 s; the others stay live and no group vanishes', async () => {
+test('a frozen broker is unreachable within 5 s, while other brokers and all groups stay visible', async () => {
   const all = await watched(3);
   const { cluster, watch } = all;
   const { view } = watch;
@@ -102,7 +102,7 @@ test('a frozen broker is shown as unreachable within 5 s; the others stay live a
   const frozen = view.view().brokers.find(({ id }) => id === 2);
   expect(Math.abs((frozen?.lastSeenWallMs ?? 0) - frozenWallMs)).toBeLessThan(3000);
   expect(view.facts).toMatchObject({ state: 'ready', problem: null });
-  // Rounds go on at their pace, and with the answers of the others.
+  // Polling continues at the normal interval, using the other brokers.
   for (let seconds = 0; seconds < 20; seconds++) {
     await cluster.world.runFor(1000);
     expect(groupsSeen()).toEqual(groupIds);
@@ -114,7 +114,7 @@ test('a frozen broker is shown as unreachable within 5 s; the others stay live a
   watch.stop();
 });
 
-test('the offsets of all groups take one question to each coordinator', async () => {
+test('each poll sends at most one OffsetFetch per coordinator', async () => {
   const all = await watched(6);
   const { cluster, watch, page, client } = all;
   const groupIds = Array.from({ length: 12 }, (_, index) => `group-${index}`);
@@ -133,7 +133,7 @@ test('the offsets of all groups take one question to each coordinator', async ()
   watch.stop();
 });
 
-test('what was changed from here is in the view before the answer, also when nobody looks on', async () => {
+test('an immediate poll updates the view before it returns, even with no page open', async () => {
   const { cluster, watch, page } = await watched(7);
   page.isOpen = false;
   await cluster.world.runFor(5000);
@@ -151,7 +151,7 @@ test('what was changed from here is in the view before the answer, also when nob
   watch.stop();
 });
 
-test('a group of the new protocol keeps its members when another broker takes it over', async () => {
+test('a KIP-848 group keeps its members while its coordinator moves', async () => {
   const all = await watched(5);
   const { cluster, watch, client } = all;
   await commitFor(['new'], all);
@@ -173,7 +173,7 @@ test('a group of the new protocol keeps its members when another broker takes it
   watch.stop();
 });
 
-test('a broker that was taken out of the cluster while it was down is asked again when it is back', async () => {
+test('a broker that was unregistered while down is queried again after it returns', async () => {
   const { cluster, watch, client } = await watched(8);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);
@@ -189,7 +189,7 @@ test('a broker that was taken out of the cluster while it was down is asked agai
   watch.stop();
 });
 
-test('partitions that refuse writes are known as such, from the settings of their topic alone', async () => {
+test('min.insync.replicas is fetched once a topic is under-replicated', async () => {
   const { cluster, watch } = await watched(4);
   const minimaOf = () => new Set(watch.view.view().partitions.map(({ inSyncMin }) => inSyncMin));
   const set = { name: 'min.insync.replicas', configOperation: 0, value: '3' };
@@ -204,7 +204,7 @@ test('partitions that refuse writes are known as such, from the settings of thei
   watch.stop();
 });
 
-test('brokers without a controller are polled as often as before, and the view says what is missing', async () => {
+test('an unreachable controller is reported and does not lengthen the polling interval', async () => {
   const { cluster, watch, page, client } = await watched(9);
   const { clock } = cluster.world.runtimeFor(200);
   const asked = vi.spyOn(client, 'askController').mockImplementation(async () => {
@@ -223,14 +223,14 @@ test('brokers without a controller are polled as often as before, and the view s
   watch.stop();
 });
 
-test('a first look that takes long does not put off the next one', async () => {
+test('a slow first poll does not delay the next one', async () => {
   const { cluster, watch, page } = await watched(10, 2000);
   await cluster.world.runFor(8000);
   expect(page.looks).toBeGreaterThan(1);
   watch.stop();
 });
 
-test('it looks every two seconds while somebody looks on, twice a minute otherwise, and at once when a page comes', async () => {
+test('polls every 2 s with a page open, every 30 s without, and immediately when a page opens', async () => {
   const { cluster, watch, page } = await watched(1);
   await cluster.world.runFor(20_000);
   expect(page.looks).toBeGreaterThanOrEqual(9);
@@ -248,7 +248,7 @@ test('it looks every two seconds while somebody looks on, twice a minute otherwi
   watch.stop();
 });
 
-test('a broker that dies is an event, as is what followed; without any broker the last picture stays, with the reason', async () => {
+test('a broker failure produces events, and the last view is kept with a problem when all brokers are down', async () => {
   const { cluster, watch, page } = await watched(2);
   cluster.world.kill(3);
   await cluster.world.runFor(8000);

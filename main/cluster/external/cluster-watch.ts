@@ -1,5 +1,5 @@
-// Polls an external cluster and keeps the view of it. Rounds of questions take at most a tenth of the time, come rarely
-// while nobody looks on, and less and less often while no broker answers. Each broker is polled for itself besides.
+// Polls an external cluster and maintains its view. Polling takes at most a tenth of the time, slows down while no page
+// is open, and backs off while no broker responds. Each broker also gets an independent health check.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { usesTls, type ExternalSettings } from '../../contract/connection-views.ts';
@@ -18,25 +18,25 @@ import { Observer } from './observer.ts';
 
 export type ClusterWatchOptions = {
   readonly client: ClusterClient;
-  /** Asks each broker whether it answers, on connections of its own. */
+  /** Client for the per-broker health checks, with its own connections. */
   readonly pulseClient: ClusterClient;
-  /** Asks what brokers pass on to the controller; absent: `client`. */
+  /** Client for requests that brokers forward to the controller. Defaults to `client`. */
   readonly controllerClient?: ClusterClient;
-  /** Others that should not wait for a broker that does not answer. */
+  /** Other clients to notify of unresponsive brokers, so that their requests fail fast. */
   readonly otherClients?: readonly ClusterClient[];
   readonly clock: Clock;
   readonly settings: ExternalSettings;
   /** Whether a page shows this cluster. */
   isWatched(): boolean;
-  /** After each look. */
+  /** Called after each poll, and when a broker's health changes. */
   onLook(): void;
 };
 
 const watchedEveryMs = 2000;
 const unwatchedEveryMs = 30_000;
-/** With the time that a broker has to answer: a frozen one is shown as unreachable within 5 s. */
+/** Together with the response timeout, this ensures that a frozen broker is shown as unreachable within 5 s. */
 const pulseEveryMs = 1500;
-/** The pause after a look is so many times as long as the look. */
+/** The pause after a poll is at least this many times the poll's duration. */
 const restShare = 9;
 const retryMs = 2000;
 const retryMsMax = 60_000;
@@ -50,17 +50,20 @@ export class ClusterWatch {
   #timer: Timer | null = null;
   #isLooking = false;
   #isStopped = false;
-  /** Not looked at since somebody asked for it. */
+  /** True if a refresh was requested after the latest poll began. */
   #isStale = false;
-  /** Rounds that began; and the last of them that is over. */
+  /** Sequence numbers of the last poll started and the last poll finished. */
   #begun = 0;
   #over = 0;
-  /** Why the last round brought nothing; null: it did. */
+  /** Why the last poll failed, or null if it succeeded. */
   #failure: string | null = null;
   readonly #pulse: BrokerPulse;
-  /** What was last told of each broker. */
+  /** The state last published for each broker, as JSON. */
   readonly #told = new Map<number, string>();
-  /** Brokers that stopped answering so far: a round that waited for one says nothing about the size of the cluster. */
+  /**
+   * Counts the times that a broker stopped responding. The duration of a poll that waited for one does not reflect the
+   * cluster's size.
+   */
   #silences = 0;
   #failures = 0;
   #events = 0;
@@ -96,19 +99,21 @@ export class ClusterWatch {
     });
   }
 
-  /** The first look; throws ClusterError when no broker answers or lets us in. */
+  /** Runs the first poll. Throws ClusterError if no broker responds or the login fails. */
   async start(): Promise<void> {
     await this.#look();
     this.#plan();
   }
 
-  /** Somebody looks on now: what is older than that allows is asked for at once. */
+  /** Call when a page opens. Switches to the shorter interval, and polls immediately if the view is older than that. */
   soon(): void {
     if (this.#last !== null && !this.#isLooking) this.#plan();
     this.#pulse.soon();
   }
 
-  /** The view may be old: something was changed, or somebody asks. Returns when it is new, or after two seconds. */
+  /**
+   * Forces a full poll, for example after a change. Resolves when the poll finishes or after `withinMs` (default 2 s).
+   */
   async lookNow(withinMs?: number): Promise<void> {
     const before = this.#begun;
     this.#isStale = true;
@@ -117,13 +122,13 @@ export class ClusterWatch {
     await untilSeen(this.#options.clock, () => Promise.resolve(this.#over > before || this.#isStopped), withinMs);
   }
 
-  /** High watermark when it was last told; null: never. */
+  /** Returns the partition's last observed high watermark, or null if none was observed. */
   lastEndOf(topic: string, partition: number): number | null {
     const known = this.#last?.topics.get(topic);
     return known === undefined ? null : this.#observer.lastEndOf(known.topicId, partition);
   }
 
-  /** A rate needs two looks. */
+  /** Rates require two polls. */
   get hasRates(): boolean {
     return this.#looks > 1;
   }
@@ -179,7 +184,7 @@ export class ClusterWatch {
       if (this.#isStopped) return;
       this.#take(seen);
       this.#failures = 0;
-      // The first round makes the connections.
+      // Do not time the first poll, because it includes opening the connections.
       const isMeasure = this.#looks > 1 && silences === this.#silences && !seen.gaps.hasWaited;
       if (isMeasure) this.#tookMs = clock.monotonicMs() - startedMs;
     } finally {
@@ -190,7 +195,7 @@ export class ClusterWatch {
     onLook();
   }
 
-  /** Rejects when the broker did not answer; a refusal is an answer. */
+  /** Rejects only on a network error. An error response still shows that the broker is alive. */
   async #askBroker(id: number, timeoutMs: number): Promise<void> {
     const question = { topics: [], allowAutoTopicCreation: false };
     try {
@@ -208,7 +213,7 @@ export class ClusterWatch {
     for (const each of new Set([client, controllerClient, ...otherClients])) each.noteSilent(id, isSilent);
     if (this.#last !== null) this.#tellBrokers(this.#last);
     this.#tellProblem();
-    // Something is there again, so what is known may be old.
+    // A broker is back, so the cached data may be stale.
     if (!isSilent) this.#observer.askAll();
     if (!isSilent && !this.#isLooking) this.#plan(0);
     onLook();
@@ -254,7 +259,7 @@ export class ClusterWatch {
     const told = [...gaps].map(([what, reason]) => ({ what, reason }));
     const lookedWallMs = this.#options.clock.wallMs();
     const changed = { ...external, lookedWallMs, gaps: told, isControllerSilent };
-    // Told after each look, also when all stayed as it was: so a page knows how old its picture is.
+    // Publish after every poll, even without changes, so that the page knows the age of its data.
     this.view.setFacts({ clusterId, external: changed });
   }
 
@@ -284,7 +289,7 @@ export class ClusterWatch {
   }
 }
 
-/** What other clients need, too; for the code that the screens offer. */
+/** Describes the connection's security for the client code snippets that the screens offer. */
 function securedView(settings: ExternalSettings): SecuredView | null {
   const { bootstrap, protocol, mechanism, user, token, awsRegion, certificate } = settings;
   if (protocol === 'PLAINTEXT') return null;

@@ -1,4 +1,4 @@
-// The settings of a connection to an external cluster, under the names of a Kafka client's configuration.
+// Validates the settings of a connection to an external cluster and converts them to a client configuration.
 
 import {
   usesTls,
@@ -13,7 +13,7 @@ import { credentialsOf, type LoginPlaces } from './login/login-credentials.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 
-/** PEM texts; null: the authorities of this platform, no certificate of ours. */
+/** PEM text. A null `trusted` means the platform's trust store, and a null chain means no client certificate. */
 export type ClientTls = {
   readonly trusted: string | null;
   readonly certificateChain: string | null;
@@ -23,13 +23,15 @@ export type ClientTls = {
 export type ConnectionSettings = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly protocol: SecurityProtocol;
-  /** Null unless the protocol logs in. */
+  /** Null unless the protocol uses SASL. */
   readonly credentials: SaslCredentials | null;
-  /** Null unless the protocol encrypts. */
+  /** Null unless the protocol uses TLS. */
   readonly tls: ClientTls | null;
 };
 
-/** Settings as a person made them, with the secrets that belong to them. Throws ClusterError naming what is missing. */
+/**
+ * Combines the user's settings and secrets into a client configuration. Throws ClusterError if something is missing.
+ */
 export function connectionOf(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
@@ -53,7 +55,7 @@ type GivenTls = {
   readonly privateKey: string | null;
 };
 
-/** As a person gave them, in any form that is known. Throws ClusterError naming what can't be used. */
+/** Normalizes user-supplied certificates and keys to PEM. Throws ClusterError if one is unusable. */
 export function clientTls({ authority, certificate, privateKey }: GivenTls): ClientTls {
   if ((certificate === null) !== (privateKey === null)) {
     throw new ClusterError(
@@ -79,16 +81,16 @@ const defaultPort = 9092;
 const addressesMax = 32;
 
 /**
- * `host:port,host:port`, as typed or as copied out of a configuration: `bootstrap.servers=…`, quotes, and lists with
- * spaces, semicolons or lines are taken, too. IPv6 in brackets; `SECURITY://` in front is taken off; a missing port is
- * Kafka's. Throws ClusterError.
+ * Parses `host:port,host:port`, whether typed or pasted from a configuration file. It also accepts
+ * `bootstrap.servers=…`, quotes, and spaces, semicolons or newlines as separators. IPv6 addresses need brackets, a
+ * `PROTOCOL://` prefix is ignored, and the port defaults to 9092. Throws ClusterError.
  */
 export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   const addresses = settingValue(text.replaceAll(/[\u200b-\u200d\u2060\ufeff]/g, ''))
-    // A space ends an address only where its port has been: within a name it is a slip.
+    // A space separates addresses only after a port. Inside a host name it is a typo.
     .split(/[,;|"'`\r\n]|(?<=:\d{1,5}\/?)\s+/)
     .map((each) => each.trim().replace(/^-\s+/, ''))
-    // What is left of a JSON or YAML list, or of a line that goes on.
+    // Drop leftover JSON or YAML list syntax and line continuations.
     .filter((each) => !/^[[\]{}\\-]*$/.test(each))
     .map(parseAddress);
   if (addresses.length === 0 || addresses.length > addressesMax) {
@@ -101,12 +103,12 @@ export function parseBootstrap(text: string): readonly NodeEndpoint[] {
   return addresses;
 }
 
-/** The names under which clients, frameworks and tools have the addresses. */
+/** Matches the names that clients, frameworks and tools use for the bootstrap setting. */
 const bootstrapSetting =
   /(?:^|[\s"'{-])[\w.-]*(?:bootstrap[._-]?servers?|broker[._-]?list|brokers)["']?\s*(?:=|:(?=\s|["'[])|\s)\s*/i;
 const nextSetting = /[\r\n]\s*["']?[\w.-]+["']?\s*(?:=|:(?=\s))|,\s*[\w.-]+\s*=|\s--?[a-z]/i;
 
-/** Of a configuration only the value of its bootstrap setting; any other text as it is. */
+/** Extracts the bootstrap setting's value from pasted configuration. Returns any other text unchanged. */
 function settingValue(text: string): string {
   const found = bootstrapSetting.exec(text);
   if (found === null) return text;

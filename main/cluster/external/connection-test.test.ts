@@ -1,4 +1,4 @@
-// The stages of a connection test against servers that are wrong in one way each.
+// Runs the connection test against servers that are each misconfigured in one way.
 
 import { createServer, isIP, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -28,7 +28,7 @@ afterEach(async () => {
 
 type Place = { readonly host: string; readonly port: number };
 
-/** A broker that advertises `advertised`; by default where it is. */
+/** Starts a fake broker that advertises the given addresses, or its own by default. */
 async function broker(
   advertised: (own: Place) => readonly Place[] = (own) => [own],
   changes: Partial<ServerTls> | null = null,
@@ -90,7 +90,7 @@ async function broker(
   return server.port;
 }
 
-/** Takes connections and does nothing, or ends them. */
+/** Starts a server that accepts connections and then ignores or closes them. */
 async function mute(ends: boolean): Promise<number> {
   const server: Server = createServer((socket) => {
     socket.on('error', () => undefined);
@@ -108,7 +108,7 @@ async function closedPort(): Promise<number> {
   return port;
 }
 
-/** No name is known, and no DNS server is asked. */
+/** Resolves only localhost and IP addresses, without querying DNS. */
 const surroundings = {
   resolve: (host: string) =>
     isIP(host) === 0 && host !== 'localhost'
@@ -125,18 +125,18 @@ function run(port: number, changes: Partial<ConnectionSettings> = {}, timeoutMs 
 const noTls: ClientTls = { trusted: null, certificateChain: null, privateKey: null };
 const lastOf = ({ steps }: Awaited<ReturnType<typeof run>>) => steps.at(-1);
 
-test('a cluster all of whose brokers are where they say passes every stage', async () => {
+test('all stages pass when every advertised address is reachable', async () => {
   const report = await run(await broker());
   expect(report).toMatchObject({ ok: true, clusterId: 'foreign', brokers: [{ id: 1, reachable: true }] });
   expect(report.steps.map(({ stage }) => stage)).toEqual(['resolve', 'tcp', 'api-versions', 'metadata', 'advertised']);
 });
 
-test('of a cluster that names any number of brokers only so many are tried', async () => {
+test('at most 500 advertised brokers are tried', async () => {
   const report = await run(await broker((own) => Array.from({ length: 600 }, () => own)));
   expect(report.brokers).toHaveLength(500);
 });
 
-test('an advertised name that does not resolve is told with the line of the broker that was asked', async () => {
+test('an unresolvable advertised name is reported with a corrected advertised.listeners line', async () => {
   const report = await run(await broker(() => [{ host: 'kafka-0.invalid', port: 9092 }]));
   expect(report).toMatchObject({ ok: false, brokers: [{ id: 1, reachable: false }] });
   const step = lastOf(report);
@@ -150,7 +150,7 @@ test('an advertised name that does not resolve is told with the line of the brok
   ]);
 });
 
-test('a name of the machine that answered, on an open port, goes into /etc/hosts', async () => {
+test('an /etc/hosts entry is suggested when the advertised port is open on the bootstrap host', async () => {
   const port = await broker((own) => [{ host: 'kafka-0.invalid', port: own.port }]);
   expect(lastOf(await run(port))?.fixes[1]).toEqual({
     where: '/etc/hosts of this machine',
@@ -158,7 +158,7 @@ test('a name of the machine that answered, on an open port, goes into /etc/hosts
   });
 });
 
-test('a broker among several that nobody reaches is the one that is named', async () => {
+test('the report identifies the one unreachable broker among several', async () => {
   const gone = await closedPort();
   const report = await run(await broker((own) => [own, { host: '127.0.0.1', port: gone }]));
   expect(report.ok).toBe(false);
@@ -166,14 +166,14 @@ test('a broker among several that nobody reaches is the one that is named', asyn
   expect(lastOf(report)?.message).toContain(`nothing listens on 127.0.0.1:${gone}`);
 });
 
-test('the next bootstrap address is tried when one leads nowhere', async () => {
+test('the next bootstrap address is tried when one is unreachable', async () => {
   const bootstrap = [await closedPort(), await broker()].map((port) => ({ host: '127.0.0.1', port }));
   const report = await run(0, { bootstrap });
   expect(report.ok).toBe(true);
   expect(report.steps.filter(({ outcome }) => outcome === 'failed').map(({ stage }) => stage)).toEqual(['tcp']);
 });
 
-test('what takes connections and says nothing is told from what closes them', async () => {
+test('a server that never responds is distinguished from one that closes the connection', async () => {
   expect(lastOf(await run(await mute(false), {}, 300))).toMatchObject({
     stage: 'api-versions',
     message: expect.stringContaining('does not respond') as string,
@@ -184,7 +184,7 @@ test('what takes connections and says nothing is told from what closes them', as
   });
 });
 
-test('TLS on one side only is found from both sides', async () => {
+test('a TLS mismatch is detected in both directions', async () => {
   const encrypted = await broker(undefined, {});
   expect(lastOf(await run(encrypted))?.message).toContain('requires TLS');
   const tls = { protocol: 'SSL' as const, tls: noTls };
@@ -194,7 +194,7 @@ test('TLS on one side only is found from both sides', async () => {
   });
 });
 
-test('a certificate is shown with its authority and its end, and refused by name', async () => {
+test('a trusted certificate is described, and untrusted or expired ones are rejected with the reason', async () => {
   const { authority, expiredBroker } = await testCertificates();
   const trusting = { protocol: 'SSL' as const, tls: { ...noTls, trusted: authority.certificate } };
   const port = await broker(undefined, {});
@@ -209,7 +209,7 @@ test('a certificate is shown with its authority and its end, and refused by name
   expect(lastOf(await run(await broker(undefined, { identity }), trusting))?.message).toContain('has expired');
 });
 
-test('a broker that wants a certificate of its clients says so, and takes one', async () => {
+test('a missing client certificate is reported, and a valid one is accepted', async () => {
   const { authority, client } = await testCertificates();
   const port = await broker(undefined, { clientAuth: 'required' });
   const trusting = { ...noTls, trusted: authority.certificate };

@@ -1,6 +1,6 @@
-// The staged test of a connection: resolve → TCP → TLS → ApiVersions → login → Metadata → every advertised address. Each
-// stage says what it found; a failed one says why, and the way out. Ends at the first bootstrap address that leads to
-// Metadata, as a client does. Every wait is bounded; nothing is changed in the cluster.
+// Tests a connection in stages: resolve → TCP → TLS → ApiVersions → login → Metadata → every advertised address. Each
+// stage reports its result, and a failure includes advice. Like a client, the test stops at the first bootstrap address
+// that returns metadata. Every wait has a timeout, and the cluster is never changed.
 
 import { lookup } from 'node:dns/promises';
 import { errorMessage } from '../../core/error-message.ts';
@@ -33,9 +33,9 @@ import {
 import { addressText, type ConnectionSettings } from './connection-settings.ts';
 import { encryptedNetwork, shakeHands, speaksTls } from './tls-handshake.ts';
 
-/** What is asked of this machine besides connections. */
+/** DNS lookup and TLS detection, which tests can replace. */
 export type Surroundings = {
-  /** Addresses of a name. */
+  /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
   speaksTls(where: ConnectOptions): Promise<boolean>;
 };
@@ -48,10 +48,10 @@ const thisMachine: Surroundings = {
 export type TestOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly settings: ConnectionSettings;
-  /** Of each wait. */
+  /** Timeout of each network operation. */
   readonly timeoutMs?: number;
   readonly surroundings?: Surroundings;
-  /** Told each step as it ends. */
+  /** Called as each step finishes. */
   readonly onStep?: (step: ConnectionStep) => void;
 };
 
@@ -61,7 +61,7 @@ const dayMs = 86_400_000;
 const brokersTriedMax = 500;
 const triedAtOnce = 50;
 
-/** A stage that failed; the address is given up. */
+/** Thrown when a stage fails, which ends the test of that bootstrap address. */
 class StageFailed extends Error {
   override readonly name = 'StageFailed';
   readonly stage: ConnectionStage;
@@ -71,7 +71,7 @@ class StageFailed extends Error {
   }
 }
 
-/** Never throws for what a cluster does. */
+/** Cluster and network failures are returned in the report, not thrown. */
 export async function testConnection(options: TestOptions): Promise<ConnectionReport> {
   const test = new ConnectionTest(options);
   let brokers: ConnectionReport['brokers'] = [];
@@ -83,7 +83,7 @@ export async function testConnection(options: TestOptions): Promise<ConnectionRe
       break;
     } catch (error) {
       if (!(error instanceof StageFailed)) throw error;
-      // The next broker would refuse the same login, and some clusters lock a user after a few.
+      // The next broker would reject the same login, and some clusters lock a user after a few attempts.
       if (error.stage === 'sasl') break;
     }
   }
@@ -107,7 +107,7 @@ class ConnectionTest {
     this.#network = tls === null ? network : encryptedNetwork(network, tls);
   }
 
-  /** Throws StageFailed. */
+  /** Tests one bootstrap address. Throws StageFailed. */
   async run(where: NodeEndpoint): Promise<Pick<ConnectionReport, 'brokers' | 'clusterId'>> {
     const { settings } = this.#options;
     const target = addressText(where);
@@ -139,7 +139,7 @@ class ConnectionTest {
         tryConnect: (place: NodeEndpoint) => this.#tryConnect(place),
       };
       const tried: Advertised[] = [];
-      // What answered may name any number of brokers.
+      // Limit the work, because the response can list any number of brokers.
       const named = metadata.brokers.slice(0, brokersTriedMax);
       for (let from = 0; from < named.length; from += triedAtOnce) {
         const some = named.slice(from, from + triedAtOnce);
@@ -223,7 +223,7 @@ class ConnectionTest {
     try {
       const answer = await client.send(metadataApi, { topics: [], allowAutoTopicCreation: false });
       const count = answer.brokers.length;
-      // With KRaft Metadata names any broker in its place.
+      // With KRaft, the controller id in Metadata is an arbitrary broker, so do not show it.
       const isNamed = !client.serves(describeQuorumApi as Api);
       const named = answer.controllerId < 0 ? ', no controller reported' : `, controller ${answer.controllerId}`;
       const cluster = answer.clusterId ?? 'without an id';
@@ -237,12 +237,12 @@ class ConnectionTest {
     }
   }
 
-  /** What a listener that closes on us would want; null: no login, or it does not say. */
+  /** Discovers the listener's SASL mechanisms. Returns null if it needs no login or does not list them. */
   async #mechanisms(where: NodeEndpoint): Promise<readonly string[] | null> {
     try {
       const client = await this.#connect(where);
       try {
-        // A mechanism that nobody has: the refusal lists those that there are.
+        // Request a nonexistent mechanism, because the error response lists the supported ones.
         await logIn(client, { mechanism: 'NONE' as 'PLAIN', user: '', password: '' }, this.#options.runtime.random);
         return null;
       } finally {

@@ -1,4 +1,4 @@
-// Tests of connections for a page that looks on: it begins one, then asks for the steps that it has not seen yet.
+// Runs connection tests for the page, which starts a test and then long-polls for new steps.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ConnectionProgress, ConnectionReport, ConnectionStep } from '../../contract/connection-views.ts';
@@ -7,9 +7,9 @@ import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { ConnectionSettings } from './connection-settings.ts';
 import { testConnection } from './connection-test.ts';
 
-/** The oldest is forgotten; a page looks at one. */
+/** Beyond this many tests the oldest is discarded. A page follows only one. */
 const testsMax = 8;
-/** A question without news is answered after this, and asked again. */
+/** A progress request returns after this time even if there are no new steps. */
 const waitMs = 5000;
 
 type Test = { readonly steps: ConnectionStep[]; report: ConnectionReport | null; readonly waiting: Set<() => void> };
@@ -23,7 +23,7 @@ export class ConnectionTests {
     this.#runtime = runtime;
   }
 
-  /** `last`: what is tried once the cluster was. */
+  /** Starts a test and returns its id. `last` runs additional steps after the cluster has been tested. */
   begin(
     settings: ConnectionSettings,
     last: ((onStep: (step: ConnectionStep) => void) => Promise<void>) | null = null,

@@ -1,14 +1,14 @@
-// What a round of questions did not bring, and why, in the cluster's words.
+// Maps each piece of data that a poll could not fetch to the reason.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export class Gaps extends Map<string, string> {
-  /** Somebody did not answer: how long the round took says nothing about the size of the cluster. */
+  /** True if a request got no response, in which case the poll's duration does not reflect the cluster's size. */
   hasWaited = false;
 
-  /** `error`: what a question ended with instead of an answer. */
+  /** Records that the request for `what` failed with `error`. */
   fail(what: string, error: unknown): void {
     this.hasWaited ||= error instanceof NetworkError || (error instanceof ClusterError && silences.has(error.code));
     this.set(what, errorMessage(error));

@@ -8,15 +8,18 @@ import { certificatesOf, privateKeyOf } from './given-certificates.ts';
 const fixture = (name: string): Uint8Array => readFileSync(new URL(`fixtures/${name}`, import.meta.url));
 const subject = (pem: string): string => new X509Certificate(pem).subject;
 
-test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])('%s holds a certificate', (name) => {
-  const pem = certificatesOf(fixture(name), name);
-  expect(subject(pem)).toBe('CN=Highwater authority');
-  // The same when its text was pasted, and once more through what a Kubernetes secret makes of it.
-  if (!name.endsWith('.der')) expect(certificatesOf(textOfFile(fixture(name)), 'it')).toBe(pem);
-  expect(certificatesOf(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
-});
+test.each(['ca.der', 'ca-indented.pem', 'ca-oneline.pem', 'ca-escaped.pem'])(
+  'a certificate is read from %s',
+  (name) => {
+    const pem = certificatesOf(fixture(name), name);
+    expect(subject(pem)).toBe('CN=Highwater authority');
+    // The result is the same for pasted text, and for the Base64 form used in Kubernetes secrets.
+    if (!name.endsWith('.der')) expect(certificatesOf(textOfFile(fixture(name)), 'it')).toBe(pem);
+    expect(certificatesOf(Buffer.from(pem).toString('base64'), 'it')).toBe(pem);
+  },
+);
 
-test('a chain stays in order, and a key is read in each form', async () => {
+test('a chain keeps its order, and a key is read from PEM or DER', async () => {
   const made = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const other = certificatesOf(fixture('ca.der'), 'it');
   const chain = certificatesOf(`Bag Attributes\n  x: 1\n${made.certificate}\n${other}`, 'it');
@@ -28,7 +31,7 @@ test('a chain stays in order, and a key is read in each form', async () => {
   expect(() => certificatesOf(key, 'ca.pem')).toThrow('no certificate can be read in ca.pem');
 });
 
-test('what holds no certificate is said before any server is asked', () => {
+test('input without a valid certificate or key is rejected', () => {
   const pem = certificatesOf(fixture('ca.der'), 'it');
   const cut = pem.replace(/(.{64}\n){2}/, '');
   for (const text of ['', 'hello', '-----BEGIN CERTIFICATE-----', cut]) {

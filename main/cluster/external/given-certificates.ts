@@ -1,5 +1,5 @@
-// Certificates and keys that a person gave for a connection: put into plain PEM and looked at before a handshake, so that
-// an unreadable file is not blamed on the broker.
+// Normalizes user-supplied certificates and keys to PEM and validates them before any handshake, so that an unreadable
+// file is not reported as a broker problem.
 
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { pemOfFile, pemOfText } from '../../serde/client-config/pem.ts';
@@ -7,11 +7,11 @@ import { ClusterError } from '../cluster-error.ts';
 
 const certificate = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[\s\S]*?-----END [A-Z0-9 ]+-----\n/g;
 
-/** As pasted, or the bytes of a file. */
+/** Pasted text, or the bytes of a file. */
 type Given = string | Uint8Array;
 const pemOf = (given: Given): string | null => (typeof given === 'string' ? pemOfText(given) : pemOfFile(given));
 
-/** `what` names the field or file in the refusal. Throws ClusterError. */
+/** Returns the certificates as PEM, or throws ClusterError. `what` names the field or file in the error message. */
 export function certificatesOf(given: Given, what: string): string {
   const pem = pemOf(given) ?? '';
   const found = pem.match(certificate) ?? [];
@@ -26,7 +26,7 @@ export function certificatesOf(given: Given, what: string): string {
   return pem;
 }
 
-/** Throws ClusterError. */
+/** Returns the private key as PEM, or throws ClusterError. */
 export function privateKeyOf(given: Given, what: string): string {
   const pem = pemOf(given);
   try {

@@ -3,7 +3,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { HiddenTopics } from './hidden-topics.ts';
 
-test('a topic that is not listed any more is hidden where its name is refused, and else gone', async () => {
+test('a topic that disappears counts as hidden only if requesting it by name is denied', async () => {
   const refused = new Set(['payments']);
   const asked: string[] = [];
   const client = {

@@ -1,11 +1,11 @@
-// Topics that a cluster no longer lists: deleted, or this user may not describe them any more. Both look the same in a list
-// of all topics; asked for by name the second is refused.
+// Distinguishes deleted topics from topics that this user may no longer describe. Both disappear from the list of all
+// topics, but requesting the latter by name returns an authorization error.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-/** Of so many that vanish at once the others count as deleted. */
+/** If more topics than this disappear at once, the rest are assumed to be deleted. */
 const askedMax = 100;
 
 export class HiddenTopics {
@@ -17,7 +17,7 @@ export class HiddenTopics {
     this.#client = client;
   }
 
-  /** Those that were listed once and are hidden now. */
+  /** Returns the previously listed topics that are now hidden. */
   async look(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, askedMax);
     this.#listed = listed;

@@ -1,5 +1,5 @@
-// `min.insync.replicas` of the topics that lack a replica in sync: with fewer, their leaders refuse writes with acks=all.
-// Of topics that are whole nothing depends on it, so that a large cluster is asked for few settings, and mostly for none.
+// Fetches `min.insync.replicas` for under-replicated topics, to show which partitions reject writes with acks=all.
+// Fully replicated topics are skipped, so a healthy cluster receives no such request.
 
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
@@ -9,10 +9,10 @@ import type { Gaps } from './gaps.ts';
 import type { Observation } from './observation.ts';
 
 const setting = 'min.insync.replicas';
-/** When a broker of a cluster with thousands of topics is gone, the first ones say enough. */
+/** Limits the request size when a broker fails in a cluster with thousands of topics. */
 const topicsMax = 500;
 
-/** Topics that are left out are whole, or the cluster did not tell. */
+/** The result omits topics that are fully replicated or whose config could not be read. */
 export async function inSyncMinima(
   client: Pick<ClusterClient, 'sendToAny'>,
   topics: Observation['topics'],

@@ -11,19 +11,19 @@ const subject = (pem: string | null): string => new X509Certificate(pem ?? '').s
 test.each([
   ['broker.jks', 'other1'],
   ['broker.p12', null],
-])('%s gives a certificate with its key', (name, keyPassword) => {
+])('%s yields a certificate and its key', (name, keyPassword) => {
   const { chain, privateKey } = openStoreFile(store(name), null, { password: 'secret', keyPassword });
   expect(subject(chain)).toBe('CN=broker');
   expect(privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });
 
-test.each(['trust.jks', 'trust.p12'])('%s gives whom it trusts', (name) => {
+test.each(['trust.jks', 'trust.p12'])('%s yields its trusted certificates', (name) => {
   const opened = openStoreFile(store(name), null, { password: 'secret', keyPassword: null });
   expect(subject(opened.trusted)).toBe('CN=Test authority');
   expect(opened).toMatchObject({ chain: null, privateKey: null });
 });
 
-test('PEM is taken as it is, with the key beside it in a file of its own', async () => {
+test('a PEM certificate can be combined with a separate key file', async () => {
   const { certificate, privateKey } = await createAuthority('CN=a', { startsMs: 0, endsMs: 1e12 });
   const none = { password: null, keyPassword: null };
   expect(openStoreFile(Buffer.from(certificate), null, none)).toMatchObject({ chain: null, privateKey: null });
@@ -32,7 +32,7 @@ test('PEM is taken as it is, with the key beside it in a file of its own', async
   expect(opened.privateKey).toMatch(/^-----BEGIN PRIVATE KEY-----/);
 });
 
-test('without the right password the reason is told', () => {
+test('a wrong or missing password gives a readable error', () => {
   const open = (password: string | null) => () =>
     openStoreFile(store('broker.p12'), null, { password, keyPassword: null });
   expect(open('guessed')).toThrow(/password was incorrect/);

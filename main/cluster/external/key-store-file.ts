@@ -1,5 +1,5 @@
-// A key store or PEM file that a person chose, as the PEM texts that a connection keeps: whom it trusts, and a certificate
-// with its key.
+// Converts a key store or PEM file to the PEM text that a connection stores: trusted certificates, a certificate chain
+// and its private key.
 
 import { createPrivateKey } from 'node:crypto';
 import { pemOfFile } from '../../serde/client-config/pem.ts';
@@ -8,7 +8,7 @@ import { KeyStoreError } from '../../wire/net/tls/key-stores/stored.ts';
 import { ClusterError } from '../cluster-error.ts';
 
 export type OpenedStore = {
-  /** Null: it holds none. */
+  /** Each field is null if the store does not contain that part. */
   readonly trusted: string | null;
   readonly chain: string | null;
   readonly privateKey: string | null;
@@ -16,7 +16,7 @@ export type OpenedStore = {
 
 export type StorePasswords = { readonly password: string | null; readonly keyPassword: string | null };
 
-/** `key`: the file of the key where it is not in the store. Throws ClusterError. */
+/** `key` is a separate key file, for a PEM file that does not include the key. Throws ClusterError. */
 export function openStoreFile(bytes: Uint8Array, key: Uint8Array | null, passwords: StorePasswords): OpenedStore {
   const pem = pemOfFile(bytes);
   if (pem !== null) return openPem(pem + (key === null ? '' : (pemOfFile(key) ?? '')), passwords);

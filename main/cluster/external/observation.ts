@@ -1,4 +1,4 @@
-// What one round of questions to a cluster brought: what any client may know of it at one time.
+// The result of one poll of an external cluster: the state that any client can observe.
 
 import type { QuorumView } from '../../contract/views.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -10,29 +10,29 @@ export type SeenBroker = {
   readonly host: string;
   readonly port: number;
   readonly rack: string | null;
-  /** Registered and fenced. Clusters before 4.0 leave such brokers out. */
+  /** True if the broker is registered but fenced. Clusters before 4.0 do not report such brokers. */
   readonly fenced: boolean;
 };
 
-/** The log start, and the high watermark: where readers end. */
+/** The log start offset and the high watermark. */
 export type PartitionEnds = { readonly start: number | null; readonly end: number };
 
 export type Observation = {
   readonly clusterId: string;
   readonly brokers: ReadonlyMap<number, SeenBroker>;
   readonly topics: ReadonlyMap<string, TopicReport>;
-  /** Topics that this user may not describe any more; they are not among `topics`. */
+  /** Topics that this user may no longer describe. They are not in `topics`. */
   readonly hiddenTopics: ReadonlySet<string>;
-  /** By `topic-partition`; those whose leader did not say are left out. */
+  /** Keyed by `topic-partition`. Partitions whose leader did not report offsets are omitted. */
   readonly ends: ReadonlyMap<string, PartitionEnds>;
-  /** `min.insync.replicas` by topic, of those that lack a replica in sync, as far as the cluster tells. */
+  /** `min.insync.replicas` of each under-replicated topic whose config could be read. */
   readonly inSyncMinima: ReadonlyMap<string, number>;
-  /** Bytes on the disks, by broker and `topic-partition`. */
+  /** Size on disk in bytes, by broker and `topic-partition`. */
   readonly sizes: ReadonlyMap<number, ReadonlyMap<string, number>>;
   readonly groups: ReadonlyMap<string, { readonly coordinator: number; readonly report: SeenGroup }>;
   readonly quorum: QuorumView;
-  /** Brokers answer, and none of them reaches a controller that does. */
+  /** True if brokers respond but none can reach a controller. */
   readonly isControllerSilent: boolean;
-  /** By what is missing: why. */
+  /** The data that could not be fetched, with reasons. */
   readonly gaps: Gaps;
 };

@@ -1,4 +1,4 @@
-// Two looks at a cluster in, what a journal says of the time between them and what the view is told out.
+// Checks the journal events and view reports derived from two consecutive polls.
 
 import { expect, test } from 'vitest';
 import { changesBetween } from './observed-changes.ts';
@@ -54,7 +54,7 @@ function look({
   };
 }
 
-test('a broker that goes takes its leaders with it, and each consequence is an event', () => {
+test('a broker leaving and returning produces fencing, leader and ISR events', () => {
   const after = look({ alive: [2, 3], leader: 2, inSyncReplicas: [2, 3] });
   expect(changesBetween(look(), after)).toMatchObject([
     { kind: 'broker.fenced', brokerId: 1 },
@@ -67,24 +67,24 @@ test('a broker that goes takes its leaders with it, and each consequence is an e
   ]);
 });
 
-test('nothing happened where only records were written', () => {
+test('writing records produces no events', () => {
   expect(changesBetween(look(), look({ end: 500 }))).toEqual([]);
 });
 
-test('a topic that was deleted and made anew between two looks is told as both', () => {
+test('a topic recreated between two polls produces a deletion and a creation', () => {
   expect(changesBetween(look(), look({ topicId: 'b' })).map(({ kind }) => kind)).toEqual([
     'topic.deleted',
     'topic.created',
   ]);
 });
 
-test('a topic that this user may not see for a while was neither deleted nor created', () => {
+test('a temporarily hidden topic is reported as neither deleted nor created', () => {
   const hidden = { ...look(), topics: new Map(), hiddenTopics: new Set(['orders']) };
   expect(changesBetween(look(), hidden)).toEqual([]);
   expect(changesBetween(hidden, look())).toEqual([]);
 });
 
-test('members that came and went are named', () => {
+test('members joining and leaving produce events', () => {
   expect(changesBetween(look({ members: ['m-1'] }), look({ members: ['m-2'] }))).toMatchObject([
     { kind: 'group.memberRemoved', memberId: 'm-1' },
     { kind: 'group.memberJoined', memberId: 'm-2', clientId: 'app' },
@@ -95,7 +95,7 @@ test('members that came and went are named', () => {
   });
 });
 
-test('the view is told what changed: all at first, then the leader whose end moved', () => {
+test('the first reports contain every replica, and later ones only the changed leader', () => {
   const counted = new Map<number, number>();
   const first = reportsOf(null, look(), counted, 1000);
   expect([...first].map(([id, { replicas }]) => [id, replicas.length])).toEqual([

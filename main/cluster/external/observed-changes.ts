@@ -1,4 +1,5 @@
-// Turns the differences between two polls of a cluster into events. Shorter changes can’t be seen. Pure.
+// Turns the differences between two polls of a cluster into events. A change that is reverted between polls goes
+// undetected. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { SeenGroup } from '../view/cluster-report.ts';
@@ -63,7 +64,7 @@ function* partitionChanges(topic: string, before: Partition, after: Partition): 
   const { partition, leader, leaderEpoch, inSyncReplicas } = after;
   if (before.leader !== leader) {
     const previousLeader = before.leader;
-    // Whether it was outside the ISR at that moment nobody saw.
+    // Polling cannot show whether the new leader was in the ISR when elected, so the election is reported as clean.
     const seen = { topic, partition, leader, previousLeader, leaderEpoch, inSyncReplicas, unclean: false };
     yield { kind: 'partition.leaderElected', ...seen };
   }

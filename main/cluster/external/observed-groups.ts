@@ -1,4 +1,4 @@
-// Every group of a cluster with its members and commits, asked of the brokers that coordinate them.
+// Fetches every group's members and committed offsets from its coordinator.
 
 import type { GroupDetail } from '../../contract/group-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
@@ -13,18 +13,18 @@ import { offsetFetchApi } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { Gaps } from './gaps.ts';
 import type { Observation } from './observation.ts';
 
-/** More are not followed, and the view says so. */
+/** Groups beyond this limit are not polled, and the view reports that. */
 const groupsMax = 1000;
-/** Of one DescribeGroups, and of one OffsetFetch. */
+/** Number of groups per DescribeGroups or OffsetFetch request. */
 const groupsAtOnce = 50;
 
 type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
-/** Looks for which a group stays after its coordinator went: another broker has to load it first. */
+/** Number of polls for which a group is kept after its coordinator leaves, while another broker loads it. */
 const orphanLooksMax = 15;
 
-/** Remembers the groups of coordinators that do not answer: a broker that is down does not make its groups vanish. */
+/** Keeps the last known groups of unresponsive coordinators, so that they do not disappear when a broker goes down. */
 export class GroupObserver {
   #last: Observation['groups'] = new Map();
   readonly #orphanLooks = new Map<string, number>();
@@ -39,7 +39,7 @@ export class GroupObserver {
         continue;
       }
       groups.set(groupId, group);
-      // While its coordinator is still named, it is only silent.
+      // Start counting only once the coordinator has left the metadata. Until then it is merely unresponsive.
       if (!client.nodeIds.includes(group.coordinator)) this.#orphanLooks.set(groupId, looks);
     }
     this.#last = groups;
@@ -52,7 +52,7 @@ type Seen = {
   readonly groups: SeenGroups;
   /** Coordinators that listed their groups. */
   readonly answered: ReadonlySet<number>;
-  /** Groups whose coordinator lists them and does not know them yet. */
+  /** Groups that their coordinator lists but has not finished loading. */
   readonly loading: ReadonlySet<string>;
 };
 
@@ -101,7 +101,7 @@ async function describe(client: ClusterClient, coordinator: number, groups: read
   const described = new Map<string, { errorCode: number; detail: Described }>();
   const idsOf = (...types: readonly string[]): string[] =>
     groups.filter(({ groupType }) => types.includes(groupType.toLowerCase())).map(({ groupId }) => groupId);
-  // Older brokers name no type: there, all are classic.
+  // Older brokers report no group type, and have only classic groups.
   const classic = idsOf('', 'classic');
   if (classic.length > 0) {
     const answer = await client.send(coordinator, describeGroupsApi, { groups: classic });
@@ -120,7 +120,7 @@ async function describe(client: ClusterClient, coordinator: number, groups: read
   return described;
 }
 
-/** By group. A share group's state is not in committed offsets. */
+/** Fetches committed offsets by group id. Share groups are skipped, because they do not commit offsets. */
 async function offsetsOf(
   client: ClusterClient,
   coordinator: number,
@@ -141,7 +141,9 @@ async function offsetsOf(
   return new Map<string, GroupOffsets>([[first, answer], ...(await Promise.all(rest))]);
 }
 
-/** Null while the coordinator loads the group: it would look as if it had no members and no offsets. */
+/**
+ * Returns null while the coordinator is loading the group, which would otherwise appear to have no members or offsets.
+ */
 function report(
   { groupId, protocolType, groupState }: Listed,
   answer: { readonly errorCode: number; readonly detail: Described } | null,
@@ -171,7 +173,7 @@ function report(
   };
 }
 
-/** On its way: the next round knows more. */
+/** Whether the error is transient and likely to be gone by the next poll. */
 function isPassing(errorCode: number): boolean {
   return passing.has(errorCode);
 }

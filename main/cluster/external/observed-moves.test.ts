@@ -1,4 +1,4 @@
-// Real brokers under a virtual clock, and a poll in which the broker's answer is older than the controller's.
+// Tests polls of a simulated cluster in which the broker's metadata is older than the controller's reassignments.
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -10,7 +10,7 @@ import { askForReplicas } from '../topics/reassignments.ts';
 import { topicView } from '../view/topic-view.ts';
 import { Observer } from './observer.ts';
 
-/** A partition on brokers 1 and 2. Broker 4 is down, so that a move to it lasts. */
+/** Creates a partition on brokers 1 and 2. Broker 4 is down, so a reassignment to it stays in progress. */
 async function observed() {
   const cluster = new SimulatedCluster(1, 4);
   await cluster.startAll();
@@ -30,7 +30,7 @@ async function observed() {
       await settle(askForReplicas(client, [{ topic: 'orders', partition: 0, replicas }]));
       await cluster.world.runFor(2000);
     },
-    /** The next poll is told the partitions as they are now. */
+    /** Makes the next poll receive the metadata as it is now. */
     async keepMetadata() {
       const metadata = await settle(client.metadata(5000));
       vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);
@@ -46,7 +46,7 @@ async function observed() {
 const still = { factor: 2, replicas: [1, 2], move: undefined };
 const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
 
-test('a move that begins during a poll is shown by the next one, with its replicas', async () => {
+test('a reassignment that starts during a poll is shown by the next poll', async () => {
   const { look, move, keepMetadata } = await observed();
   expect(await look()).toEqual(still);
   await keepMetadata();
@@ -55,7 +55,7 @@ test('a move that begins during a poll is shown by the next one, with its replic
   expect(await look()).toEqual(moving);
 });
 
-test('a move that is cancelled during a poll does not leave a missing replica behind', async () => {
+test('a reassignment cancelled during a poll is not shown as a missing replica', async () => {
   const { look, move, keepMetadata } = await observed();
   await look();
   await move([1, 4]);
@@ -66,7 +66,7 @@ test('a move that is cancelled during a poll does not leave a missing replica be
   expect(await look()).toEqual(still);
 });
 
-test('a move stays one while the controller does not tell the moves', async () => {
+test('a reassignment stays visible while the controller is unreachable', async () => {
   const { look, move, client } = await observed();
   await look();
   await move([1, 4]);
@@ -76,7 +76,7 @@ test('a move stays one while the controller does not tell the moves', async () =
   expect(await look()).toEqual(moving);
 });
 
-test('a move that only adds a replica is over when that is in sync', async () => {
+test('a reassignment that only adds a replica ends when that replica is in sync', async () => {
   const { look, move, cluster } = await observed();
   await look();
   await move([1, 2, 4]);

@@ -1,5 +1,6 @@
-// Which partitions of an external cluster are on the move. A broker tells the replicas and the controller tells the moves,
-// so a move can begin or end between the two answers. A partition is given only a move that fits its replicas.
+// Tracks the reassignments of an external cluster. Replicas come from a broker and reassignments from the controller,
+// so a reassignment can start or end between the two responses. It is therefore attached to a partition only if their
+// replica sets match.
 
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
@@ -10,12 +11,12 @@ import type { Observation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 type Move = NonNullable<Partition['move']> & Pick<Partition, 'replicas'>;
-/** By partition name. */
+/** Keyed by `topic-partition`. */
 type Moves = ReadonlyMap<string, Move>;
 
 export class MoveObserver {
   readonly #client: ClusterClient;
-  /** What the controller last told. */
+  /** The reassignments that the controller last reported. */
   #last: Moves = new Map();
 
   constructor(controllerClient: ClusterClient) {
@@ -26,7 +27,7 @@ export class MoveObserver {
     return this.#last.size > 0;
   }
 
-  /** Null: the controller did not tell. */
+  /** Lists the reassignments in progress, or returns null if the request fails. */
   async look(gaps: Gaps): Promise<Moves | null> {
     try {
       const topics = await movesUnderWay(this.#client, null);
@@ -44,7 +45,9 @@ export class MoveObserver {
     }
   }
 
-  /** The topics with their moves. `told` is what {@link look} gave in the same round. */
+  /**
+   * Attaches reassignments to the topics' partitions. `told` is the list fetched from the controller in the same poll.
+   */
   join(topics: Observation['topics'], told: Moves | null): Observation['topics'] {
     const earlier = this.#last;
     this.#last = told ?? earlier;
@@ -62,7 +65,8 @@ export class MoveObserver {
 }
 
 function withMove(partition: Partition, told: Move | undefined, earlier: Move | undefined): Partition {
-  // The broker may still show a move that the controller has ended. It counts as under way while an added replica is not in sync.
+  // The broker's metadata may still show a reassignment that the controller has ended. Treat it as in progress while an
+  // added replica is not in sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
   const move = [told, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };

@@ -1,5 +1,5 @@
-// A round of questions as the reports that the view of a cluster is made from: for each broker what changed since the
-// round before. Pure.
+// Converts a poll into the per-broker reports that the cluster view consumes. Each report contains what changed since
+// the previous poll. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterReport, SeenReplica } from '../view/cluster-report.ts';
@@ -8,10 +8,10 @@ import type { Observation } from './observation.ts';
 
 type Partition = TopicReport['partitions'][number];
 
-/** Records that each broker's partitions took since the first look: what its leaders' ends grew by. */
+/** Records received by each broker since the first poll, measured as the growth of the partitions that it leads. */
 export type MessagesIn = Map<number, number>;
 
-/** `messagesIn` is counted on. */
+/** Builds one report per broker, and adds the new records to `messagesIn`. */
 export function reportsOf(
   before: Observation | null,
   after: Observation,
@@ -36,7 +36,7 @@ export function reportsOf(
       }
     }
   }
-  // Those that are gone, too: a group may be gone with them.
+  // Include brokers that have left, so that the removal of their groups is reported.
   const ids = [...new Set([...after.brokers.keys(), ...(before?.brokers.keys() ?? [])])];
   const registrations = [...after.brokers.values()].map(({ id, fenced }) => ({
     brokerId: id,
@@ -53,13 +53,13 @@ export function reportsOf(
         replicas: replicas.get(id) ?? [],
         removedReplicas: removed.get(id) ?? [],
         quorum: null,
-        // One that tells of no partition did not answer.
+        // A leader without offsets for any of its partitions did not respond, so its count is unknown.
         counters: leading.has(id) && !telling.has(id) ? {} : { messagesIn: messagesIn.get(id) ?? 0 },
         groups: changedGroups(before, after, id),
         removedGroups: [...(before?.groups ?? [])]
           .filter(([groupId, { coordinator }]) => coordinator === id && !after.groups.has(groupId))
           .map(([groupId]) => groupId),
-        // The cluster says these things once, whichever broker was asked.
+        // Cluster-wide changes are included only in the first report.
         topics: index === 0 ? changedTopics(before, after) : [],
         removedTopics: index === 0 ? [...(before?.topics.keys() ?? [])].filter((name) => !after.topics.has(name)) : [],
         controllerBrokers: index === 0 ? registrations : null,
@@ -81,7 +81,7 @@ function add<T>(lists: Map<number, T[]>, id: number, item: T): void {
 
 type Compared = {
   readonly topic: string;
-  /** `topic-partition`. */
+  /** The `topic-partition` key. */
   readonly name: string;
   readonly was: Partition | undefined;
   readonly is: Partition;
@@ -101,7 +101,7 @@ function isSame(
   return then?.end === now?.end && then?.start === now?.start;
 }
 
-/** Of followers a client is told no ends. */
+/** Followers get null offsets, because Kafka does not report them to clients. */
 function replicaOf(
   { ends, inSyncMinima, sizes }: Observation,
   { topic, topicId }: TopicReport,

@@ -1,5 +1,5 @@
-// Polls an external cluster like any client, one round at a time. Requests that it rejects or does not know become gaps
-// with a reason. A round fails only if no broker answers.
+// Polls an external cluster like any client. Requests that the cluster rejects or does not support are recorded as gaps
+// with a reason. A poll fails only if no broker responds.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { QuorumView } from '../../contract/views.ts';
@@ -27,13 +27,13 @@ import type { Observation, PartitionEnds, SeenBroker } from './observation.ts';
 const latest = -1;
 const sizesOnDisk = 'sizes on disk';
 const earliest = -2;
-/** Partitions of one ListOffsets request. */
+/** Maximum number of partitions per ListOffsets request. */
 const partitionsMax = 5000;
-/** What moves slowly is asked for once in so many rounds, and when there is a new topic. */
+/** Slowly changing data (log start offsets and sizes) is fetched once in this many polls, and when a topic appears. */
 const slowRounds = 10;
 const fencedFrom = 2;
 const timeoutMs = 30_000;
-/** Clients are not told. */
+/** Kafka does not report the partition epoch to clients. */
 const unknownEpoch = -1;
 
 export class Observer {
@@ -46,10 +46,10 @@ export class Observer {
   #topics: ReadonlySet<string> = new Set();
   #sizes: Observation['sizes'] = new Map();
   #sizesGap: string | null = null;
-  /** A broker that answers otherwise did not tell its sizes in time. */
+  /** True if an otherwise responsive broker failed to report its sizes, so that the next poll retries. */
   #areSizesMissing = false;
   #starts = new Map<string, number>();
-  /** High watermarks as they were last told, also of partitions that have no leader now; by {@link endKey}. */
+  /** Last observed high watermarks, keyed by {@link endKey}. They are kept while a partition has no leader. */
   #lastEnds = new Map<string, number>();
 
   constructor(client: ClusterClient, controllerClient: ClusterClient) {
@@ -59,12 +59,12 @@ export class Observer {
     this.#moves = new MoveObserver(controllerClient);
   }
 
-  /** The next round asks for what moves slowly, too. */
+  /** Makes the next poll also fetch the slowly changing data. */
   askAll(): void {
     this.#rounds = 0;
   }
 
-  /** Throws ClusterError when no broker answers, or none lets us in. */
+  /** Polls the cluster once. Throws ClusterError if no broker responds or the login fails. */
   async look(): Promise<Observation> {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new Gaps();
@@ -80,10 +80,10 @@ export class Observer {
       inSyncMinima(this.#client, topics, gaps),
       this.#groups.look(this.#client, gaps),
       quorum,
-      // The controller tells them, too: one question is enough to wait for it in vain.
+      // Reassignments also come from the controller, so skip them if the quorum request already timed out.
       quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.look(gaps))),
       this.#hidden.look(this.#topics),
-      // How far a move is shows in the sizes alone.
+      // Fetch sizes on every poll during a reassignment, because they are the only indication of its progress.
       isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#lookAtSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
@@ -104,7 +104,9 @@ export class Observer {
     };
   }
 
-  /** The last high watermark that was told of a partition, whether or not it has a leader now; null: none was. */
+  /**
+   * Returns the partition's last observed high watermark, even if it has no leader now, or null if none was observed.
+   */
   lastEndOf(topicId: string, partition: number): number | null {
     return this.#lastEnds.get(endKey(topicId, partition)) ?? null;
   }
@@ -120,7 +122,7 @@ export class Observer {
     this.#lastEnds = remembered;
   }
 
-  /** DescribeCluster tells fenced brokers, too; before it Metadata tells those that are not. */
+  /** Metadata lists only live brokers. DescribeCluster adds the fenced ones, if the cluster supports that. */
   async #brokers(metadata: MetadataResponse): Promise<ReadonlyMap<number, SeenBroker>> {
     const alive = metadata.brokers.map(({ nodeId, host, port, rack }) => ({
       id: nodeId,
@@ -155,7 +157,7 @@ export class Observer {
     );
   }
 
-  /** Leaders side by side, each asked one thing at a time. */
+  /** Queries the leaders in parallel, with one request at a time per leader. */
   async #offsets(
     partitions: readonly { readonly topic: string; readonly partition: number; readonly leader: number }[],
     timestamp: number,
@@ -197,7 +199,7 @@ export class Observer {
           const lost = answer.results.find(({ errorCode }) => errorCode !== ErrorCode.NONE);
           if (lost !== undefined) this.#sizesGap = `${errorName(lost.errorCode)} of ${lost.logDir} on broker ${id}`;
           if (answer.errorCode !== ErrorCode.NONE) this.#sizesGap = errorName(answer.errorCode);
-          // Before version 3 a client that may not know is told of no directory at all.
+          // Before version 3, an unauthorized client gets an empty list instead of an error.
           else if (answer.results.length === 0) this.#sizesGap = errorName(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
           for (const { name, partitions } of answer.results.flatMap(({ topics }) => topics)) {
             for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
@@ -217,7 +219,7 @@ export class Observer {
 
   async #quorum(metadata: MetadataResponse, gaps: Gaps): Promise<SeenQuorum> {
     const nobody = { epoch: 0, highWatermark: null, nodes: [], isControllerSilent: false };
-    // Before KRaft the controller is a broker, and Metadata names it.
+    // Before KRaft, the controller is the broker that Metadata names.
     if (!this.#client.serves(describeQuorumApi as Api)) return { ...nobody, leaderId: named(metadata.controllerId) };
     try {
       const { leaderId, epoch, highWatermark, replicas } = await describeQuorum(this.#controllerClient);
@@ -238,14 +240,14 @@ export class Observer {
   }
 }
 
-/** Kafka says −1 where there is none. */
+/** Converts Kafka's −1 ("no node") to null. */
 const named = (nodeId: number): number | null => (nodeId < 0 ? null : nodeId);
 
 type SeenQuorum = QuorumView & Pick<Observation, 'isControllerSilent'>;
 
 const endKey = (topicId: string, partition: number): string => `${topicId} ${partition}`;
 
-/** Leaders on the move: the next round knows more. */
+/** Transient errors during a leader change. They are not reported as gaps. */
 const passing: ReadonlySet<number> = new Set([
   ErrorCode.NOT_LEADER_OR_FOLLOWER,
   ErrorCode.LEADER_NOT_AVAILABLE,

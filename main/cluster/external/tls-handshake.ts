@@ -1,5 +1,5 @@
-// The client's side of TLS: a handshake that tells whose certificate it met and what is wrong with it, and a network
-// whose connections are encrypted. A certificate that is not trusted is looked at, and nothing is sent over its line.
+// Client-side TLS: a handshake that reports the server's certificate and any verification error, and a Network that
+// encrypts its connections. An untrusted certificate is inspected, but no data is sent over its connection.
 
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
@@ -12,7 +12,7 @@ import type { ClientTls } from './connection-settings.ts';
 export type MetCertificate = {
   readonly subject: string;
   readonly issuer: string;
-  /** Names and addresses that it stands for. */
+  /** The certificate's subject alternative names. */
   readonly names: readonly string[];
   readonly endsMs: number;
 };
@@ -21,21 +21,21 @@ type Handshake = {
   readonly socket: TLSSocket;
   readonly version: string;
   readonly certificate: MetCertificate | null;
-  /** OpenSSL's or Node's code; null: trusted, and for this host. */
+  /** The OpenSSL or Node error code, or null if the certificate is trusted and matches the host. */
   readonly problem: string | null;
 };
 
-/** Throws NetworkError: `refused`, `unreachable`, `timeout`, or `handshake` when the two could not agree. */
+/** Throws NetworkError with the code `refused`, `unreachable`, `timeout`, or `handshake` if negotiation fails. */
 export async function shakeHands(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);
   return { socket, version: socket.getProtocol() ?? '', certificate: certificateOf(socket), problem };
 }
 
-/** Of each connection's settings one: the authorities of a machine take a while to read. */
+/** Caches one context per TLS configuration, because loading the platform's trust store is slow. */
 const contexts = new WeakMap<ClientTls, SecureContext>();
 
-/** Throws NetworkError. */
+/** Throws NetworkError if the certificate or key is unusable. */
 function contextOf(tls: ClientTls): SecureContext {
   const known = contexts.get(tls);
   if (known !== undefined) return known;
@@ -55,7 +55,7 @@ function contextOf(tls: ClientTls): SecureContext {
   }
 }
 
-/** Whether something at `where` speaks TLS at all. Never throws. */
+/** Whether the server completes a TLS handshake, regardless of its certificate. Never throws. */
 export async function speaksTls(where: ConnectOptions): Promise<boolean> {
   try {
     const { socket } = await shakeHands(where, { trusted: null, certificateChain: null, privateKey: null });
@@ -66,7 +66,7 @@ export async function speaksTls(where: ConnectOptions): Promise<boolean> {
   }
 }
 
-/** Connections of this network are encrypted and lead to whom their certificate names. */
+/** Wraps a network so that outgoing connections use TLS and verify the server's certificate and host name. */
 export function encryptedNetwork(network: Network, tls: ClientTls): Network {
   return {
     listen: (options, onConnection) => network.listen(options, onConnection),

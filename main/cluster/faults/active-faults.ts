@@ -1,4 +1,5 @@
-// The faults that are on in one cluster: checked when added, kept until cleared, given out to brokers as they start.
+// The active faults of one cluster. Faults are validated when added, kept until cleared, and handed to each broker that
+// starts.
 
 import type { ActiveFault, Fault, HeldMessage } from '../../core/faults.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -6,7 +7,7 @@ import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { brokerFaults, brokersConcerned, faultProblem } from './fault-plan.ts';
 
-/** More is a loop in a script, not a drill. */
+/** Guards against runaway scripts. No drill needs this many. */
 const activeFaultsMax = 200;
 
 export class ActiveFaults {
@@ -25,7 +26,7 @@ export class ActiveFaults {
     return this.#faults;
   }
 
-  /** Throws ClusterError when one of the faults makes no sense for this cluster, or they are too many. */
+  /** Throws ClusterError if a fault is invalid for this cluster or the limit would be exceeded. */
   check(faults: readonly Fault[]): void {
     for (const fault of faults) {
       const problem = problemOf(fault, this.#brokerIds());
@@ -36,7 +37,7 @@ export class ActiveFaults {
     }
   }
 
-  /** Throws as `check`. */
+  /** Throws like `check`. */
   add(fault: Fault): ActiveFault {
     this.check([fault]);
     const active: ActiveFault = {
@@ -49,7 +50,7 @@ export class ActiveFaults {
     return active;
   }
 
-  /** Throws ClusterError when there is none with this id. */
+  /** Throws ClusterError if no active fault has this id. */
   remove(faultId: string): ActiveFault {
     const found = this.#faults.find((each) => each.id === faultId);
     if (found === undefined) {
@@ -64,12 +65,12 @@ export class ActiveFaults {
     return found;
   }
 
-  /** Null: it is over already. */
+  /** Returns null if the fault is not active. */
   find(faultId: string): ActiveFault | null {
     return this.#faults.find(({ id }) => id === faultId) ?? null;
   }
 
-  /** What a hold has caught, or how that stands now. */
+  /** Records or updates the message that a `hold` fault has caught. */
   noteHeld(faultId: string, held: HeldMessage): void {
     this.#faults = this.#faults.map((each) => (each.id === faultId ? { ...each, held } : each));
   }
@@ -83,7 +84,7 @@ export class ActiveFaults {
   }
 }
 
-/** What is wrong with a fault, in words; null when nothing is. */
+/** Returns why the fault is invalid for this cluster, or null if it is valid. */
 function problemOf(fault: Fault, brokerIds: readonly number[]): string | null {
   const known = brokerIds.join(', ');
   if (!brokerIds.includes(fault.brokerId)) return `there is no broker ${fault.brokerId}: this cluster has ${known}`;

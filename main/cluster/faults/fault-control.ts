@@ -1,5 +1,5 @@
-// Gives faults to running brokers and takes them away: the part of the supervisor that fulfils the fault verbs. Each
-// broker is always sent all that it has to do, so that a lost or late message can't leave it half way.
+// The part of the supervisor that applies and clears faults on running brokers. A broker is always sent its complete
+// set of faults, never a difference, so a lost or late message cannot leave it in a partial state.
 
 import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerCommand } from '../../broker/contract.ts';
@@ -14,17 +14,21 @@ import { heldMessageTree, subjectOfHeld, type HeldReport } from './held-message.
 export type FaultControlOptions = {
   readonly clock: Clock;
   readonly brokerIds: () => readonly number[];
-  /** Sends to a broker's process; false when it does not run or is frozen, so that nobody waits for its answer. */
+  /**
+   * Sends a command to a broker process. Returns false if it is stopped or frozen, so that no confirmation is awaited.
+   */
   readonly send: (brokerId: number, command: BrokerCommand) => boolean;
   readonly record: (entry: JournalEntry, cause: EventId | string | null) => EventId;
   readonly onChange: (active: readonly ActiveFault[]) => void;
-  /** By topic id. */
+  /** Maps topic ids to names. */
   readonly topicNames: () => ReadonlyMap<string, string>;
 };
 
-/** A broker that does not confirm within this time is busy or dying; it has the message. */
+/**
+ * Stop waiting for a confirmation after this time. The broker is then busy or exiting, but the command has been sent.
+ */
 const confirmTimeoutMs = 2000;
-/** A message that nobody sends is not waited for any longer: who asked for it may be gone. */
+/** A `hold` fault that catches no message ends after this time, because the client that added it may be gone. */
 const waitForMessageMs = 120_000;
 
 type Waiting = { readonly brokerId: number; readonly number: number; readonly done: () => void };
@@ -33,7 +37,7 @@ export class FaultControl {
   readonly #options: FaultControlOptions;
   readonly #active: ActiveFaults;
   readonly #waiting = new Set<Waiting>();
-  /** By fault: holds end by themselves. */
+  /** Expiry timers of `hold` faults, by fault id. */
   readonly #limits = new Map<string, Timer>();
   readonly #messages = new Map<string, HeldReport>();
   #number = 0;
@@ -47,7 +51,7 @@ export class FaultControl {
     return this.#active.all;
   }
 
-  /** What a broker that starts now begins with. */
+  /** Returns the faults that a starting broker must apply. */
   of(brokerId: number): BrokerFaults {
     return this.#active.of(brokerId);
   }
@@ -58,7 +62,7 @@ export class FaultControl {
     return active;
   }
 
-  /** Brokers came or went: a cut from all others concerns them, too. */
+  /** Reapplies all faults after brokers were added or removed, because a fault may target all other brokers. */
   async brokersChanged(): Promise<void> {
     await this.#apply(this.#active.all.map(({ fault }) => fault));
   }
@@ -73,17 +77,17 @@ export class FaultControl {
     return removed.length;
   }
 
-  /** Ends some faults and begins others in one step: no broker acts on a part of it. */
+  /** Clears some faults and adds others in one step, so that no broker sees an intermediate state. */
   async replace(faultIds: readonly string[], faults: readonly Fault[]): Promise<void> {
     this.#active.check(faults);
-    // One that somebody else has cleared meanwhile is gone, which is what was wanted.
+    // Ignore faults that have already been cleared.
     const known = this.#active.all.filter(({ id }) => faultIds.includes(id));
     const removed = known.map(({ id }) => this.#end(id, 'fault.replace'));
     for (const fault of faults) this.#begin(fault, 'fault.replace');
     await this.#apply([...removed.map(({ fault }) => fault), ...faults]);
   }
 
-  /** The message that a hold has never arrives: its connection breaks. Throws ClusterError when there is none. */
+  /** Drops the held message and breaks its connection. Throws ClusterError if the fault holds no message. */
   async drop(faultId: string): Promise<void> {
     const active = this.#active.find(faultId);
     if (active?.held === undefined) throw noMessage(faultId);
@@ -93,7 +97,10 @@ export class FaultControl {
     await this.#apply([fault]);
   }
 
-  /** What the message that a hold has says; null: it may hold secrets. Throws ClusterError when there is none. */
+  /**
+   * Decodes the held message, or returns null if it may contain secrets. Throws ClusterError if the fault holds no
+   * message.
+   */
   message(faultId: string): MessageTree | null {
     const fault = this.#active.find(faultId)?.fault;
     const report = this.#messages.get(faultId);
@@ -101,11 +108,11 @@ export class FaultControl {
     return heldMessageTree(fault, report, this.#options.topicNames());
   }
 
-  /** A broker has the message that a hold waited for. */
+  /** Handles a broker's report that a `hold` fault has caught a message. */
   held(report: HeldReport): void {
     const { faultId, from, clientId, apiVersion, bytes } = report;
     const fault = this.#active.find(faultId)?.fault;
-    // Ended meanwhile, and released by what the broker was sent then.
+    // The fault has already ended, and the update sent to the broker then releases the message.
     if (fault?.kind !== 'hold') return;
     const { clock, topicNames } = this.#options;
     const subject = subjectOfHeld(heldMessageTree(fault, report, topicNames()));
@@ -117,28 +124,28 @@ export class FaultControl {
     this.#noteMessage('message.held', faultId, fault, held, faultId);
   }
 
-  /** Whoever sent a held message, or was to get it, has closed the connection. */
+  /** Records that the peer closed the connection while its message was held. */
   givenUp(faultId: string): void {
     const held = this.#active.find(faultId)?.held;
     if (held === undefined) return;
     this.#noteHeld(faultId, { ...held, givenUpAfterMs: this.#options.clock.monotonicMs() - held.sinceMonotonicMs });
   }
 
-  /** A broker acts on what it was sent under `number`. */
+  /** Handles a broker's confirmation that it has applied the update `number`. */
   confirmed(brokerId: number, number: number): void {
     for (const each of this.#waiting) if (each.brokerId === brokerId && each.number <= number) each.done();
   }
 
-  /** A broker's process is gone: it can't confirm any more. */
+  /** Handles the exit of a broker process, and stops waiting for its confirmations. */
   gone(brokerId: number): void {
     this.confirmed(brokerId, Infinity);
-    // What it held died with its connections.
+    // Messages that the broker held were lost with its connections.
     for (const { id, fault, held } of this.#active.all) {
       if (held !== undefined && fault.brokerId === brokerId) this.#end(id, 'process.exited', 'message.dropped');
     }
   }
 
-  /** The cluster is to stop: a message that is held back could keep it from that. */
+  /** Ends all `hold` faults before shutdown, because a held message could block it. */
   async releaseMessages(): Promise<void> {
     await this.#apply([...this.#limits.keys()].map((id) => this.#end(id, 'cluster.stop').fault));
   }
@@ -150,7 +157,7 @@ export class FaultControl {
     return active;
   }
 
-  /** Throws ClusterError when there is none with this id. */
+  /** Throws ClusterError if no active fault has this id. */
   #end(faultId: string, cause: string, fate: 'message.released' | 'message.dropped' = 'message.released'): ActiveFault {
     const removed = this.#active.remove(faultId);
     const { fault, held } = removed;

@@ -15,7 +15,7 @@ const links = (brokerId: number, ...faults: Fault[]) =>
     incoming.isCut,
   ]);
 
-test('a one-way cut is done by both ends, each on the connections that it opened', () => {
+test('both brokers enforce a one-way cut', () => {
   const cut: Fault = { kind: 'cut', brokerId: 1, peer: 2, direction: 'out' };
   expect(links(1, cut)).toEqual([[2, true, false]]);
   expect(links(2, cut)).toEqual([[1, false, true]]);
@@ -23,7 +23,7 @@ test('a one-way cut is done by both ends, each on the connections that it opened
   expect(brokersConcerned(cut, brokerIds)).toEqual([1, 2]);
 });
 
-test('everyone is all other brokers and the clients; only the broker itself cuts its clients off', () => {
+test('the peer "everyone" covers other brokers and clients, and only the target broker cuts off clients', () => {
   const cut: Fault = { kind: 'cut', brokerId: 2, peer: 'everyone', direction: 'in' };
   expect(links(2, cut)).toEqual([
     [1, false, true],
@@ -35,7 +35,7 @@ test('everyone is all other brokers and the clients; only the broker itself cuts
   expect(links(3, { ...cut, peer: 'clients' })).toEqual([]);
 });
 
-test('faults on one link add up', () => {
+test('faults on the same link are combined', () => {
   const link = { brokerId: 1, peer: 2, direction: 'out' } as const;
   const [found] = brokerFaults(
     1,
@@ -52,7 +52,7 @@ test('faults on one link add up', () => {
   expect(found?.out).toEqual({ isCut: false, delayMs: 15, jitterMs: 1, loss: 0.75, bytesPerSecond: 50, flapping: [] });
 });
 
-test('disk and clock faults are the broker’s own', () => {
+test('disk and clock faults affect only their own broker', () => {
   const faults = active(
     { kind: 'disk-full', brokerId: 1, freeBytes: 7 },
     { kind: 'slow-disk', brokerId: 1, syncMs: 3, writeMs: 0 },
@@ -68,7 +68,7 @@ test('disk and clock faults are the broker’s own', () => {
   expect(brokerFaults(2, faults, brokerIds)).toEqual(noFaults);
 });
 
-test('a message is held by the broker that is asked, also where another broker asks', () => {
+test('the receiving broker holds a message, even if another broker sent it', () => {
   const hold: Fault = {
     kind: 'hold',
     brokerId: 1,
@@ -104,11 +104,11 @@ test.each([
   [{ kind: 'loss', brokerId: 1, peer: 2, direction: 'both', share: 1 }, '0 to 0.99, not 1'],
   [{ kind: 'delay', brokerId: 1, peer: 2, direction: 'both', delayMs: -1, jitterMs: 0 }, 'not -1'],
   [{ kind: 'disk-error', brokerId: 1, operations: [], path: null }, 'at least one of read, write, sync'],
-] as const satisfies readonly (readonly [Fault, string])[])('%j is refused', (fault, message) => {
+] as const satisfies readonly (readonly [Fault, string])[])('%j is rejected', (fault, message) => {
   expect(() => new ActiveFaults(nodeClock(), () => brokerIds).add(fault)).toThrow(message);
 });
 
-test('several are taken or refused together', () => {
+test('check rejects a list with any invalid fault and adds nothing', () => {
   const faults = new ActiveFaults(nodeClock(), () => brokerIds);
   const good: Fault = { kind: 'flap', brokerId: 1, peer: 2, direction: 'both', everyMs: 500 };
   expect(() => faults.check([good, { ...good, everyMs: 1 }])).toThrow('must be 10 to 600000, not 1');
@@ -116,7 +116,7 @@ test('several are taken or refused together', () => {
   expect(faults.all).toEqual([]);
 });
 
-test('what is cleared is named; ids are never used again', () => {
+test('fault ids are not reused, and clearing an unknown id fails', () => {
   const faults = new ActiveFaults(nodeClock(), () => brokerIds);
   const first = faults.add({ kind: 'disk-full', brokerId: 1, freeBytes: 0 });
   faults.remove(first.id);

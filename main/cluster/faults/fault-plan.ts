@@ -1,4 +1,4 @@
-// From the faults that people name to what each broker does to itself. Pure.
+// Translates the cluster's faults into the faults that each broker applies to itself. Pure.
 
 import { amountProblem } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
@@ -8,7 +8,7 @@ import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { noFaults, type BrokerFaults, type DiskFaults, type LinkFaults } from '../../runtime/faulty/broker-faults.ts';
 
-/** What broker `brokerId` must do, given all active faults of a cluster with these brokers. */
+/** Returns the faults that one broker must apply, given all active faults of the cluster. */
 export function brokerFaults(
   brokerId: number,
   faults: readonly ActiveFault[],
@@ -19,13 +19,13 @@ export function brokerFaults(
     .reduce(withOwnFault, { ...noFaults, links: linksOf(brokerId, faults, brokerIds) });
 }
 
-/** The brokers whose part in the cluster's faults this one changes. */
+/** Returns the brokers that take part in enforcing the fault. */
 export function brokersConcerned(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
   return brokerIds.filter((id) => id === fault.brokerId || touches(fault.peer, id));
 }
 
-/** What is wrong with a fault, whatever the cluster; null when nothing is. */
+/** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function faultProblem(fault: Fault): string | null {
   if (fault.kind !== 'hold' || apiNamed(fault.api) !== null) return amountProblem(fault);
   const names = apis.map(({ name }) => name);
@@ -33,7 +33,7 @@ export function faultProblem(fault: Fault): string | null {
   return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;
 }
 
-/** Null: Kafka has none. */
+/** Returns null if Kafka has no API with this name. */
 export function apiNamed(name: string): Api | null {
   return apis.find((api) => api.name === name) ?? null;
 }
@@ -57,7 +57,7 @@ type Effect<K extends OwnKind> = (
   active: ActiveFault,
 ) => BrokerFaults;
 
-/** What each kind adds to a broker's own faults; links have theirs in link-conditions.ts. */
+/** How each kind of fault changes a broker's own faults. Network faults are handled in link-conditions.ts. */
 const effects: { readonly [K in OwnKind]: Effect<K> } = {
   hold: (faults, { peer, clientId, message, api }, { id }) => {
     const apiKey = apiNamed(api)?.key;

@@ -1,4 +1,4 @@
-// What a held message says, from the bytes that its broker reported. Pure.
+// Decodes a held message from the bytes that its broker reported. Pure.
 
 import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
@@ -9,7 +9,7 @@ import { apiNamed } from './fault-plan.ts';
 
 export type HeldReport = Extract<BrokerReport, { type: 'message-held' }>;
 
-/** Null: its bytes were not kept, since it may hold secrets. */
+/** Returns null if the bytes were not captured because they may contain secrets. */
 export function heldMessageTree(
   { api: name, message }: MessageHold,
   { apiVersion, frame }: HeldReport,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { committedOf } from './committed-offsets.ts';
 
-test('an offset that a transaction is about to commit is not the same as none', () => {
+test('a pending transactional offset commit is reported as an error, not as a missing offset', () => {
   const partition = { committedLeaderEpoch: -1, metadata: '', errorCode: ErrorCode.NONE };
   const partitions = [
     { ...partition, partitionIndex: 0, committedOffset: 7 },

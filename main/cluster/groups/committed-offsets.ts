@@ -1,10 +1,10 @@
-// What a group has committed, asked in the form that its coordinator's version has and read into one form. Pure.
+// Builds OffsetFetch requests for any version, and normalizes their responses. Pure.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../../wire/protocol/messages/offset-fetch.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-/** From here on several groups are asked for at once; before, one. */
+/** First OffsetFetch version that takes several groups in one request. */
 export const groupsFrom = 8;
 const stableFrom = 7;
 
@@ -12,12 +12,14 @@ export type CommittedOffset = {
   readonly topic: string;
   readonly partition: number;
   readonly committedOffset: number;
-  /** −1: its consumer named none. */
+  /** −1 if the consumer committed no leader epoch. */
   readonly committedLeaderEpoch: number;
   readonly metadata: string;
 };
 
-/** `requireStable`: an answer that waits for open transactions (KIP-447), where the broker knows them. */
+/**
+ * With `requireStable`, brokers that support KIP-447 return an error for offsets with a pending transactional commit.
+ */
 export function committedQuestion(
   groupId: string,
   requireStable: boolean,
@@ -31,12 +33,12 @@ export function committedQuestion(
   });
 }
 
-/** What one group's part of an answer and a whole answer of old have in common. */
+/** One group's offsets: either an entry of a batched response, or a whole response of an older version. */
 export type GroupOffsets = OffsetFetchResponse | OffsetFetchResponse['groups'][number];
 
 /**
- * Newer answers name topics by their ids. Partitions without a commit are left out. `errorCode` is also that of a partition:
- * one whose offset a transaction is about to commit has none to show, which is not the same as no commit.
+ * Extracts the committed offsets, resolving topic ids and omitting partitions without a commit. `errorCode` also
+ * reports partition-level errors, so that a pending transactional commit is not mistaken for no commit.
  */
 export function committedOf(
   group: GroupOffsets,

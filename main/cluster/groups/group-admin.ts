@@ -1,5 +1,5 @@
-// What the Groups screen asks of a cluster and does to it, over the wire like any admin client: describe, reset
-// offsets with a preview, delete a group or its offsets. What Kafka refuses is refused in Kafka's words.
+// Handlers of the Groups screen: describing a group, previewing and resetting offsets, and deleting a group or its
+// offsets. Kafka's error messages are passed through unchanged.
 
 import type { OffsetResetInput, OffsetTarget } from '../../contract/endpoints/groups.ts';
 import type { GroupDetail, OffsetResetPlan, OffsetResetResult } from '../../contract/group-views.ts';
@@ -98,7 +98,10 @@ export class GroupAdmin {
     this.#client.forgetCoordinator(groupId);
   }
 
-  /** Who may delete a group may not be allowed to read it, or a transaction holds its offsets: it can be deleted all the same. */
+  /**
+   * Reads the offsets for a later undo, or returns none on failure. Deleting a group must work even if the user may not
+   * read it or a transaction is committing its offsets.
+   */
   async #committedIfTold(groupId: string): Promise<CommittedOffsets> {
     try {
       return await this.#coordinator.committed(groupId, { requireStable: false });
@@ -123,7 +126,7 @@ export class GroupAdmin {
     return describeGroup(this.#client, this.#coordinator, groupId);
   }
 
-  /** Why offsets can't be reset; the words are those of kafka-consumer-groups. */
+  /** Returns why the offsets cannot be reset, worded like kafka-consumer-groups, or null if they can. */
   async #blockedBy(groupId: string): Promise<string | null> {
     const { type, state, members } = await this.#describe(groupId);
     if (type === 'share') return `Group '${groupId}' is a share group: it commits no offsets that could be reset`;
@@ -138,7 +141,7 @@ export class GroupAdmin {
     const asked = names.flatMap((topic) => {
       const count = this.#client.topic(topic)?.partitions.length ?? 0;
       const all = Array.from({ length: count }, (_, partition) => partition);
-      // Without a topic only what the group has read: other partitions were never its own.
+      // If no topic is given, reset only the partitions for which the group has committed offsets.
       const chosen = input.topic === null ? all.filter((partition) => committed.get(topic)?.has(partition)) : all;
       return chosen
         .filter((partition) => input.partitions?.includes(partition) ?? true)
@@ -167,7 +170,7 @@ export class GroupAdmin {
     return target.to === 'duration' ? this.#clock.wallMs() - target.durationMs : null;
   }
 
-  /** By `topic-partition`; −1 where no record is that young. */
+  /** Returns offsets keyed by `topic-partition`. An offset is −1 if no record is at or after the timestamp. */
   async #listOffsets(partitions: readonly TopicPartition[], timestamp: number): Promise<ReadonlyMap<string, number>> {
     const listed = await listOffsets(this.#client, partitions, { timestamp });
     for (const { errorCode } of listed) requireGroupOk(errorCode);

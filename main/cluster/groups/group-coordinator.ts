@@ -1,4 +1,4 @@
-// Questions and changes that only a group's coordinator takes: it is found again while it moves or loads.
+// Sends requests to a group's coordinator, and retries with a new lookup while the coordinator is moving or loading.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -17,10 +17,10 @@ import { committedOf, committedQuestion, type CommittedOffset } from './committe
 
 const tries = 8;
 const retryMs = 150;
-/** The commit of a group without members: Kafka's "simple" commit. */
+/** Identifies a commit from outside the group (a "simple" commit in Kafka). */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
-/** By topic and partition. */
+/** Keyed by topic and then by partition. */
 export type CommittedOffsets = ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>>;
 
 export class GroupCoordinator {
@@ -32,7 +32,7 @@ export class GroupCoordinator {
     this.#clock = clock;
   }
 
-  /** `part`: where the answer says whether this was the coordinator. */
+  /** `part` selects the part of the response that carries coordinator errors. */
   async ask<Q, P>(
     groupId: string,
     api: Api<Q, P>,
@@ -61,7 +61,10 @@ export class GroupCoordinator {
       : new ClusterError('COORDINATOR_NOT_AVAILABLE', `group ${groupId} has no coordinator`);
   }
 
-  /** Learns all topics on the way. `requireStable`: refuses while a transaction is about to commit some. */
+  /**
+   * Fetches the group's offsets and refreshes all topic metadata. With `requireStable`, it throws while a transactional
+   * commit is pending.
+   */
   async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
     const question = committedQuestion(groupId, requireStable);
     const answer = await this.ask(groupId, offsetFetchApi, question, (each) => each.groups[0] ?? each);
@@ -77,7 +80,7 @@ export class GroupCoordinator {
     return committed;
   }
 
-  /** For a group without members. Gives the error code of each offset, in their order. */
+  /** Commits offsets for an empty group. Returns one error code per offset, in input order. */
   async commit(groupId: string, offsets: readonly CommittedOffset[]): Promise<readonly number[]> {
     const topicIdOf = (name: string): string | undefined => this.#client.topic(name)?.topicId;
     const topics = [...groupBy(offsets, ({ topic }) => topic)].map(([name, some]) => ({
@@ -95,7 +98,7 @@ export class GroupCoordinator {
     });
   }
 
-  /** Gives the error code of each partition, in their order. */
+  /** Returns one error code per partition, in input order. */
   async deleteOffsets(groupId: string, partitions: readonly TopicPartition[]): Promise<readonly number[]> {
     const topics = [...groupBy(partitions, ({ topic }) => topic)].map(([name, some]) => ({
       name,
@@ -116,7 +119,7 @@ const coordinatorErrors: ReadonlySet<number> = new Set([
   ErrorCode.NOT_COORDINATOR,
 ]);
 
-/** Brokers send no words with these. */
+/** Like requireOk, but supplies messages for the group errors that brokers send without one. */
 export function requireGroupOk(errorCode: number | undefined, message: string | null = null): void {
   const known = errorCode === undefined ? undefined : refusals.get(errorCode);
   requireOk(errorCode, message ?? known?.message, known?.advice);

@@ -1,4 +1,4 @@
-// What a group is doing and who is in it, of every kind of group.
+// Describes the state and members of a group of any type.
 
 import type { GroupDetail, GroupMemberDetail } from '../../contract/group-views.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -12,7 +12,7 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireGroupOk, type GroupCoordinator } from './group-coordinator.ts';
 import { describeNewerGroup } from './newer-groups.ts';
 
-/** Throws ClusterError, also when there is no such group. */
+/** Throws ClusterError on failure, including when the group does not exist. */
 export async function describeGroup(
   client: ClusterClient,
   coordinator: GroupCoordinator,
@@ -21,7 +21,7 @@ export async function describeGroup(
   const body = { groups: [groupId] };
   const answer = await coordinator.ask(groupId, describeGroupsApi, body, (each) => each.groups[0]);
   const group = answer.groups[0];
-  // A group of the new protocol is "Dead" for the old request.
+  // DescribeGroups reports groups of the newer protocols as "Dead".
   if (group?.errorCode !== ErrorCode.NONE || group.groupState === 'Dead') {
     const modern = await describeNewerGroup(client, groupId);
     if (modern !== null) return modern;
@@ -52,13 +52,16 @@ export function classicMember(
 
 type Embedded<T> = { decode(reader: WireReader, version: number): T; readonly versions: { readonly max: number } };
 
-/** A version number stands before the message; a client may write one that we do not know, which reads as the newest. */
+/**
+ * Decodes a version-prefixed consumer protocol message. A version newer than the schema is read as the latest known
+ * one.
+ */
 function decodeEmbedded<T>(schema: Embedded<T>, bytes: Buffer): T | null {
   if (bytes.length < 2) return null;
   try {
     return schema.decode(new WireReader(bytes.subarray(2)), Math.min(bytes.readInt16BE(0), schema.versions.max));
   } catch {
-    // Bytes of a client's own making: shown as a member without topics.
+    // The client uses a custom format, so the member is shown without topics.
     return null;
   }
 }

@@ -1,5 +1,5 @@
-// What a group of a newer protocol is made of: KIP-848 consumers, share groups (KIP-932), streams groups (KIP-1071).
-// To DescribeGroups they are dead, so each is asked for by its own request.
+// Describes consumer groups (KIP-848), share groups (KIP-932) and streams groups (KIP-1071). DescribeGroups reports
+// them as dead, so each type needs its own API.
 
 import type { GroupDetail, GroupMemberDetail } from '../../contract/group-views.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -45,7 +45,7 @@ const describers: Readonly<Record<NewerType, Describe>> = {
   },
 };
 
-/** Groups of one type, as ListGroups names it, at the broker that listed them. Throws when it does not answer. */
+/** Describes groups of one type on their coordinator. Throws if the coordinator does not respond. */
 export function describeNewerGroups(
   client: ClusterClient,
   coordinator: number,
@@ -55,7 +55,7 @@ export function describeNewerGroups(
   return describers[type](client, coordinator, [...groupIds]);
 }
 
-/** Null: no such group under any of these protocols, or the cluster does not serve them. */
+/** Returns null if the group exists under none of these protocols, or the cluster does not support them. */
 export async function describeNewerGroup(client: ClusterClient, groupId: string): Promise<GroupDetail | null> {
   const coordinator = await client.coordinatorOf(groupId);
   for (const type of newerTypes) {
@@ -88,7 +88,7 @@ function namedMember(member: NamedMember): Omit<GroupMemberDetail, 'instanceId'>
 
 type StreamsGroup = StreamsGroupDescribeResponse['groups'][number];
 
-/** An active task reads its number of each topic that its subtopology reads. */
+/** An active task reads the partition with its own number from every source topic of its subtopology. */
 function streamsMember({ topology }: StreamsGroup, member: StreamsGroup['members'][number]): GroupMemberDetail {
   const { memberId, instanceId, clientId, clientHost } = member;
   const sources = new Map(

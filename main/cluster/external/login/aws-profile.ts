@@ -1,12 +1,12 @@
-// One profile of an AWS credentials file. What needs another service for its keys (single sign-on, roles, a cloud machine)
-// is named instead of asked. Pure.
+// Reads one profile from an AWS credentials file. Profiles that get their keys from another service (SSO, roles,
+// instance credentials) are rejected with an explanation. Pure.
 
 import { ClusterError } from '../../cluster-error.ts';
 import type { AwsCredentials } from './sigv4.ts';
 
 const elsewhere = ['role_arn', 'sso_session', 'sso_start_url', 'credential_process', 'credential_source'];
 
-/** `[NAME]` in `credentials`, `[profile NAME]` in `config`. Throws ClusterError. */
+/** Accepts both `[NAME]` (credentials file) and `[profile NAME]` (config file). Throws ClusterError. */
 export function readProfile(text: string, name: string, path: string): AwsCredentials {
   const values = new Map<string, string>();
   const names: string[] = [];

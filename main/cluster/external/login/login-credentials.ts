@@ -1,5 +1,5 @@
-// As whom a connection logs in: from what a form gave, from the environment, or from a file that the person named. Nothing
-// else is looked at, and no cloud machine is asked who it is.
+// Resolves a connection's SASL credentials from the form, the environment or a file that the user named. No other
+// source is consulted, including cloud instance metadata.
 
 import { usesSasl, type ConnectionSecrets, type ExternalSettings } from '../../../contract/connection-views.ts';
 import { readClientConfig } from '../../../serde/client-config/client-config.ts';
@@ -13,21 +13,21 @@ import { mskToken, regionOf } from './msk-token.ts';
 import type { AwsCredentials } from './sigv4.ts';
 import { tokenSource } from './token-endpoint.ts';
 
-/** Where credentials may lie beside the form. */
+/** Access to the credential sources outside the form: environment variables and files. */
 export type LoginPlaces = {
   readonly clock: Clock;
   variable(name: string): string | undefined;
-  /** Throws when it can't be read. */
+  /** Throws if the file cannot be read. */
   readFile(path: string): Uint8Array;
 };
 
 type Login = { readonly user: string; readonly password: string };
 
-/** Null: the protocol asks for no login. Throws ClusterError naming what is missing. */
+/** Returns null if the protocol does not use SASL. Throws ClusterError if credentials are missing. */
 export function credentialsOf(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
-  /** The first broker's, and whom the connection trusts besides this machine's authorities. */
+  /** The first bootstrap host, and the connection's CA certificates in addition to the platform's. */
   { host, trusted }: { readonly host: string; readonly trusted: string | null },
   places: LoginPlaces,
 ): SaslCredentials | null {
@@ -62,7 +62,7 @@ function givenLogin({ user, loginFrom }: ExternalSettings, secrets: ConnectionSe
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
   const text = textFrom(loginFrom.path, places);
   const config = readClientConfig(text);
-  // A file with nothing but the secret, as containers have them, or a client's whole configuration.
+  // The file contains either just the secret, as with container secrets, or a whole client configuration.
   if (config === null) return { user, password: text.trim() };
   return { user: config.user ?? user, password: config.password ?? '' };
 }
@@ -77,7 +77,7 @@ function awsLogin(
   if (region === null) {
     throw new ClusterError('NO_LOGIN', `${host} does not say in which region it is`, 'fill in the region');
   }
-  // Temporary ones are renewed where they lie: they are read for each login.
+  // Read the credentials for every login, because temporary ones are renewed at their source.
   const now = (): AwsCredentials => awsCredentials(settings, secrets, places);
   const value = (): string => mskToken(region, now(), places.clock.wallMs());
   return {

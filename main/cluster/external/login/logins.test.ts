@@ -1,5 +1,5 @@
-// Logins of clouds and companies against servers of this test's own, on loopback, that check them: an OAuth server with the
-// listener that takes its tokens, and a listener that judges signatures as AWS does.
+// Tests OAuth and AWS IAM logins against loopback servers: a token endpoint, a listener that validates its tokens, and
+// a listener that verifies signatures as AWS does.
 
 import { createHash, createHmac } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
@@ -28,7 +28,7 @@ afterEach(async () => {
   for (const close of closing.splice(0)) await close();
 });
 
-/** A broker that serves whoever shows a token that `judge` takes. */
+/** Starts a fake broker that accepts the tokens that `judge` accepts. */
 async function startBroker(judge: (token: string) => string): Promise<string> {
   const clock = nodeClock();
   const validate = (token: string) => ({ user: judge(token), endsMs: clock.wallMs() + 60_000 });
@@ -50,7 +50,7 @@ async function startBroker(judge: (token: string) => string): Promise<string> {
     },
     onProblem: () => undefined,
     routes: [
-      // Answered by the authenticator; here for the list of versions.
+      // The authenticator handles these two APIs. They are routed here only so that ApiVersions lists them.
       route(saslHandshakeApi, {}, () => ({})),
       route(saslAuthenticateApi, {}, () => ({})),
       route(
@@ -127,7 +127,7 @@ async function loginOf(...given: Parameters<typeof connection>): Promise<string>
   return login?.message ?? '';
 }
 
-test('client credentials give a token, which the listener takes; one is enough for many connections', async () => {
+test('client credentials are exchanged for a token, which is reused across connections', async () => {
   const issued = new Set<string>();
   const url = await startTokens(({ authorization, form }) => {
     const login = Buffer.from(authorization?.replace('Basic ', '') ?? '', 'base64').toString();
@@ -155,7 +155,7 @@ test('client credentials give a token, which the listener takes; one is enough f
   expect(await loginOf(settings, { password: 'wrong' })).toMatch(/no token: .* answers 401, invalid_client/);
 });
 
-test('a token that somebody has is shown as it is, and the reason of its refusal is told', async () => {
+test('a static token is sent unchanged, and the reason for a rejection is reported', async () => {
   const bootstrap = await startBroker((token) => {
     if (token !== 'my-token') throw new TokenRefused('unknown');
     return 'me';
@@ -165,7 +165,7 @@ test('a token that somebody has is shown as it is, and the reason of its refusal
   expect(await loginOf(settings, { password: 'another' })).toContain('invalid_token');
 });
 
-test('AWS’s keys sign the login, from the form, the environment or a profile that is named', async () => {
+test('AWS keys from the form, the environment or a named profile sign the login', async () => {
   const known = new Map([
     ['AKIDFORM', 'form/secret'],
     ['AKIDENV', 'env+secret'],
@@ -190,7 +190,7 @@ test('AWS’s keys sign the login, from the form, the environment or a profile t
   expect(() => connection({ ...settings, awsRegion: '' }, { password: 'x' })).toThrow('in which region');
 });
 
-test('a password lies in the environment, in a file of its own or in a client’s configuration', async () => {
+test('a password can come from the environment, a secret file or a client configuration', async () => {
   const bootstrap = await startBroker(() => 'nobody');
   const settings = settingsFor(bootstrap, { mechanism: 'PLAIN', user: 'eve' });
   const from = (loginFrom: ExternalSettings['loginFrom']) => ({ ...settings, loginFrom });
@@ -209,7 +209,7 @@ test('a password lies in the environment, in a file of its own or in a client’
   expect(() => connection(from({ from: 'file', path: '/nowhere', profile: '' }), {})).toThrow('/nowhere can');
 });
 
-/** As the service does: everything that the URL says is signed anew with the secret that belongs to its key. */
+/** Verifies a token as AWS does, by signing the URL again with the secret of its access key id. */
 function judgeSignature(token: string, secrets: ReadonlyMap<string, string>): string {
   const url = new URL(Buffer.from(token, 'base64url').toString());
   const given = url.searchParams;

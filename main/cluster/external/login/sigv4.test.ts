@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { presign } from './sigv4.ts';
 
-test('the signature is that of AWS’s own documented example', () => {
+test('the signature matches the example in the AWS documentation', () => {
   const url = presign({
     url: new URL('https://examplebucket.s3.amazonaws.com/test.txt'),
     region: 'us-east-1',

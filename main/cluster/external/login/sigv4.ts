@@ -1,30 +1,29 @@
-// AWS Signature Version 4 in a URL's query: who asks for what, when and for how long, signed with a secret that stays here.
-// Pure.
+// Presigns URLs with AWS Signature Version 4. The secret key is used only for signing and is never sent. Pure.
 
 import { createHash, createHmac } from 'node:crypto';
 
 export type AwsCredentials = {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Of temporary credentials; null: they are for good. */
+  /** Set for temporary credentials, null for long-term ones. */
   readonly sessionToken: string | null;
 };
 
 export type Presigned = {
-  /** With its own query parameters. */
+  /** The URL to sign, including its own query parameters. */
   readonly url: URL;
   readonly region: string;
   readonly service: string;
   readonly credentials: AwsCredentials;
   readonly atMs: number;
   readonly expiresSeconds: number;
-  /** Hex SHA-256 of the body, or what a service takes instead of it. */
+  /** Hex SHA-256 of the body, or a placeholder that the service accepts, such as `UNSIGNED-PAYLOAD`. */
   readonly payloadHash?: string;
 };
 
 const algorithm = 'AWS4-HMAC-SHA256';
 
-/** The URL of a GET with all that proves who asks. Only the host is signed of the headers. */
+/** Returns the signed URL for a GET request. `host` is the only signed header. */
 export function presign({ url, region, service, credentials, atMs, expiresSeconds, payloadHash }: Presigned): URL {
   const time = `${new Date(atMs).toISOString().replaceAll(/[-:]|\.\d+/g, '')}`;
   const date = time.slice(0, 8);
@@ -50,7 +49,7 @@ export function presign({ url, region, service, credentials, atMs, expiresSecond
   return new URL(`${url.origin}${url.pathname}?${query}&X-Amz-Signature=${hmac(key, signed).toString('hex')}`);
 }
 
-/** RFC 3986: everything but letters, digits and `-._~`. */
+/** Percent-encodes everything except letters, digits and `-._~` (RFC 3986). */
 const encoded = (text: string): string =>
   encodeURIComponent(text).replaceAll(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`);
 

@@ -1,5 +1,5 @@
-// Tokens by client credentials (RFC 6749, 4.4), asked for as Kafka's own client does (KIP-768): name and secret in the head,
-// the scope in the body. One is used for four fifths of its time.
+// Fetches OAuth tokens with the client credentials grant (RFC 6749, 4.4), as Kafka's client does (KIP-768): the id and
+// secret go in the Authorization header and the scope in the body. A token is reused for 80% of its lifetime.
 
 import { HttpConnections, sendHttp } from '../../../runtime/node/node-http.ts';
 import { NetworkError, type Clock } from '../../../runtime/runtime.ts';
@@ -10,19 +10,21 @@ export type TokenEndpoint = {
   readonly url: string;
   readonly clientId: string;
   readonly clientSecret: string;
-  /** Empty: the server decides. */
+  /** If empty, the server's default scope applies. */
   readonly scope: string;
-  /** PEM of an authority besides those of this machine. */
+  /** A CA certificate (PEM) to trust in addition to the platform's. */
   readonly trusted: string | null;
 };
 
 const timeoutMs = 10_000;
 const answerBytesMax = 1024 * 1024;
 const usedShare = 0.8;
-/** Of a token whose issuer does not say how long it holds. */
+/** Lifetime assumed for a token without `expires_in`. */
 const usualSeconds = 300;
 
-/** Asks again when the last token has had its time. It throws LoginError. */
+/**
+ * Returns a function that yields a cached token and renews it when it is due. That function rejects with LoginError.
+ */
 export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
   const { clock, trusted } = endpoint;
   const connections = new HttpConnections({ trusted, certificateChain: null, privateKey: null });
@@ -35,7 +37,7 @@ export function tokenSource(endpoint: TokenEndpoint): () => Promise<string> {
   };
   return () => {
     if (known !== null && clock.monotonicMs() < known.untilMs) return Promise.resolve(known.token);
-    // Connections to all brokers begin at once.
+    // Share one request, because connections to all brokers open at the same time.
     asked ??= renew().finally(() => (asked = null));
     return asked;
   };
