@@ -39,7 +39,7 @@ import { serveMetrics, type MetricsSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { NodeServers } from './listeners/node-servers.ts';
 import { QuorumMember } from './quorum-member.ts';
-import { RefusalReports } from './listeners/refusal-reports.ts';
+import { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { RequestWatch } from './requests/request-watch.ts';
 import { Services } from './services.ts';
 import { SessionLease } from './registration/session-lease.ts';
@@ -88,7 +88,7 @@ class BrokerNode implements RunningBroker {
   readonly #settings: BrokerSettings;
   readonly #listeners: Listeners;
   readonly #security: NodeSecurity;
-  readonly #refusals: RefusalReports;
+  readonly #refusals: AuthFailureReporter;
   readonly #nodeId: BrokerId;
   readonly #journal: BrokerJournal;
   readonly #logs: LogDirectories;
@@ -120,10 +120,10 @@ class BrokerNode implements RunningBroker {
     const reporting: { telemetry: Telemetry | null } = { telemetry: null };
     this.#journal = new BrokerJournal(this.#nodeId, clock, (entry) => {
       this.#loggers.note(entry);
-      reporting.telemetry?.poke();
+      reporting.telemetry?.reportSoon();
     });
     const ofNetwork = { log: this.#loggers.of('network').info };
-    this.#refusals = new RefusalReports({ clock, journal: this.#journal, ...ofNetwork });
+    this.#refusals = new AuthFailureReporter({ clock, journal: this.#journal, ...ofNetwork });
     const image = (): MetadataImage => this.#loader.image;
     this.#security = new NodeSecurity({
       settings: this.#settings,
@@ -240,7 +240,7 @@ class BrokerNode implements RunningBroker {
     this.#services.close();
     this.#registration.stop();
     await this.#quorum.shutdown();
-    await this.#servers.ofControllers.close();
+    await this.#servers.controller.close();
     await this.#metricsServer?.close();
     this.#quorum.close();
     await this.#logs.settle();
@@ -294,12 +294,12 @@ class BrokerNode implements RunningBroker {
       ...quorumRoutes,
       ...this.#services.withLoggerLevels(controllerRoutes(controller, this.#access, quorumRoutes)),
       ...this.#services.controllerListenerRoutes(),
-      this.#apiVersionsRoute('controller', () => this.#servers.ofControllers.router.advertised),
+      this.#apiVersionsRoute('controller', () => this.#servers.controller.router.advertised),
     ];
   }
 
   #clientRoutes(): Route[] {
-    const served = () => this.#servers.ofClients[0]?.router.advertised ?? [];
+    const served = () => this.#servers.clients[0]?.router.advertised ?? [];
     return [
       ...this.#services.clientRoutes(),
       this.#apiVersionsRoute('client', () => this.#services.advertised(served())),
@@ -325,8 +325,8 @@ class BrokerNode implements RunningBroker {
       }),
       servers: () => ({
         servers: [
-          ...this.#servers.ofClients.map((server) => [server.router.listenerName, server.counters] as const),
-          [this.#listeners.controller.name, this.#servers.ofControllers.counters],
+          ...this.#servers.clients.map((server) => [server.router.listenerName, server.counters] as const),
+          [this.#listeners.controller.name, this.#servers.controller.counters],
         ],
         phase: this.#lifecycle.phase,
         usage: this.#runtime.usage(),
@@ -385,7 +385,7 @@ class BrokerNode implements RunningBroker {
         counters: () => ({
           ...this.#services.counters(),
           ...this.#runtime.usage(),
-          connections: this.#servers.ofClients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
+          connections: this.#servers.clients.reduce((sum, { counters }) => sum + counters.connectionsOpen, 0),
         }),
         isActiveController: () => this.#quorum.controller.isActive,
         image: () => this.#loader.image,
@@ -402,7 +402,7 @@ class BrokerNode implements RunningBroker {
   #onProblem({ name }: NodeListener, problem: ConnectionProblem): void {
     if (problem.kind === 'authentication-failed') {
       const isForNodes = name === this.#listeners.controller.name;
-      return this.#refusals.here(name, problem.clientAddress, problem.message, isForNodes);
+      return this.#refusals.incoming(name, problem.clientAddress, problem.message, isForNodes);
     }
     const trace =
       problem.kind === 'handler-failed' && problem.error instanceof Error ? `\n${problem.error.stack ?? ''}` : '';

@@ -172,7 +172,7 @@ export type ConnectionReport = {
 };
 
 /** A captured frame, without its length prefix. Record data and the tail of a long frame are omitted. */
-export type KeptBytes = {
+export type CapturedBytes = {
   readonly size: number;
   /** The captured bytes in base64, concatenated without placeholders for the gaps. */
   readonly bytes: string;
@@ -196,7 +196,7 @@ export type RequestOutcome = {
   /** The distinct Kafka error codes in the response. */
   readonly errors: readonly number[];
   readonly throttleMs: number;
-  readonly answer: KeptBytes | null;
+  readonly answer: CapturedBytes | null;
 };
 
 export type RequestReport = {
@@ -217,7 +217,7 @@ export type RequestReport = {
    * Null in the second report of a request, for requests that may contain secrets, and when too many requests arrived
    * to capture them all.
    */
-  readonly request: KeptBytes | null;
+  readonly request: CapturedBytes | null;
   readonly outcome: RequestOutcome | null;
 };
 
@@ -241,7 +241,7 @@ export type BrokerReport =
       readonly apiVersion: number;
       readonly bytes: number;
       /** Null if the message may contain secrets. */
-      readonly frame: KeptBytes | null;
+      readonly frame: CapturedBytes | null;
     }
   /** The sender or the intended receiver of a held message has closed the connection. */
   | { readonly type: 'message-given-up'; readonly faultId: string }

@@ -8,12 +8,12 @@ import { block } from '../runtime/node/block.ts';
 import { releaseMemoryWhenIdle } from '../runtime/node/idle-memory.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import { onLibraryMissing } from '../wire/records/native-library.ts';
-import { isStandStillCommand, standStill } from '../runtime/node/standstill.ts';
+import { isFreezeCommand, freezeUntilResumed } from '../runtime/node/cooperative-freeze.ts';
 import { startBroker, type RunningBroker } from './broker.ts';
-import { askerOf, isFromBroker } from './listeners/connection-origin.ts';
+import { senderOf, isFromBroker } from './listeners/connection-origin.ts';
 import type { BrokerCommand, BrokerProcessConfig, BrokerReport, ControlChannel } from './contract.ts';
 import { adviceFor } from './failure-advice.ts';
-import { heldReport } from './requests/held-message.ts';
+import { heldMessageReport } from './requests/held-message.ts';
 import { StartupError } from './startup-error.ts';
 
 const configFile = process.argv[2];
@@ -23,16 +23,16 @@ if (configFile === undefined || process.send === undefined) {
 }
 
 /** The supervisor shows the first failure it receives, so no further one is sent. */
-let hasToldWhy = false;
+let hasReportedFailure = false;
 
 const channel: ControlChannel = {
   send(report: BrokerReport): void {
-    if (report.type === 'failed') hasToldWhy = true;
+    if (report.type === 'failed') hasReportedFailure = true;
     if (process.connected) process.send?.(report, undefined, undefined, () => undefined);
   },
   onCommand(receive) {
     process.on('message', (message) => {
-      if (isStandStillCommand(message)) standStill();
+      if (isFreezeCommand(message)) freezeUntilResumed();
       else receive(message as BrokerCommand);
     });
   },
@@ -49,11 +49,11 @@ function log(text: string): void {
 }
 
 function fail(error: unknown): never {
-  tellWhy(error);
+  reportFailure(error);
   process.exit(1);
 }
 
-function tellWhy(error: unknown): void {
+function reportFailure(error: unknown): void {
   const { message, advice } =
     error instanceof StartupError
       ? error
@@ -62,39 +62,42 @@ function tellWhy(error: unknown): void {
           advice: adviceFor(error) ?? 'this is a defect in highwater: its log file holds the trace',
         };
   log(`failed: ${message}\n${error instanceof Error ? (error.stack ?? '') : ''}`);
-  if (!hasToldWhy) channel.send({ type: 'failed', message, advice });
+  if (!hasReportedFailure) channel.send({ type: 'failed', message, advice });
 }
 
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 
 const config = JSON.parse(readFileSync(configFile, 'utf8')) as BrokerProcessConfig;
-const { runtime, apply, meet, dropMessage, losePower } = faultyRuntime(
-  nodeRuntime({ privateSockets: config.privateSockets, onFatal: tellWhy }),
-  {
-    neighbours: config.neighbours ?? [],
-    isFromBroker,
-    block,
-    messages: {
-      askerOf,
-      onCaught: (message) => channel.send(heldReport(message)),
-      onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
-    },
+const {
+  runtime,
+  apply,
+  setNeighbours: setNeighbours,
+  dropMessage,
+  losePower,
+} = faultyRuntime(nodeRuntime({ privateSockets: config.privateSockets, onFatal: reportFailure }), {
+  neighbours: config.neighbours ?? [],
+  isFromBroker,
+  block,
+  messages: {
+    senderOf: senderOf,
+    onCaught: (message) => channel.send(heldMessageReport(message)),
+    onGivenUp: (faultId) => channel.send({ type: 'message-given-up', faultId }),
   },
-);
+});
 if (config.faults !== undefined) apply(config.faults);
 let running: RunningBroker | null = null;
-let asked = false;
+let isShuttingDown = false;
 
 async function shutdown(): Promise<void> {
-  if (asked) return;
-  asked = true;
+  if (isShuttingDown) return;
+  isShuttingDown = true;
   await running?.shutdown();
   process.exit(0);
 }
 
 /** Simulates a power loss: the files keep only synced data, and no more code runs in this process. */
-function loseAll(torn: boolean): never {
+function simulatePowerLoss(torn: boolean): never {
   try {
     const lost = losePower({ torn });
     log(`power lost: ${lost.lostBytes} bytes in ${lost.lostFiles} files were not synced`);
@@ -113,10 +116,10 @@ channel.onCommand((command) => {
     apply(command.faults);
     channel.send({ type: 'faultsApplied', number: command.number });
   }
-  if (command.type === 'neighbours') meet(command.neighbours);
+  if (command.type === 'neighbours') setNeighbours(command.neighbours);
   if (command.type === 'drop-message') dropMessage(command.faultId);
   if (command.type === 'watch-requests') running?.watchRequests(command.forMs, command.brokers);
-  if (command.type === 'power-loss') loseAll(command.torn);
+  if (command.type === 'power-loss') simulatePowerLoss(command.torn);
 });
 process.on('SIGTERM', () => {
   shutdown().catch(fail);

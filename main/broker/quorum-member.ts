@@ -12,7 +12,7 @@ import { QuorumController } from './controller/quorum-controller.ts';
 import { replicaLimitForHeap } from './controller/replica-limit.ts';
 import type { Listeners } from './listeners/listener-config.ts';
 import type { NodeSecurity } from './listeners/node-security.ts';
-import type { RefusalReports } from './listeners/refusal-reports.ts';
+import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import type { LogDirectory } from './log/log-directory.ts';
 import { storedBootstrapRecords } from './log-directory-startup.ts';
 import type { BrokerSettings } from './metadata/configs/broker-settings.ts';
@@ -34,7 +34,7 @@ export type QuorumMemberOptions = {
   readonly loader: MetadataLoader;
   readonly journal: Journal;
   readonly security: NodeSecurity;
-  readonly refusals: RefusalReports;
+  readonly refusals: AuthFailureReporter;
   readonly log: (text: string) => void;
 };
 
@@ -57,7 +57,7 @@ export class QuorumMember {
     const config = raftConfig(settings);
     const towardsControllers: Pick<NodeConnectionsOptions, 'security' | 'onRefused'> = {
       security: security.toControllers.security,
-      onRefused: refusals.towards(listeners.controller.name),
+      onRefused: refusals.outgoing(listeners.controller.name),
     };
     this.#transport = createRaftTransport({
       runtime,
@@ -111,10 +111,10 @@ export class QuorumMember {
       clock,
       connections: () => new NodeConnections(toController),
       activeController: () => this.raft.leaderAndEpoch(),
-      answerTimeoutMs: settings.number('controller.socket.timeout.ms'),
+      responseTimeoutMs: settings.number('controller.socket.timeout.ms'),
       // On a busy machine, a deposed controller needs time to follow its successor. Waiting for its response is better
       // than reporting an unknown outcome.
-      formerAnswerTimeoutMs: 3 * config.requestTimeoutMs,
+      formerLeaderTimeoutMs: 3 * config.requestTimeoutMs,
     });
   }
 

@@ -50,7 +50,7 @@ import { MoveThrottle } from './quotas/move-throttle.ts';
 import { SharedReplicationThrottle } from './quotas/replication-throttle.ts';
 import { ResponseMemory } from '../wire/net/response-memory.ts';
 import { throttledRoutes } from './quotas/throttled-routes.ts';
-import type { RefusalReports } from './listeners/refusal-reports.ts';
+import type { AuthFailureReporter } from './listeners/auth-failure-reporter.ts';
 import { loggedRoutes } from './reporting/request-log.ts';
 import { ShareServices } from './share-services.ts';
 import type { TopicLogConfigs } from './topic-log-configs.ts';
@@ -62,7 +62,7 @@ export type ServicesOptions = {
   readonly settings: BrokerSettings;
   readonly listeners: Listeners;
   readonly security: NodeSecurity;
-  readonly refusals: RefusalReports;
+  readonly refusals: AuthFailureReporter;
   readonly nodeId: BrokerId;
   readonly logs: LogDirectories;
   readonly topicConfigs: TopicLogConfigs;
@@ -103,14 +103,14 @@ export class Services {
     const { runtime, settings, nodeId, loader, listeners, controllerChannel, brokerEpoch } = options;
     const { clock, random } = runtime;
     const image = (): MetadataImage => loader.image;
-    const metadata = new ImageMetadata(image, listeners.betweenBrokers.name, (topic) => options.topicConfigs.of(topic));
+    const metadata = new ImageMetadata(image, listeners.interBroker.name, (topic) => options.topicConfigs.of(topic));
     this.#connections = new BrokerConnections({
       runtime,
       nodeId,
       metadata,
       requestTimeoutMs: settings.number('replica.socket.timeout.ms'),
       security: options.security.toBrokers.security,
-      onRefused: options.refusals.towards(listeners.betweenBrokers.name),
+      onRefused: options.refusals.outgoing(listeners.interBroker.name),
     });
     this.#quotas = new ClientQuotas({ clock, settings, image });
     this.#clientMetrics = new ClientMetrics({ clock, random, settings, image });
@@ -187,7 +187,7 @@ export class Services {
 
   #createShares(autoTopicCreation: AutoTopicCreation): ShareServices {
     return new ShareServices({
-      ...this.#ofCoordinator('groups', '__share_group_state'),
+      ...this.#coordinatorOptions('groups', '__share_group_state'),
       answerBytesMax: () => this.answers.recordBudgetBytes,
       settings: this.#options.settings,
       replicas: this.#replicas,
@@ -198,7 +198,7 @@ export class Services {
 
   #createGroups(): GroupCoordinator {
     const { runtime, settings } = this.#options;
-    const ofCoordinator = this.#ofCoordinator('groups', '__consumer_offsets');
+    const ofCoordinator = this.#coordinatorOptions('groups', '__consumer_offsets');
     const { nodeId, image } = ofCoordinator;
     const replicas = this.#replicas;
     return new GroupCoordinator({
@@ -215,7 +215,7 @@ export class Services {
 
   #createTransactions(metadata: ImageMetadata, producerIds: ProducerIds): TransactionServices {
     return new TransactionServices({
-      ...this.#ofCoordinator('transactions', '__transaction_state'),
+      ...this.#coordinatorOptions('transactions', '__transaction_state'),
       settings: this.#options.settings,
       host: this.#replicas,
       metadata,
@@ -225,7 +225,7 @@ export class Services {
     });
   }
 
-  #ofCoordinator(logger: 'groups' | 'transactions', topic: string) {
+  #coordinatorOptions(logger: 'groups' | 'transactions', topic: string) {
     const { runtime, nodeId, journal, loader, isLeadershipCertain, loggers } = this.#options;
     return {
       nodeId,

@@ -74,12 +74,12 @@ export class ShareStateClient implements ShareStateStore {
 
   initialize(request: InitializeShareGroupStateRequest): Promise<InitializeShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#ask(initializeShareGroupStateApi, request, (own) => coordinator.initialize(own));
+    return this.#send(initializeShareGroupStateApi, request, (own) => coordinator.initialize(own));
   }
 
   read(request: ReadShareGroupStateRequest): Promise<ReadShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#ask(readShareGroupStateApi, request, (own) => coordinator.read(own), {
+    return this.#send(readShareGroupStateApi, request, (own) => coordinator.read(own), {
       stateEpoch: 0,
       startOffset: -1,
       stateBatches: [],
@@ -88,17 +88,17 @@ export class ShareStateClient implements ShareStateStore {
 
   write(request: WriteShareGroupStateRequest): Promise<WriteShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#ask(writeShareGroupStateApi, request, (own) => coordinator.write(own));
+    return this.#send(writeShareGroupStateApi, request, (own) => coordinator.write(own));
   }
 
   delete(request: DeleteShareGroupStateRequest): Promise<DeleteShareGroupStateResponse> {
     const { coordinator } = this.#options;
-    return this.#ask(deleteShareGroupStateApi, request, (own) => coordinator.delete(own));
+    return this.#send(deleteShareGroupStateApi, request, (own) => coordinator.delete(own));
   }
 
   readSummary(request: ReadShareGroupStateSummaryRequest): Promise<ReadShareGroupStateSummaryResponse> {
     const { coordinator } = this.#options;
-    return this.#ask(readShareGroupStateSummaryApi, request, (own) => coordinator.readSummary(own), {
+    return this.#send(readShareGroupStateSummaryApi, request, (own) => coordinator.readSummary(own), {
       stateEpoch: 0,
       leaderEpoch: 0,
       startOffset: -1,
@@ -110,7 +110,7 @@ export class ShareStateClient implements ShareStateStore {
    * Sends one request per partition, because each may have a different coordinator. `absent` supplies the other fields
    * of a failed result.
    */
-  async #ask<Partition extends { readonly partition: number }, R extends Row>(
+  async #send<Partition extends { readonly partition: number }, R extends Row>(
     api: Api<RequestShape<Partition>, ResponseShape<R>>,
     { groupId, topics }: RequestShape<Partition>,
     local: (request: RequestShape<Partition>) => Promise<Writable<ResponseShape<R>>>,
@@ -139,7 +139,7 @@ export class ShareStateClient implements ShareStateStore {
       const outcome = await attempt();
       const code = typeof outcome === 'number' ? outcome : outcome.errorCode;
       const isOver = this.#isClosed || clock.monotonicMs() + backoffMs > deadlineMs;
-      if (!isPassing(code) || isOver) return outcome;
+      if (!isRetriable(code) || isOver) return outcome;
       await pause(clock, backoffMs);
     }
   }
@@ -171,7 +171,7 @@ export class ShareStateClient implements ShareStateStore {
   }
 }
 
-function isPassing(errorCode: number): boolean {
+function isRetriable(errorCode: number): boolean {
   switch (errorCode) {
     case ErrorCode.COORDINATOR_NOT_AVAILABLE:
     case ErrorCode.COORDINATOR_LOAD_IN_PROGRESS:

@@ -53,7 +53,7 @@ export type TransactionVerificationOptions = {
   ) => Promise<AddPartitionsToTxnResponse>;
 };
 
-type Question = {
+type PendingVerification = {
   readonly producer: TransactionalProducer;
   readonly operation: TransactionOperation;
   readonly partitions: TransactionPartitions;
@@ -62,10 +62,10 @@ type Question = {
 
 /** Error codes by partition name, or a single code for all partitions. */
 type Codes = ReadonlyMap<string, number> | number;
-type Coordinator = { questions: Question[]; isBusy: boolean };
+type Coordinator = { questions: PendingVerification[]; isBusy: boolean };
 
 /** The limit on queued verifications per coordinator. Further ones fail with a retriable error. */
-const questionsMax = 10_000;
+const pendingVerificationsMax = 10_000;
 
 export class TransactionVerification {
   readonly #options: TransactionVerificationOptions;
@@ -101,10 +101,10 @@ export class TransactionVerification {
     const { clock, retryBackoffMs, retryMsMax } = this.#options;
     const deadlineMs = clock.monotonicMs() + retryMsMax;
     for (let found = begun; ;) {
-      const codes = await this.#ask(producer, operation, partitionsToAsk(targets, found));
+      const codes = await this.#enqueue(producer, operation, partitionsToVerify(targets, found));
       const isTooLate = clock.monotonicMs() >= deadlineMs;
-      const comesBack = waits && operation === 'add' && !isTooLate && hasConcurrentTransactions(codes);
-      if (comesBack) {
+      const shouldRetry = waits && operation === 'add' && !isTooLate && hasConcurrentTransactions(codes);
+      if (shouldRetry) {
         await pause(clock, retryBackoffMs);
       }
       const before = found;
@@ -113,7 +113,7 @@ export class TransactionVerification {
       const isFresh = ({ guard }: Verification, index: number): boolean =>
         guard !== null && guard !== before[index]?.guard;
       const isOpen = found.every(({ guard }) => guard === null);
-      if (!isOpen && (comesBack || (!isTooLate && found.some(isFresh)))) continue;
+      if (!isOpen && (shouldRetry || (!isTooLate && found.some(isFresh)))) continue;
       return found.map((verification, index): Verification => {
         if (verification.guard === null) return verification;
         if (isFresh(verification, index)) return { errorCode: ErrorCode.CONCURRENT_TRANSACTIONS, guard: null };
@@ -124,7 +124,7 @@ export class TransactionVerification {
     }
   }
 
-  #ask(
+  #enqueue(
     producer: TransactionalProducer,
     operation: TransactionOperation,
     partitions: TransactionPartitions,
@@ -137,26 +137,26 @@ export class TransactionVerification {
       this.#coordinators.set(brokerId, coordinator);
     }
     const { questions } = coordinator;
-    if (questions.length >= questionsMax) return Promise.resolve(ErrorCode.NETWORK_EXCEPTION);
+    if (questions.length >= pendingVerificationsMax) return Promise.resolve(ErrorCode.NETWORK_EXCEPTION);
     const known = coordinator;
     return new Promise((answer) => {
       questions.push({ producer, operation, partitions, answer });
-      if (!known.isBusy) void this.#work(brokerId, known);
+      if (!known.isBusy) void this.#drainQueue(brokerId, known);
     });
   }
 
-  async #work(brokerId: number, coordinator: Coordinator): Promise<void> {
+  async #drainQueue(brokerId: number, coordinator: Coordinator): Promise<void> {
     coordinator.isBusy = true;
     while (coordinator.questions.length > 0) {
       const { now, later } = firstOfEachId(coordinator.questions);
       coordinator.questions = later;
-      await this.#sendQuestions(brokerId, now);
+      await this.#sendBatch(brokerId, now);
     }
     coordinator.isBusy = false;
     this.#coordinators.delete(brokerId);
   }
 
-  async #sendQuestions(brokerId: number, questions: readonly Question[]): Promise<void> {
+  async #sendBatch(brokerId: number, questions: readonly PendingVerification[]): Promise<void> {
     const transactions = questions.map(({ producer, operation, partitions }) => ({
       ...producer,
       verifyOnly: operation !== 'add',
@@ -209,7 +209,7 @@ export function produceErrorOf(
   };
 }
 
-function partitionsToAsk(
+function partitionsToVerify(
   targets: readonly TransactionalTarget[],
   found: readonly Verification[],
 ): TransactionPartitions {
@@ -243,10 +243,13 @@ function start(
  * A request may contain each transactional id only once, so further verifications for the same id wait for the next
  * request.
  */
-function firstOfEachId(questions: readonly Question[]): { readonly now: Question[]; readonly later: Question[] } {
+function firstOfEachId(questions: readonly PendingVerification[]): {
+  readonly now: PendingVerification[];
+  readonly later: PendingVerification[];
+} {
   const ids = new Set<string>();
-  const now: Question[] = [];
-  const later: Question[] = [];
+  const now: PendingVerification[] = [];
+  const later: PendingVerification[] = [];
   for (const question of questions) {
     const { transactionalId } = question.producer;
     (ids.has(transactionalId) ? later : now).push(question);

@@ -2,7 +2,7 @@
 // ones. The result must always be a valid response of that version.
 
 import { expect, it } from 'vitest';
-import { accessRule, guarded } from '../../main/broker/access/guarded-routes.ts';
+import { accessRule, serveAuthorized } from '../../main/broker/access/guarded-routes.ts';
 import { testAccess } from '../../main/broker/access/access.test-kit.ts';
 import { CloseConnection } from '../../main/wire/net/router.ts';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -42,7 +42,7 @@ it.each(cases)(
           const request = make('request', apiVersion);
           const serve = (): never => make('response', apiVersion) as never;
           try {
-            const response = await guarded(access, listener, api.key, asking, request, serve);
+            const response = await serveAuthorized(access, listener, api.key, asking, request, serve);
             expect(api.response.encodeToBuffer(apiVersion, response as never).length).toBeGreaterThan(0);
           } catch (error) {
             // Produce with acks=0 can only report an error by closing the connection.

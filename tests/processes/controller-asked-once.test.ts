@@ -3,7 +3,7 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { askRunning } from '../../app/cli/running.ts';
-import { Administrator, type AskInTurn } from '../../main/broker/simulated/administrator.test-kit.ts';
+import { Administrator, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
 import type { Api } from '../../main/wire/protocol/schema.ts';
@@ -65,7 +65,7 @@ test('changes are never answered with what a second attempt found', async () => 
   const admins = await Promise.all(
     Array.from({ length: adminCount }, async (_, index) => {
       const clients = await Promise.all(brokerAddresses.map((address) => RawClient.connect(address)));
-      const ask: AskInTurn = (turn, api, request) => {
+      const ask: RoundRobinSend = (turn, api, request) => {
         const client = clients[turn % clients.length];
         if (client === undefined) throw new Error('no broker');
         return client.ask(api, latestStableVersion(api as Api), request);

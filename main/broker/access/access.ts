@@ -5,7 +5,7 @@ import type { Logger } from '../../core/loggers.ts';
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { Requester } from '../../wire/net/handler.ts';
-import { AclOperation, clusterName, operationBits, operationsOf, ResourceType } from './acl.ts';
+import { AclOperation, clusterName, operationBits, operationsByResourceType, ResourceType } from './acl.ts';
 import { Authorizer } from './authorizer.ts';
 
 export const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -39,11 +39,11 @@ export class Access {
   }
 
   /** Whether a request from this principal can be authorized now, without waiting for the ACLs to load. */
-  canDecide({ principal }: Requester): boolean {
+  canAuthorize({ principal }: Requester): boolean {
     return this.#isReady || this.#authorizer.isSuperUser(principal);
   }
 
-  mayAnything({ principal }: Requester): boolean {
+  isSuperUser({ principal }: Requester): boolean {
     return this.#authorizer.isSuperUser(principal);
   }
 
@@ -77,7 +77,7 @@ export class Access {
     const { log } = this.#options;
     // Listings are filtered by checking DESCRIBE on every resource, so those denials are routine and logged at DEBUG.
     const level = isAllowed ? 'TRACE' : operation === AclOperation.DESCRIBE ? 'DEBUG' : 'INFO';
-    if (log?.isOn(level) === true) log.log(level, sentence(requester, operation, type, name, isAllowed));
+    if (log?.isOn(level) === true) log.log(level, formatDecision(requester, operation, type, name, isAllowed));
     return isAllowed;
   }
 
@@ -87,7 +87,7 @@ export class Access {
 
   /** Computes the "authorized operations" field of a response: a bit set indexed by operation code. */
   operations(requester: Requester, resourceType: ResourceType, name: string): number {
-    const known = operationsOf[resourceType] ?? [];
+    const known = operationsByResourceType[resourceType] ?? [];
     return operationBits(
       known.filter((operation) => this.#authorizer.allows(requester, operation, resourceType, name)),
     );
@@ -115,7 +115,7 @@ export class Access {
 }
 
 /** Formats a decision like Kafka's authorizer log, so that the same searches find it. */
-function sentence(
+function formatDecision(
   { principal, clientAddress }: Requester,
   operation: AclOperation,
   type: ResourceType,

@@ -7,7 +7,7 @@ import { PatternType, wildcard, type Acl } from './acl.ts';
 
 type ByName = Map<string, Acl[]>;
 
-type OfType = {
+type TypeIndex = {
   readonly literal: ByName;
   readonly prefixed: ByName;
   /** The distinct lengths of the prefixed patterns. A lookup only tries prefixes of these lengths. */
@@ -17,7 +17,7 @@ type OfType = {
 const none: readonly Acl[] = [];
 
 export class AclIndex {
-  readonly #byType = new Map<number, OfType>();
+  readonly #byType = new Map<number, TypeIndex>();
 
   constructor(acls: AclsImage) {
     for (const acl of acls.values()) this.#add(acl);

@@ -38,7 +38,7 @@ export const AclOperation = {
 export type AclOperation = (typeof AclOperation)[keyof typeof AclOperation];
 
 /** The operations that each resource type supports. */
-export const operationsOf: Readonly<Partial<Record<ResourceType, readonly AclOperation[]>>> = {
+export const operationsByResourceType: Readonly<Partial<Record<ResourceType, readonly AclOperation[]>>> = {
   [ResourceType.TOPIC]: [
     AclOperation.READ,
     AclOperation.WRITE,
@@ -103,7 +103,7 @@ export function codeName(codes: Readonly<Record<string, number>>, code: number):
   return 'UNKNOWN';
 }
 
-export function isKnown(codes: Readonly<Record<string, number>>, code: number): boolean {
+export function isKnownCode(codes: Readonly<Record<string, number>>, code: number): boolean {
   return codeName(codes, code) !== 'UNKNOWN';
 }
 

@@ -6,8 +6,8 @@ import { apis } from '../../wire/protocol/api-keys.ts';
 import { listGroupsApi } from '../../wire/protocol/messages/list-groups.ts';
 import { voteApi } from '../../wire/protocol/messages/vote.ts';
 import { testAccess } from './access.test-kit.ts';
-import { accessRule, guarded } from './guarded-routes.ts';
-import { alice, ask, clusterDenied } from './guards/guards.test-kit.ts';
+import { accessRule, serveAuthorized } from './guarded-routes.ts';
+import { alice, sendAsAlice, clusterDenied } from './guards/guards.test-kit.ts';
 
 describe('accessRule', () => {
   const listeners: readonly (readonly [ListenerKind, 'broker' | 'controller'])[] = [
@@ -28,7 +28,9 @@ it('a request waits until the ACLs are loaded, unless it comes from a super user
   const whenReady = new Promise<void>((resolve) => (ready = resolve));
   const access = await testAccess({ acls: ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'], whenReady });
   const call = (principal: string) =>
-    guarded(access, 'client', listGroupsApi.key, { ...alice, principal, apiVersion: 4 }, {}, () => ({ groups: [] }));
+    serveAuthorized(access, 'client', listGroupsApi.key, { ...alice, principal, apiVersion: 4 }, {}, () => ({
+      groups: [],
+    }));
   expect(call('User:root')).toEqual({ groups: [] });
   const waiting = call('User:alice');
   expect(waiting).toBeInstanceOf(Promise);
@@ -37,9 +39,9 @@ it('a request waits until the ACLs are loaded, unless it comes from a super user
 });
 
 it('requests between nodes require CLUSTER_ACTION', async () => {
-  const { served, answer } = await ask({}, voteApi, 1, {}, undefined, 'controller');
+  const { served, answer } = await sendAsAlice({}, voteApi, 1, {}, undefined, 'controller');
   expect(served).toBeNull();
   expect(answer.errorCode).toBe(clusterDenied);
   const acls = ['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'];
-  expect((await ask({ acls }, voteApi, 1, {}, undefined, 'controller')).served).not.toBeNull();
+  expect((await sendAsAlice({ acls }, voteApi, 1, {}, undefined, 'controller')).served).not.toBeNull();
 });

@@ -7,8 +7,8 @@ import type { Route } from '../../wire/net/route.ts';
 import type { Access } from './access.ts';
 import { controllerGuards } from './guards/controller.ts';
 import { groupGuards } from './guards/groups.ts';
-import type { Answer, Asking, Guard, GuardEntry } from './guards/guard.ts';
-import { describingGuards, metadataGuards } from './guards/metadata.ts';
+import type { HandlerResult, GuardContext, Guard, GuardEntry } from './guards/guard.ts';
+import { sharedDescribeGuards, metadataGuards } from './guards/metadata.ts';
 import { offsetGuards } from './guards/offsets.ts';
 import { recordGuards } from './guards/records.ts';
 import { shareGuards } from './guards/shares.ts';
@@ -27,7 +27,7 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
   client: table(
     recordGuards,
     metadataGuards,
-    describingGuards,
+    sharedDescribeGuards,
     groupGuards,
     offsetGuards,
     transactionGuards,
@@ -35,7 +35,7 @@ const guards: Readonly<Record<ListenerKind, GuardTable>> = {
     streamsGuards,
     tokenGuards,
   ),
-  controller: table(describingGuards, topicGuards, controllerGuards, tokenCreationGuards),
+  controller: table(sharedDescribeGuards, topicGuards, controllerGuards, tokenCreationGuards),
 };
 
 /** APIs that require no authorization, as in Kafka. */
@@ -55,7 +55,7 @@ const openApis: ReadonlySet<string> = new Set([
  * APIs that the handler authorizes itself on the client listener. Fetch checks each partition as it reads it, because a
  * fetch session retains partitions that the request does not list.
  */
-const askedInside: ReadonlySet<string> = new Set(['Fetch']);
+const authorizedByHandler: ReadonlySet<string> = new Set(['Fetch']);
 
 export type AccessRule = 'guarded' | 'open' | 'forwarded' | 'asked-inside';
 
@@ -67,7 +67,7 @@ export function accessRule(
   if (guards[listener].has(api.key)) return 'guarded';
   if (openApis.has(api.name)) return 'open';
   if (listener === 'controller') return null;
-  if (askedInside.has(api.name)) return 'asked-inside';
+  if (authorizedByHandler.has(api.name)) return 'asked-inside';
   // The request is forwarded with the client's principal, and the controller authorizes it.
   return guards.controller.has(api.key) ? 'forwarded' : null;
 }
@@ -82,21 +82,21 @@ function guardedRoute(route: Route, access: Access, listener: ListenerKind): Rou
   return {
     ...route,
     handler: (context, request) =>
-      guarded(access, listener, route.api.key, context, request, (allowed) => handler(context, allowed)),
+      serveAuthorized(access, listener, route.api.key, context, request, (allowed) => handler(context, allowed)),
   };
 }
 
 /** Serves the authorized part of a request. A request that arrives before the ACLs are loaded waits for them. */
-export function guarded(
+export function serveAuthorized(
   access: Access,
   listener: ListenerKind,
   apiKey: number,
-  asking: Asking,
+  requester: GuardContext,
   request: unknown,
-  serve: (request: unknown) => Answer<unknown>,
-): Answer<unknown> {
+  serve: (request: unknown) => HandlerResult<unknown>,
+): HandlerResult<unknown> {
   const guard = guards[listener].get(apiKey);
-  const run = (): Answer<unknown> =>
-    guard === undefined || access.mayAnything(asking) ? serve(request) : guard(access, asking, request, serve);
-  return access.canDecide(asking) ? run() : access.whenReady.then(run);
+  const run = (): HandlerResult<unknown> =>
+    guard === undefined || access.isSuperUser(requester) ? serve(request) : guard(access, requester, request, serve);
+  return access.canAuthorize(requester) ? run() : access.whenReady.then(run);
 }

@@ -25,7 +25,7 @@ import type { BeanType, MBeanReadings } from '../metrics/mbean-readings.ts';
 import { decodeMetricsData } from './otlp-metrics.ts';
 import { MalformedProtobuf } from './protobuf-reader.ts';
 import { PushedMetrics } from './pushed-metrics.ts';
-import { askedOf, subscriptionsOf, type ClientAttributes, type Subscription } from './subscriptions.ts';
+import { mergeSubscriptions, subscriptionsOf, type ClientAttributes, type Subscription } from './subscriptions.ts';
 
 export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 
@@ -33,8 +33,8 @@ export const telemetryReceiverName = 'highwater.ClientTelemetryReceiver';
 const acceptedCompressionTypes = [4, 3, 1, 2];
 const instancesMax = 16_384;
 /** An instance expires after this much inactivity or three push intervals, whichever is longer. */
-const silentMsMax = 60_000;
-const lookForSilentMs = 10_000;
+const inactiveMsMax = 60_000;
+const expiryCheckIntervalMs = 10_000;
 
 type Instance = {
   readonly id: string;
@@ -42,12 +42,12 @@ type Instance = {
   readonly connectionId: string;
   readonly subscriptionId: number;
   /** The version of the subscription set that this instance was computed from. */
-  readonly ofVersion: number;
+  readonly subscriptionsVersion: number;
   readonly metrics: readonly string[];
   readonly intervalMs: number;
   lastGetMs: number;
   lastPushMs: number;
-  lastHeardMs: number;
+  lastActiveMs: number;
   isTerminating: boolean;
   lastErrorCode: number;
   throttleCount: number;
@@ -73,7 +73,7 @@ export class ClientMetrics {
   #subscriptions: readonly Subscription[] = [];
   #version = 0;
   #unknownSubscriptionCount = 0;
-  #silenceTimer: Timer | null = null;
+  #expiryTimer: Timer | null = null;
 
   constructor(options: ClientMetricsOptions) {
     this.#options = options;
@@ -97,8 +97,8 @@ export class ClientMetrics {
   }
 
   close(): void {
-    this.#silenceTimer?.cancel();
-    this.#silenceTimer = null;
+    this.#expiryTimer?.cancel();
+    this.#expiryTimer = null;
   }
 
   getSubscriptions(
@@ -137,7 +137,7 @@ export class ClientMetrics {
   ): Writable<PushTelemetryResponse> | Promise<Writable<PushTelemetryResponse>> {
     if (isReservedUuid(request.clientInstanceId)) return { errorCode: ErrorCode.INVALID_REQUEST };
     const instance = this.#instance(request.clientInstanceId, context);
-    const refusal = this.#refusalOfPush(instance, request);
+    const refusal = this.#validatePush(instance, request);
     instance.isTerminating = request.terminating;
     if (refusal !== ErrorCode.NONE) {
       instance.lastErrorCode = refusal;
@@ -151,7 +151,7 @@ export class ClientMetrics {
     return prepareCompression(type).then(() => this.#export(instance, type, owned));
   }
 
-  #refusalOfPush(instance: Instance, request: PushTelemetryRequest): number {
+  #validatePush(instance: Instance, request: PushTelemetryRequest): number {
     if (instance.isTerminating) return ErrorCode.INVALID_REQUEST;
     const nowMs = this.#options.clock.monotonicMs();
     // The first push after GetTelemetrySubscriptions may come at any time, because clients jitter it between 0.5 and
@@ -193,31 +193,31 @@ export class ClientMetrics {
   #instance(id: string, context: RequestContext): Instance {
     const known = this.#instances.get(id);
     // A subscription change creates a fresh instance, so the client may fetch and push again immediately.
-    const isCurrent = known?.ofVersion === this.#version;
+    const isCurrent = known?.subscriptionsVersion === this.#version;
     const instance = isCurrent ? known : this.#create(id, known?.attributes ?? attributesOf(id, context), context);
-    instance.lastHeardMs = this.#options.clock.monotonicMs();
+    instance.lastActiveMs = this.#options.clock.monotonicMs();
     this.#instances.delete(id);
     this.#instances.set(id, instance);
     const [oldest] = this.#instances.values();
     if (this.#instances.size > instancesMax && oldest !== undefined) this.#forget(oldest.id, oldest.connectionId);
-    if (this.#silenceTimer === null) this.#lookForSilent();
+    if (this.#expiryTimer === null) this.#scheduleExpiryCheck();
     return instance;
   }
 
   #create(id: string, attributes: ClientAttributes, { connectionId }: RequestContext): Instance {
-    const { metrics, intervalMs } = askedOf(attributes, this.#subscriptions);
+    const { metrics, intervalMs } = mergeSubscriptions(attributes, this.#subscriptions);
     this.#instanceOfConnection.set(connectionId, id);
     return {
       id,
       attributes,
       connectionId,
       subscriptionId: crc32c(Buffer.from(`[${metrics.join(', ')}]${intervalMs}`)) ^ uuidHash(id),
-      ofVersion: this.#version,
+      subscriptionsVersion: this.#version,
       metrics,
       intervalMs,
       lastGetMs: -Infinity,
       lastPushMs: -Infinity,
-      lastHeardMs: 0,
+      lastActiveMs: 0,
       isTerminating: false,
       lastErrorCode: ErrorCode.NONE,
       throttleCount: 0,
@@ -233,15 +233,15 @@ export class ClientMetrics {
   }
 
   /** Periodically expires inactive instances, for as long as any instance exists. */
-  #lookForSilent(): void {
+  #scheduleExpiryCheck(): void {
     const { clock } = this.#options;
-    this.#silenceTimer = clock.at(clock.monotonicMs() + lookForSilentMs, () => {
-      this.#silenceTimer = null;
+    this.#expiryTimer = clock.at(clock.monotonicMs() + expiryCheckIntervalMs, () => {
+      this.#expiryTimer = null;
       const nowMs = clock.monotonicMs();
-      for (const { id, connectionId, lastHeardMs, intervalMs } of [...this.#instances.values()]) {
-        if (nowMs - lastHeardMs > Math.max(silentMsMax, 3 * intervalMs)) this.#forget(id, connectionId);
+      for (const { id, connectionId, lastActiveMs: lastHeardMs, intervalMs } of [...this.#instances.values()]) {
+        if (nowMs - lastHeardMs > Math.max(inactiveMsMax, 3 * intervalMs)) this.#forget(id, connectionId);
       }
-      if (this.#instances.size > 0) this.#lookForSilent();
+      if (this.#instances.size > 0) this.#scheduleExpiryCheck();
     });
   }
 

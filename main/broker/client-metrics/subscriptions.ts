@@ -48,7 +48,7 @@ function compileOrNothing(expression: string): Pick<TopicRegex, 'matches'> {
 }
 
 /** Merges all subscriptions that match a client: the union of their metrics, at the shortest interval. */
-export function askedOf(
+export function mergeSubscriptions(
   client: ClientAttributes,
   subscriptions: readonly Subscription[],
 ): { readonly metrics: readonly string[]; readonly intervalMs: number } {

@@ -6,7 +6,7 @@ import {
   AclOperation,
   clusterName,
   codeName,
-  isKnown,
+  isKnownCode,
   matchesFilter,
   PatternType,
   PermissionType,
@@ -106,13 +106,13 @@ function checkNewAcl(creation: Creation): void {
     throw invalid(`The only valid name for the CLUSTER resource is ${clusterName}`);
   }
   if (resourceName === '') throw invalid('Invalid empty resource name');
-  if (!isKnown(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
+  if (!isKnownCode(ResourceType, resourceType) || resourceType === ResourceType.ANY) {
     throw invalid(`Invalid resourceType ${codeName(ResourceType, resourceType)}`);
   }
   if (resourcePatternType !== PatternType.LITERAL && resourcePatternType !== PatternType.PREFIXED) {
     throw invalid(`Invalid patternType ${codeName(PatternType, resourcePatternType)}`);
   }
-  if (!isKnown(AclOperation, operation) || operation === AclOperation.ANY) {
+  if (!isKnownCode(AclOperation, operation) || operation === AclOperation.ANY) {
     throw invalid(`Invalid operation ${codeName(AclOperation, operation)}`);
   }
   if (permissionType !== PermissionType.DENY && permissionType !== PermissionType.ALLOW) {
@@ -125,10 +125,10 @@ function checkNewAcl(creation: Creation): void {
 }
 
 function checkFilter({ resourceTypeFilter, patternTypeFilter, operation, permissionType }: Filter): void {
-  if (!isKnown(ResourceType, resourceTypeFilter) || !isKnown(PatternType, patternTypeFilter)) {
+  if (!isKnownCode(ResourceType, resourceTypeFilter) || !isKnownCode(PatternType, patternTypeFilter)) {
     throw invalid('Unknown patternFilter.');
   }
-  if (!isKnown(AclOperation, operation) || !isKnown(PermissionType, permissionType)) {
+  if (!isKnownCode(AclOperation, operation) || !isKnownCode(PermissionType, permissionType)) {
     throw invalid('Unknown entryFilter.');
   }
 }

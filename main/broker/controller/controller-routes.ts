@@ -4,7 +4,7 @@
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { Access } from '../access/access.ts';
-import { guarded, guardedRoutes } from '../access/guarded-routes.ts';
+import { serveAuthorized, guardedRoutes } from '../access/guarded-routes.ts';
 import { addressFromBytes } from '../../core/ip-address.ts';
 import { anonymousPrincipal, type RequestContext, type Requester } from '../../wire/net/handler.ts';
 import { route, type Route } from '../../wire/net/route.ts';
@@ -133,7 +133,7 @@ async function unwrap(
       const asking = { ...client, apiVersion };
       response = await (access === null
         ? serve(request)
-        : guarded(access, 'controller', api.key, asking, request, serve));
+        : serveAuthorized(access, 'controller', api.key, asking, request, serve));
     } catch (error) {
       const failure = errorOf(error);
       if (failure.errorCode === ErrorCode.NOT_CONTROLLER) return envelopeError(ErrorCode.NOT_CONTROLLER);

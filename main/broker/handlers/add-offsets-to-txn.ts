@@ -9,7 +9,7 @@ import type {
   AddOffsetsToTxnResponse,
 } from '../../wire/protocol/messages/add-offsets-to-txn.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { fencedCode } from './end-txn.ts';
+import { fencedErrorForVersion } from './end-txn.ts';
 
 const fencedFrom = 2;
 
@@ -22,6 +22,12 @@ export function createAddOffsetsToTxnHandler({
 }): Handler<AddOffsetsToTxnRequest, Writable<AddOffsetsToTxnResponse>> {
   return async ({ apiVersion }, request) => {
     const partitions = new Map([[offsetsTopic, new Set([groups.partitionFor(request.groupId)])]]);
-    return { errorCode: fencedCode(await transactions.addPartitions(request, partitions, 0), apiVersion, fencedFrom) };
+    return {
+      errorCode: fencedErrorForVersion(
+        await transactions.addPartitions(request, partitions, 0),
+        apiVersion,
+        fencedFrom,
+      ),
+    };
   };
 }

@@ -13,7 +13,7 @@ import type {
   AddPartitionsToTxnResponse,
 } from '../../wire/protocol/messages/add-partitions-to-txn.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { fencedCode } from './end-txn.ts';
+import { fencedErrorForVersion } from './end-txn.ts';
 
 type Transaction = AddPartitionsToTxnRequest['transactions'][number];
 type TopicResult = AddPartitionsToTxnResponse['resultsByTopicV3AndBelow'][number];
@@ -68,7 +68,7 @@ async function serve(
   }
   const clientVersion = apiVersion >= batchesFrom ? clientVersionOfBatches : 0;
   const errorCode = await transactions.addPartitions(transaction, partitions, clientVersion);
-  return results(partitions, () => fencedCode(errorCode, apiVersion, fencedFrom));
+  return results(partitions, () => fencedErrorForVersion(errorCode, apiVersion, fencedFrom));
 }
 
 /** If any partition does not exist, all of them fail. Returns their error codes, or null if all partitions exist. */

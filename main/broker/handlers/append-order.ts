@@ -2,17 +2,17 @@
 // the same connection wait until its batches are in the log.
 
 /** `appended` settles once the batches are in the log. It is undefined if they already are. */
-export type Started<Answer> = {
-  readonly answer: Answer | Promise<Answer>;
+export type StartedAppend<Response> = {
+  readonly answer: Response | Promise<Response>;
   readonly appended: Promise<void> | undefined;
 };
 
-export class AppendOrder<Answer> {
+export class AppendOrder<Response> {
   /** For each connection, the latest request whose batches are not all in the log yet. */
   readonly #unfinished = new Map<string, Promise<void>>();
 
   /** Calls `begin` immediately, or once the connection's earlier requests have been appended. */
-  take(connectionId: string, begin: () => Started<Answer>): Answer | Promise<Answer> {
+  take(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
     const { answer, appended } = before === undefined ? begin() : whenStarted(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
@@ -29,6 +29,6 @@ export class AppendOrder<Answer> {
   }
 }
 
-export function whenStarted<Answer>(turn: Promise<Started<Answer>>): Started<Answer> {
+export function whenStarted<Response>(turn: Promise<StartedAppend<Response>>): StartedAppend<Response> {
   return { answer: turn.then(({ answer }) => answer), appended: turn.then(({ appended }) => appended) };
 }

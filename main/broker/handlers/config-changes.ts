@@ -56,10 +56,11 @@ async function change(
   request: Request,
 ): Promise<Writable<Response>> {
   const replaces = api.key === alterConfigsApi.key;
-  const { here, rest } = settled(request, (resource) =>
+  const { here, rest } = splitLocalResults(request, (resource) =>
     replaces
-      ? refusalOf(options, resource, replaces)
-      : (loggerOutcome(options, context, resource, request.validateOnly) ?? refusalOf(options, resource, replaces)),
+      ? validateLocally(options, resource, replaces)
+      : (loggerOutcome(options, context, resource, request.validateOnly) ??
+        validateLocally(options, resource, replaces)),
   );
   if (here.length === 0) return forward(options.controllerChannel, api, context, request);
   if (rest.resources.length === 0) return { responses: here };
@@ -68,13 +69,13 @@ async function change(
   // An Envelope carries the request without its length prefix.
   const requestFrame = Buffer.concat(chunks).subarray(4);
   const answer = await forward(options.controllerChannel, api, { ...context, requestFrame }, rest);
-  return { ...answer, responses: asAsked(request, [...(answer.responses ?? []), ...here]) };
+  return { ...answer, responses: inRequestOrder(request, [...(answer.responses ?? []), ...here]) };
 }
 
 type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
 
 /** Sorts local and forwarded results back into request order. */
-function asAsked<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
+function inRequestOrder<Row extends Named>({ resources }: Request, rows: readonly Row[]): Row[] {
   const keyOf = ({ resourceType, resourceName }: Named): string => `${resourceType ?? 0}/${resourceName ?? ''}`;
   const places = new Map(resources.map((resource, index) => [keyOf(resource), index]));
   const place = (row: Named): number => places.get(keyOf(row)) ?? -1;
@@ -92,7 +93,9 @@ export function withLoggerLevels(
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
   const handler = async (context: RequestContext, asked: unknown): Promise<Writable<Response> | null> => {
     const request = asked as Request;
-    const { here, rest } = settled(request, (each) => loggerOutcome(options, context, each, request.validateOnly));
+    const { here, rest } = splitLocalResults(request, (each) =>
+      loggerOutcome(options, context, each, request.validateOnly),
+    );
     if (rest.resources.length === 0 && here.length > 0) return { responses: here };
     const answer = (await served.handler(context, rest)) as Writable<Response> | null;
     return answer === null ? null : { ...answer, responses: [...(answer.responses ?? []), ...here] };
@@ -101,7 +104,7 @@ export function withLoggerLevels(
 }
 
 /** Splits a request into the results that were decided locally and the resources that remain. */
-function settled(
+function splitLocalResults(
   request: Request,
   outcomeOf: (resource: Resource) => Outcome | null,
 ): { readonly here: Response['responses']; readonly rest: Request } {
@@ -130,7 +133,7 @@ function loggerOutcome(
 }
 
 /** Runs the checks that only this broker can make. Returns null if the resource should be forwarded. */
-function refusalOf(options: ConfigChangesOptions, resource: Resource, replaces: boolean): Outcome | null {
+function validateLocally(options: ConfigChangesOptions, resource: Resource, replaces: boolean): Outcome | null {
   const { resourceType, resourceName, configs } = resource;
   const { nodeId, image, listeners, stores } = options;
   if (resourceType !== ConfigResourceType.BROKER || resourceName === '') return null;
@@ -150,14 +153,14 @@ function refusalOf(options: ConfigChangesOptions, resource: Resource, replaces: 
     else after.set(name, value);
   }
   for (const { listener, name, dynamic } of ofListeners) {
-    const found = [listeners.controller, ...listeners.ofClients].find((each) => each.name.toLowerCase() === listener);
+    const found = [listeners.controller, ...listeners.clients].find((each) => each.name.toLowerCase() === listener);
     if (found === undefined || dynamic !== null || before.get(name) === after.get(name)) continue;
     return invalid(
       `Configs cannot be updated dynamically for existing listener ListenerName(${found.name}), ` +
         'restart broker or create a new listener for update',
     );
   }
-  const problem = stores.refusalOf(after);
+  const problem = stores.validate(after);
   return problem === null ? null : invalid(`Validation of dynamic config update of SSLFactory failed: ${problem}`);
 }
 

@@ -9,9 +9,9 @@ import type {
   ConsumerGroupDescribeResponse,
 } from '../../wire/protocol/messages/consumer-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsNotAsked } from './authorized-operations.ts';
+import { groupOperations, operationsOmitted } from './authorized-operations.ts';
 import { servesConsumerGroups, type OfferedProtocols } from './group-protocols.ts';
-import { namesToAnswer } from './repeated-names.ts';
+import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createConsumerGroupDescribeHandler({
   groups,
@@ -26,13 +26,13 @@ export function createConsumerGroupDescribeHandler({
       return { groups: request.groupIds.map((groupId) => ({ groupId, errorCode })) };
     }
     const described = await Promise.all(
-      namesToAnswer(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
+      limitRepeatedNames(request.groupIds).map((groupId) => groups.describeConsumerGroup(groupId)),
     );
     return {
       groups: described.map((group) => {
         const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-        const tellsOperations = isFine && request.includeAuthorizedOperations;
-        return { ...group, authorizedOperations: tellsOperations ? groupOperations : operationsNotAsked };
+        const includesOperations = isFine && request.includeAuthorizedOperations;
+        return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
       }),
     };
   };

@@ -13,7 +13,7 @@ export type DeleteRecordsDependencies = { readonly replicas: ReplicaManager };
 /** The special offset that deletes everything up to the high watermark. */
 const upToHighWatermark = -1;
 
-type Answer = { readonly errorCode: number; readonly lowWatermark: number };
+type PartitionResult = { readonly errorCode: number; readonly lowWatermark: number };
 
 export function createDeleteRecordsHandler(
   dependencies: DeleteRecordsDependencies,
@@ -38,7 +38,7 @@ function deleteOne(
   index: number,
   offset: number,
   timeoutMs: number,
-): Answer | Promise<Answer> {
+): PartitionResult | Promise<PartitionResult> {
   const partition = replicas.findByName(topic, index);
   if (typeof partition === 'number') return refused(partition);
   if (isInternalTopic(topic)) return refused(ErrorCode.INVALID_TOPIC_EXCEPTION);
@@ -54,6 +54,6 @@ function deleteOne(
   });
 }
 
-function refused(errorCode: number): Answer {
+function refused(errorCode: number): PartitionResult {
   return { errorCode, lowWatermark: -1 };
 }

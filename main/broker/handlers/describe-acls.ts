@@ -1,7 +1,7 @@
 // DescribeAcls, versions 1 to 3 (KIP-11, KIP-290), on both listeners. Reads the metadata image and groups the ACLs by
 // resource pattern.
 
-import { AclOperation, isKnown, matchesFilter, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
+import { AclOperation, isKnownCode, matchesFilter, PatternType, PermissionType, ResourceType } from '../access/acl.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { RequestContext } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -26,10 +26,10 @@ export function createDescribeAclsHandler({ image, isAuthorizerOn }: DescribeAcl
     }
     // Kafka closes the connection for unknown codes, which its own clients cannot send.
     const isUnknown =
-      !isKnown(ResourceType, request.resourceTypeFilter) ||
-      !isKnown(PatternType, request.patternTypeFilter) ||
-      !isKnown(AclOperation, request.operation) ||
-      !isKnown(PermissionType, request.permissionType);
+      !isKnownCode(ResourceType, request.resourceTypeFilter) ||
+      !isKnownCode(PatternType, request.patternTypeFilter) ||
+      !isKnownCode(AclOperation, request.operation) ||
+      !isKnownCode(PermissionType, request.permissionType);
     if (isUnknown) {
       const errorMessage = 'DescribeAclsRequest contains UNKNOWN elements';
       return { errorCode: ErrorCode.INVALID_REQUEST, errorMessage, resources: [] };

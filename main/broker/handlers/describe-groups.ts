@@ -9,8 +9,8 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { DescribeGroupsRequest, DescribeGroupsResponse } from '../../wire/protocol/messages/describe-groups.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { DescribedGroup } from '../coordinators/group/group-machine.ts';
-import { groupOperations, operationsNotAsked } from './authorized-operations.ts';
-import { namesToAnswer } from './repeated-names.ts';
+import { groupOperations, operationsOmitted } from './authorized-operations.ts';
+import { limitRepeatedNames } from './repeated-names.ts';
 
 /** A request may list a million groups, so the handler yields to other requests after this many. */
 const groupsPerTurn = 5000;
@@ -23,7 +23,7 @@ export function createDescribeGroupsHandler({
   readonly clock: Pick<Clock, 'soon'>;
 }): Handler<DescribeGroupsRequest, Writable<DescribeGroupsResponse>> {
   return async (context, request) => {
-    const asked = namesToAnswer(request.groups);
+    const asked = limitRepeatedNames(request.groups);
     const described: DescribedGroup[] = [];
     for (let from = 0; from < asked.length; from += groupsPerTurn) {
       if (from > 0) await new Promise<void>((resolve) => void clock.soon(resolve));
@@ -33,8 +33,8 @@ export function createDescribeGroupsHandler({
     return {
       groups: described.map((group) => {
         const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-        const tellsOperations = isFine && request.includeAuthorizedOperations;
-        return { ...group, authorizedOperations: tellsOperations ? groupOperations : operationsNotAsked };
+        const includesOperations = isFine && request.includeAuthorizedOperations;
+        return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
       }),
     };
   };

@@ -7,7 +7,7 @@ import type {
   DescribeTransactionsResponse,
 } from '../../wire/protocol/messages/describe-transactions.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { namesToAnswer } from './repeated-names.ts';
+import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createDescribeTransactionsHandler({
   transactions,
@@ -15,7 +15,7 @@ export function createDescribeTransactionsHandler({
   readonly transactions: TransactionCoordinator;
 }): Handler<DescribeTransactionsRequest, Writable<DescribeTransactionsResponse>> {
   return async (_context, { transactionalIds }) => {
-    const transactionStates = namesToAnswer(transactionalIds).map((transactionalId) =>
+    const transactionStates = limitRepeatedNames(transactionalIds).map((transactionalId) =>
       transactions.describe(transactionalId),
     );
     return { transactionStates: await Promise.all(transactionStates) };

@@ -19,12 +19,12 @@ export function createEndTxnHandler({
   return async ({ apiVersion }, request) => {
     const transactionVersion = apiVersion >= epochBumpFrom ? 2 : 0;
     const answer = await transactions.endTransaction(request, transactionVersion);
-    return { ...answer, errorCode: fencedCode(answer.errorCode ?? ErrorCode.NONE, apiVersion, fencedFrom) };
+    return { ...answer, errorCode: fencedErrorForVersion(answer.errorCode ?? ErrorCode.NONE, apiVersion, fencedFrom) };
   };
 }
 
 /** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */
-export function fencedCode(errorCode: number, apiVersion: number, knownFrom: number): number {
+export function fencedErrorForVersion(errorCode: number, apiVersion: number, knownFrom: number): number {
   return errorCode === ErrorCode.PRODUCER_FENCED && apiVersion < knownFrom
     ? ErrorCode.INVALID_PRODUCER_EPOCH
     : errorCode;

@@ -6,7 +6,7 @@
 // down-conversion.
 
 import type { Access } from '../access/access.ts';
-import { fetchRefusal } from '../access/guards/records.ts';
+import { createFetchAccessCheck } from '../access/guards/records.ts';
 import { toTopicId } from '../../core/ids.ts';
 import type { Handler } from '../../wire/net/handler.ts';
 import { ErrorCode } from '../../wire/protocol/errors.ts';
@@ -32,7 +32,7 @@ export function createFetchHandler(dependencies: FetchDependencies): Handler<Fet
   return (context, request) => {
     counters.fetchRequests++;
     const version = context.apiVersion;
-    const refusal = access === null ? null : fetchRefusal(access, context, request);
+    const refusal = access === null ? null : createFetchAccessCheck(access, context, request);
     const response = replicas.fetch(request, version, refusal);
     if (version < leaderHintVersionMin) return response;
     const isFollower = request.replicaState.replicaId >= 0;

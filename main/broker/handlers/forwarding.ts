@@ -32,12 +32,12 @@ const quorumApis: readonly Forwarded[] = [
 ];
 
 /** APIs that config-changes.ts validates locally before forwarding them. */
-const lookedAt: ReadonlySet<number> = new Set([incrementalAlterConfigsApi.key, alterConfigsApi.key]);
+const locallyValidatedApis: ReadonlySet<number> = new Set([incrementalAlterConfigsApi.key, alterConfigsApi.key]);
 const forwardedApis: readonly Forwarded[] = [...controllerApis.filter((each) => each.isForwarded), ...quorumApis];
 
 export function forwardingRoutes(channel: ControllerChannel): Route[] {
   return forwardedApis
-    .filter(({ api }) => !lookedAt.has(api.key))
+    .filter(({ api }) => !locallyValidatedApis.has(api.key))
     .map(({ api }) =>
       route(api, { listeners: ['client'] }, (context, request) => forward(channel, api, context, request)),
     );
@@ -54,10 +54,10 @@ export async function forward<Request, Response>(
     forwardedApis.find((each) => each.api.key === api.key),
     `${api.name} among the APIs of the controller`,
   );
-  return (await ask(channel, served, context, request)) as Writable<Response>;
+  return (await forwardAndDecode(channel, served, context, request)) as Writable<Response>;
 }
 
-async function ask(
+async function forwardAndDecode(
   channel: ControllerChannel,
   served: Forwarded,
   context: RequestContext,

@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { InitProducerIdRequest, InitProducerIdResponse } from '../../wire/protocol/messages/init-producer-id.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 import type { ProducerIds } from '../registration/producer-ids.ts';
-import { fencedCode } from './end-txn.ts';
+import { fencedErrorForVersion } from './end-txn.ts';
 
 const fencedFrom = 4;
 
@@ -26,7 +26,7 @@ export function createInitProducerIdHandler({
     if (transactionalId !== null) {
       const expected = hasId ? { producerId, producerEpoch } : null;
       const answer = await transactions.initProducerId({ transactionalId, timeoutMs, expected });
-      return { ...answer, errorCode: fencedCode(answer.errorCode, apiVersion, fencedFrom) };
+      return { ...answer, errorCode: fencedErrorForVersion(answer.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
     // This error is retriable. By the next attempt, the controller may have allocated a block.

@@ -38,7 +38,7 @@ const versionsMin: ReadonlyMap<number, number> = new Map([
 const consumerId = -1;
 const debuggingConsumerId = -2;
 
-type Answer = {
+type PartitionResult = {
   readonly errorCode: number;
   readonly timestamp: number;
   readonly offset: number;
@@ -48,17 +48,17 @@ type Answer = {
 /** From this version on, the response includes the leader epoch of the offset. */
 const leaderEpochVersionMin = 4;
 
-const nothingFound: Answer = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
+const nothingFound: PartitionResult = { errorCode: ErrorCode.NONE, timestamp: -1, offset: -1, leaderEpoch: -1 };
 
-function refused(errorCode: number): Answer {
+function refused(errorCode: number): PartitionResult {
   return { ...nothingFound, errorCode };
 }
 
 export function createListOffsetsHandler(
   dependencies: ListOffsetsDependencies,
 ): Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> {
-  const answerAll: Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> = (context, request) => {
-    const asked = countAsked(request);
+  const listOffsets: Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> = (context, request) => {
+    const asked = countRequested(request);
     const topics = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.flatMap((question) => {
@@ -70,7 +70,7 @@ export function createListOffsetsHandler(
         if (isDuplicate) asked.set(key, 0);
         const answer = isDuplicate
           ? refused(ErrorCode.INVALID_REQUEST)
-          : answerOne(dependencies.replicas, request, context.apiVersion, name, question);
+          : listPartitionOffset(dependencies.replicas, request, context.apiVersion, name, question);
         const { leaderEpoch, ...rest } = answer;
         return { partitionIndex, ...rest, ...(context.apiVersion >= leaderEpochVersionMin ? { leaderEpoch } : {}) };
       }),
@@ -79,16 +79,16 @@ export function createListOffsetsHandler(
   };
   return (context, request) => {
     try {
-      return answerAll(context, request);
+      return listOffsets(context, request);
     } catch (error) {
       // A timestamp search may decompress a batch, and codecs are loaded on first use.
       if (!(error instanceof CodecNotLoaded)) throw error;
-      return prepareCompression(error.codec).then(() => answerAll(context, request));
+      return prepareCompression(error.codec).then(() => listOffsets(context, request));
     }
   };
 }
 
-function countAsked(request: ListOffsetsRequest): Map<string, number> {
+function countRequested(request: ListOffsetsRequest): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { name, partitions } of request.topics) {
     for (const { partitionIndex } of partitions) {
@@ -99,13 +99,13 @@ function countAsked(request: ListOffsetsRequest): Map<string, number> {
   return counts;
 }
 
-function answerOne(
+function listPartitionOffset(
   replicas: ReplicaManager,
   request: ListOffsetsRequest,
   version: number,
   topic: string,
   { partitionIndex, timestamp, currentLeaderEpoch }: ListOffsetsRequest['topics'][number]['partitions'][number],
-): Answer {
+): PartitionResult {
   if (timestamp < 0 && version < (versionsMin.get(timestamp) ?? Infinity))
     return refused(ErrorCode.UNSUPPORTED_VERSION);
   const partition = replicas.findByName(topic, partitionIndex);
@@ -125,7 +125,12 @@ function answerOne(
   }
 }
 
-function search(partition: Partition, timestamp: number, request: ListOffsetsRequest, version: number): Answer {
+function search(
+  partition: Partition,
+  timestamp: number,
+  request: ListOffsetsRequest,
+  version: number,
+): PartitionResult {
   const { log, role, leaderEpoch } = partition;
   const isClient = request.replicaId === consumerId;
   const end = !isClient ? log.logEndOffset : request.isolationLevel === 1 ? log.lastStableOffset : log.highWatermark;

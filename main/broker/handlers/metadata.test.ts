@@ -98,8 +98,8 @@ function handler(properties: Readonly<Record<string, string>> = {}) {
     clock,
     connections: () => connections,
     activeController: () => ({ leaderId: null, epoch: 0 }),
-    answerTimeoutMs: 100,
-    formerAnswerTimeoutMs: 100,
+    responseTimeoutMs: 100,
+    formerLeaderTimeoutMs: 100,
   });
   const serve = createMetadataHandler({
     image: () => image,

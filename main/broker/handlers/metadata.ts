@@ -14,7 +14,7 @@ import type { MetadataImage } from '../metadata/metadata-image.ts';
 import type { TopicImage } from '../metadata/topics-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
 import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts';
-import { clusterOperations, operationsNotAsked, topicOperations } from './authorized-operations.ts';
+import { clusterOperations, operationsOmitted, topicOperations } from './authorized-operations.ts';
 import { isInternalTopic } from '../metadata/internal-topics.ts';
 import { aliveNodes, partitionView, type NodeView, type PartitionViewOptions } from './partition-views.ts';
 
@@ -107,7 +107,7 @@ function missingTopics(options: MetadataHandlerOptions, request: MetadataRequest
   if (names.length === 0) return [];
   const creates = request.allowAutoTopicCreation && options.settings.boolean('auto.create.topics.enable');
   const errors = creates ? options.autoTopicCreation.request(names) : null;
-  const topicAuthorizedOperations = request.includeTopicAuthorizedOperations ? topicOperations : operationsNotAsked;
+  const topicAuthorizedOperations = request.includeTopicAuthorizedOperations ? topicOperations : operationsOmitted;
   return names.map((name) => {
     const isValid = topicNameError(name) === null;
     const refusal = isValid ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.INVALID_TOPIC_EXCEPTION;
@@ -129,6 +129,6 @@ function describeTopic(
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
     partitions,
-    topicAuthorizedOperations: asksOperations ? topicOperations : operationsNotAsked,
+    topicAuthorizedOperations: asksOperations ? topicOperations : operationsOmitted,
   };
 }

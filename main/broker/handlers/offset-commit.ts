@@ -11,7 +11,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
 
 type Topic = OffsetCommitRequest['topics'][number];
-type TopicAnswer = NonNullable<Writable<OffsetCommitResponse>['topics']>[number];
+type TopicResponse = NonNullable<Writable<OffsetCommitResponse>['topics']>[number];
 
 const topicIdsFrom = 10;
 
@@ -24,9 +24,9 @@ export function createOffsetCommitHandler({
 }): Handler<OffsetCommitRequest, Writable<OffsetCommitResponse>> {
   return (context, request) => {
     const known: Topic[] = [];
-    const refused: TopicAnswer[] = [];
+    const refused: TopicResponse[] = [];
     const usesIds = context.apiVersion >= topicIdsFrom;
-    for (const topic of request.topics) sortOut(topic, image(), usesIds, known, refused);
+    for (const topic of request.topics) splitByExistence(topic, image(), usesIds, known, refused);
     if (known.length === 0) return { topics: refused };
     const answer = groups.commitOffsets(request, known, context.apiVersion);
     const merge = (response: Writable<OffsetCommitResponse>): Writable<OffsetCommitResponse> => ({
@@ -41,7 +41,13 @@ export function createOffsetCommitHandler({
  * Adds the topic's existing partitions to `known`, with both the topic name and id resolved, and adds errors for the
  * others to `refused`.
  */
-function sortOut(topic: Topic, image: MetadataImage, usesIds: boolean, known: Topic[], refused: TopicAnswer[]): void {
+function splitByExistence(
+  topic: Topic,
+  image: MetadataImage,
+  usesIds: boolean,
+  known: Topic[],
+  refused: TopicResponse[],
+): void {
   const { topics } = image;
   const found = usesIds ? topics.byId.get(topic.topicId) : topics.byName.get(topic.name);
   const name = found?.name ?? topic.name;

@@ -8,7 +8,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { OffsetDeleteRequest, OffsetDeleteResponse } from '../../wire/protocol/messages/offset-delete.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
 
-type TopicAnswers = NonNullable<Writable<OffsetDeleteResponse>['topics']>;
+type TopicResponses = NonNullable<Writable<OffsetDeleteResponse>['topics']>;
 
 export function createOffsetDeleteHandler({
   groups,
@@ -33,9 +33,9 @@ export function createOffsetDeleteHandler({
 
 function inOrder(
   request: OffsetDeleteRequest,
-  answered: TopicAnswers,
+  answered: TopicResponses,
   isThere: (topic: string, index: number) => boolean,
-): TopicAnswers {
+): TopicResponses {
   const byName = groupBy(answered, ({ name }) => name);
   return request.topics.map(({ name, partitions }) => {
     const errors = new Map(

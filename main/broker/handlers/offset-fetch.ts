@@ -13,7 +13,7 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 export type OffsetFetchDependencies = { readonly groups: GroupCoordinator; readonly image: () => MetadataImage };
 
 type GroupRequest = OffsetFetchRequest['groups'][number];
-type GroupAnswer = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
+type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
 type QueryTopics = NonNullable<OffsetQuery['topics']>;
 
 const groupErrorFrom = 2;
@@ -62,16 +62,16 @@ async function fetchByName(
   groups: GroupCoordinator,
   { groupId, memberId, memberEpoch, topics }: GroupRequest,
   requireStable: boolean,
-): Promise<GroupAnswer> {
+): Promise<GroupResponse> {
   const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics }, requireStable);
-  return answerOf(groupId, fetched, fetched.topics);
+  return groupResponse(groupId, fetched, fetched.topics);
 }
 
 async function fetchById(
   { groups, image }: OffsetFetchDependencies,
   { groupId, memberId, memberEpoch, topics: asked }: GroupRequest,
   requireStable: boolean,
-): Promise<GroupAnswer> {
+): Promise<GroupResponse> {
   if (asked === null) {
     const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: null }, requireStable);
     // This version identifies topics only by id, so omit those whose id is unknown.
@@ -79,7 +79,7 @@ async function fetchById(
       const topicId = topic.topicId === zeroUuid ? image().topics.byName.get(topic.name)?.id : topic.topicId;
       return topicId === undefined ? [] : [{ ...topic, topicId }];
     });
-    return answerOf(groupId, fetched, named);
+    return groupResponse(groupId, fetched, named);
   }
   const known: QueryTopics[number][] = [];
   const unknown: FetchedTopic[] = [];
@@ -90,10 +90,10 @@ async function fetchById(
   }
   const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: known }, requireStable);
   const isFine = fetched.errorCode === ErrorCode.NONE;
-  return answerOf(groupId, fetched, isFine ? [...fetched.topics, ...unknown] : []);
+  return groupResponse(groupId, fetched, isFine ? [...fetched.topics, ...unknown] : []);
 }
 
-function answerOf(groupId: string, { errorCode }: FetchedOffsets, topics: readonly FetchedTopic[]): GroupAnswer {
+function groupResponse(groupId: string, { errorCode }: FetchedOffsets, topics: readonly FetchedTopic[]): GroupResponse {
   return { groupId, errorCode, topics };
 }
 

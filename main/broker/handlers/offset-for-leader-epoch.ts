@@ -12,7 +12,7 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 
 export type OffsetForLeaderEpochDependencies = { readonly replicas: ReplicaManager };
 
-type Answer = { readonly errorCode: number; readonly leaderEpoch: number; readonly endOffset: number };
+type PartitionResult = { readonly errorCode: number; readonly leaderEpoch: number; readonly endOffset: number };
 
 export function createOffsetForLeaderEpochHandler(
   dependencies: OffsetForLeaderEpochDependencies,
@@ -23,19 +23,19 @@ export function createOffsetForLeaderEpochHandler(
       topic,
       partitions: partitions.map(({ partition, currentLeaderEpoch, leaderEpoch }) => ({
         partition,
-        ...answerOne(replicas, topic, partition, currentLeaderEpoch, leaderEpoch),
+        ...findEpochEnd(replicas, topic, partition, currentLeaderEpoch, leaderEpoch),
       })),
     })),
   });
 }
 
-function answerOne(
+function findEpochEnd(
   replicas: ReplicaManager,
   topic: string,
   index: number,
   currentEpoch: number,
   epoch: number,
-): Answer {
+): PartitionResult {
   const partition = replicas.findByName(topic, index);
   if (typeof partition === 'number') return refused(partition);
   const epochError = partition.checkLeaderEpoch(currentEpoch);
@@ -46,6 +46,6 @@ function answerOne(
   return { errorCode: ErrorCode.NONE, leaderEpoch: end.epoch, endOffset: end.endOffset };
 }
 
-function refused(errorCode: number): Answer {
+function refused(errorCode: number): PartitionResult {
   return { errorCode, leaderEpoch: -1, endOffset: -1 };
 }

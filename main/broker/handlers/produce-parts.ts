@@ -18,17 +18,21 @@ import type { ReplicaManager } from '../replication/replica-manager.ts';
 const adminClientId = '__admin_client';
 
 /** One partition of a request. If `target` is null, nothing is appended and `outcome` already holds the error. */
-export type Part = { readonly index: number; target: AppendTarget | null; outcome: AppendOutcome };
+export type PartitionAppend = { readonly index: number; target: AppendTarget | null; outcome: AppendOutcome };
 
-export type TopicParts = { readonly name: string; readonly topicId: string; readonly parts: Part[] };
+export type TopicAppends = { readonly name: string; readonly topicId: string; readonly parts: PartitionAppend[] };
 
-export function readRequest(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): TopicParts[] {
+export function splitProduceRequest(
+  replicas: ReplicaManager,
+  context: RequestContext,
+  request: ProduceRequest,
+): TopicAppends[] {
   const refusal = requestError(request);
-  const topics: TopicParts[] = [];
+  const topics: TopicAppends[] = [];
   for (const { name, topicId, partitionData } of request.topicData) {
     // Kafka builds its response from the partitions, so a topic without partitions is omitted.
     if (partitionData.length === 0) continue;
-    const parts: Part[] = [];
+    const parts: PartitionAppend[] = [];
     topics.push({ name, topicId, parts });
     for (const { index, records } of partitionData) {
       if (refusal !== null) {
@@ -114,7 +118,7 @@ function findPartition(
  * Whether the zstd codec must be loaded first, either to validate a compressed batch or because the topic compresses
  * with zstd.
  */
-export function needsPreparation(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
+export function needsCodecLoad(replicas: ReplicaManager, context: RequestContext, request: ProduceRequest): boolean {
   if (isCompressionReady('zstd')) return false;
   return request.topicData.some(({ name, topicId, partitionData }) =>
     partitionData.some(({ index, records }) => {

@@ -8,7 +8,7 @@ import { RecordBatch } from '../../wire/records/record-batch.ts';
 import { failedAppend } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import { produceErrorOf, type TransactionVerification, type Verification } from '../transaction-verification.ts';
-import type { Part, TopicParts } from './produce-parts.ts';
+import type { PartitionAppend, TopicAppends } from './produce-parts.ts';
 
 /**
  * The first Produce versions whose clients understand TRANSACTION_ABORTABLE, and whose clients let the broker add
@@ -25,10 +25,10 @@ export function verifyTransaction(
   verification: TransactionVerification,
   { apiVersion }: RequestContext,
   { transactionalId }: ProduceRequest,
-  topics: readonly TopicParts[],
+  topics: readonly TopicAppends[],
 ): Promise<void> | undefined {
   if (transactionalId === null) return undefined;
-  const parts: { readonly part: Part; readonly partition: Partition; readonly batch: RecordBatch }[] = [];
+  const parts: { readonly part: PartitionAppend; readonly partition: Partition; readonly batch: RecordBatch }[] = [];
   for (const topic of topics) {
     for (const part of topic.parts) {
       if (part.target === null || typeof part.target.partition === 'number') continue;
@@ -62,7 +62,7 @@ export function verifyTransaction(
   return undefined;
 }
 
-function refuse(part: Part, errorCode: number, errorMessage: string | null): void {
+function refuse(part: PartitionAppend, errorCode: number, errorMessage: string | null): void {
   part.target = null;
   part.outcome = failedAppend(errorCode, errorMessage);
 }

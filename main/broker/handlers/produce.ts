@@ -8,7 +8,7 @@
 import { toTopicId, zeroTopicId } from '../../core/ids.ts';
 import type { Handler, RequestContext } from '../../wire/net/handler.ts';
 import { CloseConnection } from '../../wire/net/router.ts';
-import { inTurns } from '../../runtime/in-turns.ts';
+import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { ProduceRequest, ProduceResponse } from '../../wire/protocol/messages/produce.ts';
@@ -17,9 +17,9 @@ import { prepareCompression } from '../../wire/records/compression/compression.t
 import type { AppendOutcome, AppendTarget, AppendOptions } from '../replication/appends.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';
 import type { TransactionVerification } from '../transaction-verification.ts';
-import { AppendOrder, whenStarted, type Started } from './append-order.ts';
+import { AppendOrder, whenStarted, type StartedAppend } from './append-order.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { needsPreparation, readRequest, type TopicParts } from './produce-parts.ts';
+import { needsCodecLoad, splitProduceRequest, type TopicAppends } from './produce-parts.ts';
 import { verifyTransaction } from './produce-transaction.ts';
 
 export type ProduceCounters = { produceRequests: number; failedProduceRequests: number };
@@ -32,7 +32,7 @@ export type ProduceDependencies = {
 };
 
 /** Null means that no response is sent (acks=0). */
-type Answer = Writable<ProduceResponse> | null;
+type Response = Writable<ProduceResponse> | null;
 
 /** From this version on, responses name the current leader and its endpoint. Older versions have no fields for them. */
 const leaderHintVersionMin = 10;
@@ -49,13 +49,13 @@ export function createProduceHandler(
 ): Handler<ProduceRequest, Writable<ProduceResponse>> {
   const { replicas } = dependencies;
   const requests = new ProduceRequests(dependencies);
-  const order = new AppendOrder<Answer>();
+  const order = new AppendOrder<Response>();
   const serve = (context: RequestContext, request: ProduceRequest) =>
     order.take(context.connectionId, () => requests.begin(context, request));
   /** While the codec is loading, later requests queue behind it to preserve their order. */
   let preparing: Promise<void> | null = null;
   return (context, request) => {
-    const needed = preparing === null && needsPreparation(replicas, context, request);
+    const needed = preparing === null && needsCodecLoad(replicas, context, request);
     if (preparing === null && !needed) return serve(context, request);
     if (preparing === null) {
       const done = prepareCompression('zstd').finally(() => {
@@ -74,16 +74,16 @@ class ProduceRequests {
     this.#dependencies = dependencies;
   }
 
-  begin(context: RequestContext, request: ProduceRequest): Started<Answer> {
+  begin(context: RequestContext, request: ProduceRequest): StartedAppend<Response> {
     const { replicas, counters, transactionVerification } = this.#dependencies;
     counters.produceRequests++;
-    const topics = readRequest(replicas, context, request);
+    const topics = splitProduceRequest(replicas, context, request);
     const verified = verifyTransaction(transactionVerification, context, request, topics);
     if (verified === undefined) return this.#append(context, request, topics);
     return whenStarted(verified.then(() => this.#append(context, request, topics)));
   }
 
-  #append(context: RequestContext, request: ProduceRequest, topics: TopicParts[]): Started<Answer> {
+  #append(context: RequestContext, request: ProduceRequest, topics: TopicAppends[]): StartedAppend<Response> {
     const targets: AppendTarget[] = [];
     for (const topic of topics) for (const part of topic.parts) if (part.target !== null) targets.push(part.target);
     const terms = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
@@ -99,10 +99,10 @@ class ProduceRequests {
   #appendInParts(
     context: RequestContext,
     request: ProduceRequest,
-    topics: TopicParts[],
+    topics: TopicAppends[],
     targets: readonly AppendTarget[],
     terms: AppendOptions,
-  ): Started<Answer> {
+  ): StartedAppend<Response> {
     const { clock, replicas } = this.#dependencies;
     const parts: ReturnType<ReplicaManager['appendRecords']>[] = [];
     const steps = function* (): Generator {
@@ -110,7 +110,7 @@ class ProduceRequests {
         yield parts.push(replicas.appendRecords(targets.slice(from, from + partitionsPerStep), terms));
       }
     };
-    const appended = inTurns(clock, steps(), stepsPerTurn);
+    const appended = runInTimeSlices(clock, steps(), stepsPerTurn);
     const answer = Promise.resolve(appended)
       .then(() => Promise.all(parts))
       .then((outcomes) => this.#respond(context, request, topics, outcomes.flat()));
@@ -120,9 +120,9 @@ class ProduceRequests {
   #respond(
     context: RequestContext,
     request: ProduceRequest,
-    topics: TopicParts[],
+    topics: TopicAppends[],
     outcomes: readonly AppendOutcome[],
-  ): Answer {
+  ): Response {
     const { replicas, counters } = this.#dependencies;
     let next = 0;
     let failed: AppendOutcome | null = null;
@@ -144,7 +144,7 @@ class ProduceRequests {
 
 function toResponse(
   replicas: ReplicaManager,
-  topics: readonly TopicParts[],
+  topics: readonly TopicAppends[],
   { apiVersion, listenerName }: RequestContext,
 ): Writable<ProduceResponse> {
   let hints: LeaderHints | null = null;

@@ -4,7 +4,7 @@
 const repeatsMax = 100;
 
 /** Returns the names to respond to, in request order. They are deduplicated if there are too many repeats. */
-export function namesToAnswer(names: readonly string[]): readonly string[] {
+export function limitRepeatedNames(names: readonly string[]): readonly string[] {
   const once = new Set(names);
   return names.length - once.size <= repeatsMax ? names : [...once];
 }

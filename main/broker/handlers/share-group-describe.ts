@@ -9,21 +9,21 @@ import type {
   ShareGroupDescribeResponse,
 } from '../../wire/protocol/messages/share-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsNotAsked } from './authorized-operations.ts';
-import { namesToAnswer } from './repeated-names.ts';
+import { groupOperations, operationsOmitted } from './authorized-operations.ts';
+import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createShareGroupDescribeHandler(
-  door: () => ShareGroups | { readonly errorCode: number },
+  shareGroupsOrError: () => ShareGroups | { readonly errorCode: number },
 ): Handler<ShareGroupDescribeRequest, Writable<ShareGroupDescribeResponse>> {
   return async (_context, { groupIds, includeAuthorizedOperations }) => {
-    const shares = door();
-    const described = namesToAnswer(groupIds).map(async (groupId) => {
+    const shares = shareGroupsOrError();
+    const described = limitRepeatedNames(groupIds).map(async (groupId) => {
       if ('errorCode' in shares) return { groupId, ...shares };
       if (groupId === '') return { groupId, errorCode: ErrorCode.INVALID_GROUP_ID as number };
       const group = await shares.describe(groupId);
       const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const tellsOperations = isFine && includeAuthorizedOperations;
-      return { ...group, authorizedOperations: tellsOperations ? groupOperations : operationsNotAsked };
+      const includesOperations = isFine && includeAuthorizedOperations;
+      return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
     });
     return { groups: await Promise.all(described) };
   };

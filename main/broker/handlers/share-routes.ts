@@ -57,27 +57,27 @@ export function shareRoutes(dependencies: ShareRoutesDependencies): Route[] {
 /** The routes that the group coordinator serves. */
 function memberRoutes({ groups, image }: ShareRoutesDependencies): Route[] {
   /** Returns the group coordinator's share groups, or the error to respond with if they are unavailable. */
-  const door = (): ShareGroups | typeof unsupported | typeof unavailable =>
+  const shareGroupsOrError = (): ShareGroups | typeof unsupported | typeof unavailable =>
     servesShareGroups(image()) ? (groups.shares ?? unavailable) : unsupported;
   return [
     route(shareGroupHeartbeatApi, onClient, (context, request) => {
-      const shares = door();
+      const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.heartbeat(clientIdentity(context), request);
     }),
-    route(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(door)),
+    route(shareGroupDescribeApi, onClient, createShareGroupDescribeHandler(shareGroupsOrError)),
     route(describeShareGroupOffsetsApi, onClient, async (_context, request) => {
-      const shares = door();
+      const shares = shareGroupsOrError();
       const described = request.groups.map((group) =>
         'errorCode' in shares ? { groupId: group.groupId, ...shares } : shares.describeOffsets(group),
       );
       return { groups: await Promise.all(described) };
     }),
     route(alterShareGroupOffsetsApi, onClient, (_context, request) => {
-      const shares = door();
+      const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.alterOffsets(request);
     }),
     route(deleteShareGroupOffsetsApi, onClient, (_context, request) => {
-      const shares = door();
+      const shares = shareGroupsOrError();
       return 'errorCode' in shares ? shares : shares.deleteOffsets(request);
     }),
   ];

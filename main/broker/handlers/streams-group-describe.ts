@@ -9,9 +9,9 @@ import type {
   StreamsGroupDescribeResponse,
 } from '../../wire/protocol/messages/streams-group-describe.ts';
 import type { Writable } from '../../wire/protocol/schema.ts';
-import { groupOperations, operationsNotAsked } from './authorized-operations.ts';
+import { groupOperations, operationsOmitted } from './authorized-operations.ts';
 import { servesStreamsGroups, type OfferedProtocols } from './group-protocols.ts';
-import { namesToAnswer } from './repeated-names.ts';
+import { limitRepeatedNames } from './repeated-names.ts';
 
 export function createStreamsGroupDescribeHandler({
   groups,
@@ -25,11 +25,11 @@ export function createStreamsGroupDescribeHandler({
     if (!servesStreamsGroups(offered)) return refused(ErrorCode.UNSUPPORTED_VERSION);
     const { streams } = groups;
     if (streams === null) return refused(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    const described = namesToAnswer(groupIds).map(async (groupId) => {
+    const described = limitRepeatedNames(groupIds).map(async (groupId) => {
       const group = await streams.describe(groupId);
       const isFine = group.errorCode === undefined || group.errorCode === ErrorCode.NONE;
-      const tellsOperations = isFine && includeAuthorizedOperations;
-      return { ...group, authorizedOperations: tellsOperations ? groupOperations : operationsNotAsked };
+      const includesOperations = isFine && includeAuthorizedOperations;
+      return { ...group, authorizedOperations: includesOperations ? groupOperations : operationsOmitted };
     });
     return { groups: await Promise.all(described) };
   };

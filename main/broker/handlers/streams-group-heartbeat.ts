@@ -29,7 +29,7 @@ export type StreamsGroupHeartbeatDependencies = OfferedProtocols & {
 type Response = Writable<StreamsGroupHeartbeatResponse>;
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 
-const failuresToldMax = 3;
+const reportedFailuresMax = 3;
 /** The number of heartbeat intervals to wait before retrying a failed topic creation. */
 const heartbeatsUntilRetry = 2;
 
@@ -41,7 +41,7 @@ export function createStreamsGroupHeartbeatHandler({
 }: StreamsGroupHeartbeatDependencies): Handler<StreamsGroupHeartbeatRequest, Response> {
   return async (context, request) => {
     if (!servesStreamsGroups(offered)) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
-    const mistake = request.topology === null ? null : namesMistake(request.topology);
+    const mistake = request.topology === null ? null : topicNamesError(request.topology);
     if (mistake !== null) return { errorCode: ErrorCode.STREAMS_INVALID_TOPOLOGY, errorMessage: mistake };
     const { streams } = groups;
     if (streams === null) return { errorCode: ErrorCode.COORDINATOR_NOT_AVAILABLE };
@@ -52,7 +52,7 @@ export function createStreamsGroupHeartbeatHandler({
   };
 }
 
-function namesMistake({ subtopologies }: Topology): string | null {
+function topicNamesError({ subtopologies }: Topology): string | null {
   const names = new Set(
     subtopologies.flatMap(({ sourceTopics, repartitionSinkTopics, repartitionSourceTopics, stateChangelogTopics }) => [
       ...sourceTopics,
@@ -92,7 +92,7 @@ function withFailures(
   const retryAfterMs = (response.heartbeatIntervalMs ?? 0) * heartbeatsUntilRetry;
   const failures = [...topics.request(missingTopics, retryAfterMs)];
   if (failures.length === 0) return response;
-  const told = failures.slice(0, failuresToldMax).map(([name, message]) => `${name} (${message})`);
+  const told = failures.slice(0, reportedFailuresMax).map(([name, message]) => `${name} (${message})`);
   const rest = failures.length - told.length;
   const why = `; Creation failed: ${told.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
   const status = (response.status ?? []).map((each) =>

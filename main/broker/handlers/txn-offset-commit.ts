@@ -21,7 +21,7 @@ export type TxnOffsetCommitDependencies = {
   readonly image: () => MetadataImage;
 };
 
-type Answer = Writable<TxnOffsetCommitResponse>;
+type Response = Writable<TxnOffsetCommitResponse>;
 type Topic = TxnOffsetCommitRequest['topics'][number];
 
 const loadingKnownFrom = 2;
@@ -31,9 +31,9 @@ const noSequence = -1;
 
 export function createTxnOffsetCommitHandler(
   dependencies: TxnOffsetCommitDependencies,
-): Handler<TxnOffsetCommitRequest, Answer> {
+): Handler<TxnOffsetCommitRequest, Response> {
   return async ({ apiVersion }, request) => {
-    const { known, missing } = sortOut(request.topics, dependencies.image());
+    const { known, missing } = splitByExistence(request.topics, dependencies.image());
     const refused = failedTxnOffsetCommit({ topics: missing }, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).topics ?? [];
     if (known.length === 0) return { topics: refused };
     const { topics } = await commit(dependencies, { ...request, topics: known }, apiVersion);
@@ -52,7 +52,7 @@ async function commit(
   { groups, replicas, transactionVerification }: TxnOffsetCommitDependencies,
   request: TxnOffsetCommitRequest,
   apiVersion: number,
-): Promise<Answer> {
+): Promise<Response> {
   if (request.groupId === '') return failedTxnOffsetCommit(request, ErrorCode.INVALID_GROUP_ID);
   const partition = replicas.findByName(offsetsTopic, groups.partitionFor(request.groupId));
   if (partition === ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
@@ -84,7 +84,7 @@ function knownCode(code: number, apiVersion: number): number {
   return isUnknown ? ErrorCode.COORDINATOR_NOT_AVAILABLE : code;
 }
 
-function sortOut(
+function splitByExistence(
   topics: readonly Topic[],
   image: MetadataImage,
 ): { readonly known: Topic[]; readonly missing: Topic[] } {

@@ -25,7 +25,7 @@ export type WriteTxnMarkersDependencies = {
 
 type Marker = WriteTxnMarkersRequest['markers'][number];
 type Row = { readonly topic: string; readonly partitionIndex: number; readonly errorCode: number };
-type Place = { readonly topic: string; readonly partitionIndex: number };
+type MarkerPartition = { readonly topic: string; readonly partitionIndex: number };
 
 export function createWriteTxnMarkersHandler(
   dependencies: WriteTxnMarkersDependencies,
@@ -39,8 +39,8 @@ export function createWriteTxnMarkersHandler(
 }
 
 async function write(dependencies: WriteTxnMarkersDependencies, marker: Marker): Promise<Row[]> {
-  const data: Place[] = [];
-  const offsets: Place[] = [];
+  const data: MarkerPartition[] = [];
+  const offsets: MarkerPartition[] = [];
   for (const { name, partitionIndexes } of marker.topics) {
     for (const partitionIndex of partitionIndexes) {
       (name === offsetsTopic ? offsets : data).push({ topic: name, partitionIndex });
@@ -56,7 +56,7 @@ async function write(dependencies: WriteTxnMarkersDependencies, marker: Marker):
 async function writeData(
   { replicas, clock, requestTimeoutMs }: WriteTxnMarkersDependencies,
   marker: Marker,
-  places: readonly Place[],
+  places: readonly MarkerPartition[],
 ): Promise<Row[]> {
   if (places.length === 0) return [];
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
@@ -84,7 +84,11 @@ async function writeData(
   }));
 }
 
-async function writeOffsets({ groups }: WriteTxnMarkersDependencies, marker: Marker, place: Place): Promise<Row[]> {
+async function writeOffsets(
+  { groups }: WriteTxnMarkersDependencies,
+  marker: Marker,
+  place: MarkerPartition,
+): Promise<Row[]> {
   const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
   const end = { producerId, producerEpoch, type: typeOf(marker), coordinatorEpoch, transactionVersion };
   const code = await groups.endTransaction(place.partitionIndex, end);

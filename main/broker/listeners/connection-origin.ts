@@ -13,15 +13,15 @@ export function isFromBroker(firstBytes: Buffer): boolean {
   const length = firstBytes.readInt16BE(bytesBeforeClientId);
   const start = bytesBeforeClientId + 2;
   if (length <= 0 || firstBytes.length < start + length) return false;
-  return isBrokersClientId(firstBytes.toString('latin1', start, start + length));
+  return isBrokerClientId(firstBytes.toString('latin1', start, start + length));
 }
 
-export function isBrokersClientId(clientId: string): boolean {
+export function isBrokerClientId(clientId: string): boolean {
   return brokersClientId.test(clientId);
 }
 
 /** Returns the sender's broker id, `'clients'` for an ordinary client, or null for Highwater's own clients. */
-export function askerOf(clientId: string | null): number | 'clients' | null {
+export function senderOf(clientId: string | null): number | 'clients' | null {
   const brokerId = brokersClientId.exec(clientId ?? '')?.[1];
   if (brokerId !== undefined) return Number(brokerId);
   return isOwnClientId(clientId) ? null : 'clients';

@@ -23,7 +23,7 @@ describe('listenersOf', () => {
       { name: 'PLAINTEXT', host: '127.0.0.1', port: 1, securityProtocol: 0 },
       { name: 'OUTSIDE', host: 'example', port: 33, securityProtocol: 2 },
     ]);
-    expect(listeners().ofClients).toEqual([
+    expect(listeners().clients).toEqual([
       { name: 'PLAINTEXT', host: '127.0.0.1', port: 1, protocol: 'PLAINTEXT' },
       { name: 'OUTSIDE', host: '127.0.0.1', port: 3, protocol: 'SASL_PLAINTEXT' },
     ]);
@@ -35,15 +35,15 @@ describe('listenersOf', () => {
     ['SASL_SSL', 3],
   ])('supports the %s protocol', (protocol, number) => {
     const map = `PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:${protocol}`;
-    const { ofClients, endpoints } = listeners({ 'listener.security.protocol.map': map });
+    const { clients: ofClients, endpoints } = listeners({ 'listener.security.protocol.map': map });
     expect(ofClients[1]).toMatchObject({ name: 'OUTSIDE', protocol });
     expect(endpoints[1]).toMatchObject({ name: 'OUTSIDE', securityProtocol: number });
   });
 
   it('selects the inter-broker listener by name or by security protocol', () => {
-    expect(listeners({ 'inter.broker.listener.name': 'OUTSIDE' }).betweenBrokers).toMatchObject({ port: 3 });
+    expect(listeners({ 'inter.broker.listener.name': 'OUTSIDE' }).interBroker).toMatchObject({ port: 3 });
     const { 'inter.broker.listener.name': _, ...unnamed } = base;
-    expect(listenersOf(new BrokerSettings(unnamed)).betweenBrokers).toMatchObject({ name: 'PLAINTEXT' });
+    expect(listenersOf(new BrokerSettings(unnamed)).interBroker).toMatchObject({ name: 'PLAINTEXT' });
     const sealed = {
       ...unnamed,
       listeners: 'SSL://127.0.0.1:1,CONTROLLER://127.0.0.1:2',
@@ -51,7 +51,7 @@ describe('listenersOf', () => {
       'listener.security.protocol.map': 'SSL:SSL,CONTROLLER:SSL',
       'security.inter.broker.protocol': 'SSL',
     };
-    const { betweenBrokers, controllerEndpoint } = listenersOf(new BrokerSettings(sealed));
+    const { interBroker: betweenBrokers, controllerEndpoint } = listenersOf(new BrokerSettings(sealed));
     expect(betweenBrokers).toMatchObject({ name: 'SSL', protocol: 'SSL' });
     expect(controllerEndpoint).toEqual({ name: 'CONTROLLER', host: '127.0.0.1', port: 2, securityProtocol: 1 });
   });
@@ -116,7 +116,7 @@ describe('parseJaasConfig', () => {
         ['user_bob b', ' '],
       ]),
     );
-    expect(listenersOf(new BrokerSettings(properties)).ofClients[1]).toEqual({
+    expect(listenersOf(new BrokerSettings(properties)).clients[1]).toEqual({
       name: 'SASL_PLAINTEXT',
       host: '127.0.0.1',
       port: 3,

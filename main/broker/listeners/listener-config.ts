@@ -19,9 +19,9 @@ export type Listeners = {
   /** The controller endpoint advertised to the other nodes. */
   readonly controllerEndpoint: Endpoint;
   /** All listeners other than the controller listener. */
-  readonly ofClients: readonly NodeListener[];
+  readonly clients: readonly NodeListener[];
   /** The inter-broker listener, which is one of the client listeners. */
-  readonly betweenBrokers: NodeListener;
+  readonly interBroker: NodeListener;
   /** The advertised endpoints of the client listeners, as registered in the metadata and returned to clients. */
   readonly endpoints: readonly Endpoint[];
 };
@@ -57,10 +57,16 @@ export function listenersOf(settings: BrokerSettings): Listeners {
     securityProtocol: securityProtocols[protocol],
   });
   const controllerEndpoint = endpointOf(controller);
-  return { controller, controllerEndpoint, ofClients, betweenBrokers, endpoints: ofClients.map(endpointOf) };
+  return {
+    controller,
+    controllerEndpoint,
+    clients: ofClients,
+    interBroker: betweenBrokers,
+    endpoints: ofClients.map(endpointOf),
+  };
 }
 
-export function encrypts({ protocol }: NodeListener): boolean {
+export function usesTls({ protocol }: NodeListener): boolean {
   return protocol === 'SSL' || protocol === 'SASL_SSL';
 }
 

@@ -25,36 +25,35 @@ export type NodeSecurityOptions = {
 export type ServerSecurity = { readonly authentication: Authentication | null; readonly tls: ListenerTls | null };
 
 /** How this node connects to one listener of its peers, and the principal that they see. */
-type Way = { readonly security: PeerSecurity; readonly principal: string };
+type PeerAuthentication = { readonly security: PeerSecurity; readonly principal: string };
 
 export class NodeSecurity {
   readonly #options: NodeSecurityOptions;
   readonly stores: TlsStores;
-  readonly toBrokers: Way;
-  readonly toControllers: Way;
+  readonly toBrokers: PeerAuthentication;
+  readonly toControllers: PeerAuthentication;
 
   /** Throws StartupError if the security settings are invalid. */
   constructor(options: NodeSecurityOptions) {
     this.#options = options;
     this.stores = new TlsStores(options);
-    const { controller, betweenBrokers } = options.listeners;
-    this.toBrokers = this.#wayTo(betweenBrokers, 'sasl.mechanism.inter.broker.protocol');
-    this.toControllers = this.#wayTo(controller, 'sasl.mechanism.controller.protocol');
+    const { controller, interBroker: betweenBrokers } = options.listeners;
+    this.toBrokers = this.#peerAuthentication(betweenBrokers, 'sasl.mechanism.inter.broker.protocol');
+    this.toControllers = this.#peerAuthentication(controller, 'sasl.mechanism.controller.protocol');
   }
 
   /** Returns the server-side security of a listener. Throws StartupError if its SASL settings are invalid. */
   of(listener: NodeListener): ServerSecurity {
     return {
-      authentication: asksForLogin(listener) ? saslAuthentication({ ...this.#options, listener }) : null,
+      authentication: usesSasl(listener) ? saslAuthentication({ ...this.#options, listener }) : null,
       tls: this.stores.of(listener)?.server ?? null,
     };
   }
 
-  #wayTo(listener: NodeListener, mechanismSetting: PeerMechanismSetting): Way {
+  #peerAuthentication(listener: NodeListener, mechanismSetting: PeerMechanismSetting): PeerAuthentication {
     const { settings, runtime } = this.#options;
     const tls = () => this.stores.of(listener)?.client ?? null;
-    if (!asksForLogin(listener))
-      return { security: { tls, logIn: null }, principal: this.#nameByCertificate(listener) };
+    if (!usesSasl(listener)) return { security: { tls, logIn: null }, principal: this.#nameByCertificate(listener) };
     const credentials = peerCredentials({ settings, listener }, mechanismSetting);
     return {
       security: { tls, logIn: (line) => logIn(line, credentials, runtime.random) },
@@ -72,6 +71,6 @@ export class NodeSecurity {
   }
 }
 
-function asksForLogin({ protocol }: NodeListener): boolean {
+function usesSasl({ protocol }: NodeListener): boolean {
   return protocol === 'SASL_PLAINTEXT' || protocol === 'SASL_SSL';
 }

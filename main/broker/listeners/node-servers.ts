@@ -28,16 +28,16 @@ export type NodeServersOptions = Pick<ServerOptions, 'mutedUntilMs' | 'onConnect
 };
 
 export class NodeServers {
-  readonly ofControllers: RpcServer;
-  readonly ofClients: readonly RpcServer[];
+  readonly controller: RpcServer;
+  readonly clients: readonly RpcServer[];
   readonly #options: NodeServersOptions;
 
   /** Creates the servers without opening their ports. Throws StartupError. */
   constructor(options: NodeServersOptions) {
     this.#options = options;
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
-    const { controller, ofClients, betweenBrokers } = listeners;
-    this.ofControllers = new RpcServer({
+    const { controller, clients: ofClients, interBroker: betweenBrokers } = listeners;
+    this.controller = new RpcServer({
       ...this.#common(controller),
       listener: 'controller',
       routes: options.controllerRoutes,
@@ -51,24 +51,24 @@ export class NodeServers {
       ...(mutedUntilMs && { mutedUntilMs }),
       ...(onConnectionClosed && { onConnectionClosed }),
     };
-    this.ofClients = ofClients.map((listener) => {
+    this.clients = ofClients.map((listener) => {
       const isProtected = listener === betweenBrokers && ofClients.length > 1;
       return new RpcServer({ ...this.#common(listener), ...shared, isProtected });
     });
   }
 
   get all(): readonly RpcServer[] {
-    return [...this.ofClients, this.ofControllers];
+    return [...this.clients, this.controller];
   }
 
   /** Opens the controller listener. Throws StartupError if the port is in use. */
   openForControllers(): Promise<void> {
-    return open(this.#options.runtime.clock, this.ofControllers, 'controller');
+    return open(this.#options.runtime.clock, this.controller, 'controller');
   }
 
   /** Opens the client listeners whose protocol matches. Throws StartupError if a port is in use. */
   async openForClients(isWanted: (protocol: SecurityProtocol) => boolean): Promise<void> {
-    for (const listener of this.#options.listeners.ofClients) {
+    for (const listener of this.#options.listeners.clients) {
       const server = this.#serverOf(listener);
       if (server !== undefined && isWanted(listener.protocol))
         await open(this.#options.runtime.clock, server, listener.name);
@@ -76,7 +76,7 @@ export class NodeServers {
   }
 
   async closeForClients(): Promise<void> {
-    for (const server of this.ofClients) await server.close();
+    for (const server of this.clients) await server.close();
   }
 
   limitsPublisher(): MetadataPublisher {
@@ -87,7 +87,7 @@ export class NodeServers {
       onUpdate: ({ changedConfigs }, image) => {
         if (changedConfigs.size === 0 && image.clientQuotas === quotas) return;
         quotas = image.clientQuotas;
-        for (const listener of [listeners.controller, ...listeners.ofClients]) {
+        for (const listener of [listeners.controller, ...listeners.clients]) {
           this.#serverOf(listener)?.updateLimits(serverLimits(settings, listener, image));
         }
       },
@@ -121,8 +121,8 @@ export class NodeServers {
   }
 
   #serverOf(listener: NodeListener): RpcServer | undefined {
-    const { controller, ofClients } = this.#options.listeners;
-    return listener === controller ? this.ofControllers : this.ofClients[ofClients.indexOf(listener)];
+    const { controller, clients: ofClients } = this.#options.listeners;
+    return listener === controller ? this.controller : this.clients[ofClients.indexOf(listener)];
   }
 }
 

@@ -27,7 +27,7 @@ export type OauthbearerStartup = {
 const validatorClass = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler';
 
 /** Throws StartupError if the settings are invalid. */
-export function oauthbearer(startup: OauthbearerStartup): SaslMechanism {
+export function createOauthbearerMechanism(startup: OauthbearerStartup): SaslMechanism {
   const { sessionMsMax, log } = startup;
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';
   if (handler !== '' && handler !== validatorClass) {
@@ -69,7 +69,11 @@ function signed({ setting, runtime, log }: OauthbearerStartup): Validate {
     try {
       return readSignedToken(token, keys.all, rules, runtime.clock.wallMs());
     } catch (error) {
+<<<<<<< HEAD
       if (error instanceof UnknownSigningKey) keys.isOutdated();
+=======
+      if (error instanceof UnknownKey) keys.refreshEarly();
+>>>>>>> 97dc44db (Rename unclear identifiers in the broker and the runtime)
       throw error;
     }
   };

@@ -21,7 +21,7 @@ import { scramMechanism, type TokenLogin } from '../../wire/net/sasl/scram-mecha
 import type { Runtime } from '../../runtime/runtime.ts';
 import { JaasConfigError, parseJaasConfig } from './jaas-config.ts';
 import { listenerSetting, type ListenerAddress } from './listener-config.ts';
-import { oauthbearer } from './oauthbearer-startup.ts';
+import { createOauthbearerMechanism } from './oauthbearer-startup.ts';
 import { StartupError } from '../startup-error.ts';
 
 export type SaslStartup = {
@@ -65,7 +65,7 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
     );
     const setting = (each: string): string | null =>
       listenerSetting(settings, listener, `oauthbearer.${each}`) ?? listenerSetting(settings, listener, each);
-    return oauthbearer({ runtime, setting, options, sessionMsMax, log });
+    return createOauthbearerMechanism({ runtime, setting, options, sessionMsMax, log });
   }
   const mechanism = findScramMechanism(name);
   if (mechanism === null) {

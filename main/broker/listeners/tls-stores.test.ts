@@ -70,7 +70,7 @@ describe('TlsStores', () => {
     const all = stores();
     const next = await renewed('CN=broker');
     const path = file('next.pem', next);
-    expect(all.refusalOf(at('outside', path))).toBeNull();
+    expect(all.validate(at('outside', path))).toBeNull();
     const endOf = (changed: ReadonlyMap<string, string>): (number | null)[] =>
       all.reload(changed).map(([, { certificateEndsMs }]) => certificateEndsMs);
     const [before, inside] = endOf(new Map());
@@ -99,30 +99,30 @@ describe('TlsStores', () => {
 
   it('rejects a changed distinguished name or fewer host names, unless the settings allow it', async () => {
     const other = at('outside', file('other.pem', await renewed('CN=other')));
-    expect(stores().refusalOf(other)).toBe(
+    expect(stores().validate(other)).toBe(
       'Keystore DistinguishedName does not match:  existing={alias=kafka, DN=CN=broker}, new={alias=kafka, DN=CN=other}',
     );
-    expect(stores({ 'ssl.allow.dn.changes': 'true' }).refusalOf(other)).toBeNull();
+    expect(stores({ 'ssl.allow.dn.changes': 'true' }).validate(other)).toBeNull();
     const fewer = at('outside', file('fewer.pem', await renewed('CN=broker', ['localhost'])));
-    expect(stores().refusalOf(fewer)).toMatch(/^Keystore SubjectAltNames do not match: /);
-    expect(stores({ 'listener.name.outside.ssl.allow.san.changes': 'true' }).refusalOf(fewer)).toBeNull();
+    expect(stores().validate(fewer)).toMatch(/^Keystore SubjectAltNames do not match: /);
+    expect(stores({ 'listener.name.outside.ssl.allow.san.changes': 'true' }).validate(fewer)).toBeNull();
   });
 
   it('rejects an unreadable key store', () => {
-    expect(stores().refusalOf(at('inside', join(directory, 'gone.pem')))).toMatch(/keystore.location: .*gone.pem/);
+    expect(stores().validate(at('inside', join(directory, 'gone.pem')))).toMatch(/keystore.location: .*gone.pem/);
   });
 
   it('rejects changes to the inter-broker listener that would break trust between nodes', async () => {
     const now = Date.now();
     const authority = await createAuthority('CN=New', { startsMs: now - dayMs, endsMs: now + dayMs });
     const foreign = file('foreign.pem', await renewed('CN=broker', hosts, authority));
-    expect(stores().refusalOf(at('outside', foreign))).toBeNull();
-    expect(stores().refusalOf(at('inside', foreign))).toBe('the other nodes would not trust the new certificate');
+    expect(stores().validate(at('outside', foreign))).toBeNull();
+    expect(stores().validate(at('inside', foreign))).toBe('the other nodes would not trust the new certificate');
     const trust = new Map([['listener.name.inside.ssl.truststore.certificates', authority.certificate]]);
-    expect(stores().refusalOf(trust)).toBe('the other nodes would not be trusted any more');
+    expect(stores().validate(trust)).toBe('the other nodes would not be trusted any more');
     const both = [
       ['listener.name.inside.ssl.truststore.certificates', made.authority.certificate + authority.certificate],
     ];
-    expect(stores().refusalOf(new Map(both as [string, string][]))).toBeNull();
+    expect(stores().validate(new Map(both as [string, string][]))).toBeNull();
   });
 });

@@ -7,7 +7,7 @@ import { parseListenerSetting } from '../metadata/configs/listener-settings.ts';
 import { subjectOf } from '../../wire/net/tls/distinguished-name.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import type { TlsContext } from '../../runtime/tls.ts';
-import { encrypts, listenerSetting, type Listeners, type NodeListener, type SettingSource } from './listener-config.ts';
+import { usesTls, listenerSetting, type Listeners, type NodeListener, type SettingSource } from './listener-config.ts';
 import { StartupError } from '../startup-error.ts';
 import { nodeTls, type NodeTls } from './tls-startup.ts';
 
@@ -28,9 +28,9 @@ export class TlsStores {
   /** Throws StartupError if a listener's TLS settings are invalid. */
   constructor(options: TlsStoresOptions) {
     this.#options = options;
-    const { controller, ofClients } = options.listeners;
+    const { controller, clients: ofClients } = options.listeners;
     for (const each of [controller, ...ofClients]) {
-      if (encrypts(each)) this.#stores.set(each, this.#read(each, options.settings));
+      if (usesTls(each)) this.#stores.set(each, this.#read(each, options.settings));
     }
   }
 
@@ -40,7 +40,7 @@ export class TlsStores {
   }
 
   /** Validates proposed dynamic configs. Returns Kafka's error message, or null if they are acceptable. */
-  refusalOf(changed: Changed): string | null {
+  validate(changed: Changed): string | null {
     for (const [listener, before] of this.#stores) {
       const settings = this.#settingsWith(changed);
       try {
@@ -102,7 +102,7 @@ export class TlsStores {
     if (!allows('ssl.allow.san.changes') && isMissing) {
       return `Keystore SubjectAltNames do not match:  existing=${hosts(before)}, new=${hosts(after)}`;
     }
-    const { betweenBrokers, controller } = this.#options.listeners;
+    const { interBroker: betweenBrokers, controller } = this.#options.listeners;
     if (listener !== betweenBrokers && listener !== controller) return null;
     // Assume that the other nodes still have this broker's old stores. Trust must hold in both directions until they
     // are updated too.

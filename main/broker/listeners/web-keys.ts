@@ -21,12 +21,12 @@ export type WebKeysOptions = {
 const timeoutMs = 10_000;
 const answerBytesMax = 1024 * 1024;
 /** Limits the refreshes that an unauthenticated client can trigger by presenting unknown keys. */
-const askedAgainAfterMs = 10_000;
+const earlyRefreshIntervalMs = 10_000;
 
 export class WebKeys {
   readonly #options: WebKeysOptions;
   #keys: readonly WebKey[] = [];
-  #askedMs = -Infinity;
+  #refreshedMs = -Infinity;
   #failureCount = 0;
 
   /**
@@ -46,15 +46,16 @@ export class WebKeys {
   }
 
   /** Requests an early refresh because a token was signed with an unknown key. */
-  isOutdated(): void {
+  refreshEarly(): void {
     const { url, clock } = this.#options;
-    if (url.protocol !== 'file:' && clock.monotonicMs() - this.#askedMs >= askedAgainAfterMs) void this.#refresh();
+    if (url.protocol !== 'file:' && clock.monotonicMs() - this.#refreshedMs >= earlyRefreshIntervalMs)
+      void this.#refresh();
   }
 
   async #refresh(): Promise<void> {
     const { clock, network, url, refreshMs, log } = this.#options;
-    this.#askedMs = clock.monotonicMs();
-    const asked = this.#askedMs;
+    this.#refreshedMs = clock.monotonicMs();
+    const asked = this.#refreshedMs;
     try {
       this.#keys = readWebKeys(await httpGet({ clock, network, url, timeoutMs, bytesMax: answerBytesMax }));
       this.#failureCount = 0;
@@ -66,7 +67,7 @@ export class WebKeys {
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
       // Skip if another refresh has started since, because that one schedules its own successor.
-      if (asked === this.#askedMs) void this.#refresh();
+      if (asked === this.#refreshedMs) void this.#refresh();
     });
   }
 

@@ -2,7 +2,7 @@
 // the broker keeps anyway. With thousands of partitions, the page is built over several event-loop iterations, so its
 // values may be a few milliseconds apart.
 
-import { inTurns } from '../../runtime/in-turns.ts';
+import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { NetworkError, type Clock, type Runtime } from '../../runtime/runtime.ts';
 import { HttpServer, type HttpPage } from '../../wire/net/http-server.ts';
 import { readMetadata, type MetadataSources } from './metadata-readings.ts';
@@ -39,10 +39,10 @@ export async function serveMetrics(
 
 async function metricsPage(sources: MetricsSources, clock: Clock): Promise<HttpPage> {
   const readings = new MBeanReadings();
-  await inTurns(clock, sources.services(readings));
+  await runInTimeSlices(clock, sources.services(readings));
   readMetadata(readings, sources.metadata());
   readServers(readings, sources.servers());
   const text: string[] = [];
-  await inTurns(clock, prometheusText(readings.families, text));
+  await runInTimeSlices(clock, prometheusText(readings.families, text));
   return { contentType: prometheusContentType, body: text.join('') };
 }

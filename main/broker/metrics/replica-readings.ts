@@ -60,12 +60,12 @@ function* readReplicaManager(readings: MBeanReadings, replicas: ReplicaManager, 
     yield;
     counts.partitions++;
     producerIds += partition.log.activeProducers().length;
-    const standing = inSyncStanding(partition);
-    if (standing === null) continue;
+    const isr = isrStatus(partition);
+    if (isr === null) continue;
     counts.leaders++;
-    if (standing.isUnderReplicated) counts.underReplicated++;
-    if (standing.isUnderMinIsr) counts.underMinIsr++;
-    if (standing.isAtMinIsr) counts.atMinIsr++;
+    if (isr.isUnderReplicated) counts.underReplicated++;
+    if (isr.isUnderMinIsr) counts.underMinIsr++;
+    if (isr.isAtMinIsr) counts.atMinIsr++;
     const registration = image.topics.byId.get(partition.topicId)?.partitions.get(partition.partition);
     if (registration !== undefined && isReassigning(registration)) counts.reassigning++;
   }
@@ -85,13 +85,13 @@ function* readReplicaManager(readings: MBeanReadings, replicas: ReplicaManager, 
 function readPartition(readings: MBeanReadings, partition: Partition): void {
   const { log, topic } = partition;
   const keys = { topic, partition: String(partition.partition) };
-  const standing = inSyncStanding(partition);
+  const isr = isrStatus(partition);
   const flag = (value: boolean | undefined): number => (value === true ? 1 : 0);
-  readings.gauge(partitionBean, 'UnderReplicated', flag(standing?.isUnderReplicated), keys);
-  readings.gauge(partitionBean, 'UnderMinIsr', flag(standing?.isUnderMinIsr), keys);
-  readings.gauge(partitionBean, 'AtMinIsr', flag(standing?.isAtMinIsr), keys);
-  readings.gauge(partitionBean, 'InSyncReplicasCount', standing?.inSyncCount ?? 0, keys);
-  readings.gauge(partitionBean, 'ReplicasCount', standing?.replicaCount ?? 0, keys);
+  readings.gauge(partitionBean, 'UnderReplicated', flag(isr?.isUnderReplicated), keys);
+  readings.gauge(partitionBean, 'UnderMinIsr', flag(isr?.isUnderMinIsr), keys);
+  readings.gauge(partitionBean, 'AtMinIsr', flag(isr?.isAtMinIsr), keys);
+  readings.gauge(partitionBean, 'InSyncReplicasCount', isr?.inSyncCount ?? 0, keys);
+  readings.gauge(partitionBean, 'ReplicasCount', isr?.replicaCount ?? 0, keys);
   readings.gauge(partitionBean, 'LastStableOffsetLag', log.highWatermark - log.lastStableOffset, keys);
   readings.gauge(logBean, 'Size', log.sizeBytes, keys);
   readings.gauge(logBean, 'LogStartOffset', log.logStartOffset, keys);
@@ -102,7 +102,7 @@ function readPartition(readings: MBeanReadings, partition: Partition): void {
 /**
  * Returns the ISR status of a partition that this broker leads. Returns null on followers, where Kafka reports zeros.
  */
-function inSyncStanding(partition: Partition) {
+function isrStatus(partition: Partition) {
   const { role, replicas } = partition;
   if (role.kind !== 'leader') return null;
   const inSyncCount = role.inSync.inSync.length;

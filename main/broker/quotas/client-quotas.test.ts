@@ -54,9 +54,9 @@ describe('ClientQuotas', () => {
       [[user(null)], 'producer_byte_rate', 2000],
       [[user('ANONYMOUS'), client('app')], 'producer_byte_rate', 3000],
     );
-    expect(quotas.mostAtOnce('producer_byte_rate', me)).toBe(30_000);
+    expect(quotas.maxInWindow('producer_byte_rate', me)).toBe(30_000);
     const other = { ...me, clientId: 'other' };
-    expect(quotas.mostAtOnce('producer_byte_rate', other)).toBe(20_000);
+    expect(quotas.maxInWindow('producer_byte_rate', other)).toBe(20_000);
     quotas.use('producer_byte_rate', other, 20_000);
     expect(quotas.use('producer_byte_rate', { ...me, clientId: 'third' }, 20_000)).toBe(10_000);
   });

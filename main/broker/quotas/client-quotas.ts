@@ -58,7 +58,7 @@ export class ClientQuotas {
   }
 
   /** Reverses usage that was recorded for a response that is not sent after all. */
-  giveBack(kind: QuotaKind, client: QuotaClient, amount: number): void {
+  unrecord(kind: QuotaKind, client: QuotaClient, amount: number): void {
     const limit = this.#limit(kind, client);
     if (limit === null) return;
     const nowMs = this.#clock.monotonicMs();
@@ -66,7 +66,7 @@ export class ClientQuotas {
   }
 
   /** The most that the quota allows in one whole window. Fetch responses are capped at this size. */
-  mostAtOnce(kind: QuotaKind, client: QuotaClient): number {
+  maxInWindow(kind: QuotaKind, client: QuotaClient): number {
     const limit = this.#limit(kind, client);
     return limit === null ? Number.POSITIVE_INFINITY : (limit.bound * (this.#sampleCount - 1) * this.#sampleMs) / 1000;
   }

@@ -36,10 +36,10 @@ export function throttledRoutes(routes: readonly Route[], quotas: ClientQuotas, 
   });
 }
 
-type Surroundings = { readonly route: Route; readonly quotas: ClientQuotas; readonly clock: Clock };
+type ThrottleContext = { readonly route: Route; readonly quotas: ClientQuotas; readonly clock: Clock };
 
 function throttled(
-  { route, quotas, clock }: Surroundings,
+  { route, quotas, clock }: ThrottleContext,
   context: RequestContext,
   asked: unknown,
 ): Answer | Promise<Answer> {
@@ -64,7 +64,7 @@ function throttled(
       throttleMs = Math.max(throttleMs, bandwidthMs);
       if (throttleMs > 0) {
         // Return no records. The client fetches them again after the throttle time.
-        quotas.giveBack('consumer_byte_rate', context, bytes);
+        quotas.unrecord('consumer_byte_rate', context, bytes);
         finished = emptied(asked as FetchRequest, response as Writable<FetchResponse>);
       }
     }
@@ -80,7 +80,7 @@ function isFollower({ replicaId, replicaState }: FetchRequest): boolean {
 }
 
 function withinQuota(quotas: ClientQuotas, context: RequestContext, request: FetchRequest): FetchRequest {
-  const most = quotas.mostAtOnce('consumer_byte_rate', context);
+  const most = quotas.maxInWindow('consumer_byte_rate', context);
   if (most >= request.maxBytes) return request;
   return { ...request, maxBytes: Math.max(1, Math.floor(most)), minBytes: Math.min(request.minBytes, most) };
 }

@@ -19,7 +19,7 @@ type Attempt<Q> = {
   readonly request: Writable<Q>;
   readonly timeoutMs: number;
   /** How long to keep waiting for a response after the controller has lost leadership. */
-  readonly formerAnswerTimeoutMs: number;
+  readonly formerLeaderTimeoutMs: number;
 };
 
 type Outcome<P> = { readonly kind: 'answered'; readonly response: P } | { readonly kind: 'not-sent' | 'unknown' };
@@ -28,7 +28,7 @@ type Outcome<P> = { readonly kind: 'answered'; readonly response: P } | { readon
 const movedCheckMs = 100;
 
 /** Sends a request to the active controller. Returns `not-sent` immediately if there is none. */
-export function attempt<Q, P>(
+export function attemptControllerRequest<Q, P>(
   { clock, activeController }: AttemptOptions,
   api: Api<Q, P>,
   { lane, request, timeoutMs, ...rest }: Attempt<Q>,
@@ -36,13 +36,13 @@ export function attempt<Q, P>(
   const controller = activeController();
   const { leaderId } = controller;
   if (leaderId === null) return Promise.resolve({ kind: 'not-sent' });
-  let isOnItsWay = false;
+  let isSent = false;
   // Called at the moment when the request is written to the connection.
   const body = (): Writable<Q> => {
-    isOnItsWay = true;
+    isSent = true;
     return request;
   };
-  const unanswered = (): Outcome<P> => ({ kind: isOnItsWay ? 'unknown' : 'not-sent' });
+  const unanswered = (): Outcome<P> => ({ kind: isSent ? 'unknown' : 'not-sent' });
   const outcome = lane.send(leaderId, api, body, { timeoutMs }).then(
     (response): Outcome<P> => (isNotController(response) ? { kind: 'not-sent' } : { kind: 'answered', response }),
     (error: unknown) => {
@@ -56,14 +56,14 @@ export function attempt<Q, P>(
     lane.close(leaderId);
     return known;
   };
-  return unlessMoved({ clock, activeController }, controller, outcome, rest.formerAnswerTimeoutMs, giveUp);
+  return untilControllerChanges({ clock, activeController }, controller, outcome, rest.formerLeaderTimeoutMs, giveUp);
 }
 
 /**
  * Waits for the outcome, but gives up once another controller is active. A frozen or partitioned controller would never
  * respond.
  */
-function unlessMoved<P>(
+function untilControllerChanges<P>(
   { clock, activeController }: AttemptOptions,
   asked: ActiveController,
   outcome: Promise<Outcome<P>>,
@@ -72,16 +72,16 @@ function unlessMoved<P>(
 ): Promise<Outcome<P>> {
   return new Promise((resolve, reject) => {
     let timer: Timer | null = null;
-    const lookAfter = (ms: number, look: () => void): void => {
-      timer = clock.at(clock.monotonicMs() + ms, look);
+    const schedule = (ms: number, checkController: () => void): void => {
+      timer = clock.at(clock.monotonicMs() + ms, checkController);
     };
-    const look = (): void => {
+    const checkController = (): void => {
       const now = activeController();
       const hasMoved = now.leaderId !== null && (now.leaderId !== asked.leaderId || now.epoch !== asked.epoch);
-      if (hasMoved) lookAfter(formerAnswerTimeoutMs, () => resolve(giveUp()));
-      else lookAfter(movedCheckMs, look);
+      if (hasMoved) schedule(formerAnswerTimeoutMs, () => resolve(giveUp()));
+      else schedule(movedCheckMs, checkController);
     };
-    lookAfter(movedCheckMs, look);
+    schedule(movedCheckMs, checkController);
     outcome.then(resolve, reject).finally(() => timer?.cancel());
   });
 }

@@ -12,15 +12,15 @@ import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 import { defaultPrincipalData } from '../../wire/protocol/messages/embedded-messages.ts';
 import type { Api, Writable } from '../../wire/protocol/schema.ts';
 import { pause } from '../../runtime/pause.ts';
-import { attempt, type AttemptOptions } from './controller-attempt.ts';
+import { attemptControllerRequest, type AttemptOptions } from './controller-attempt.ts';
 import { ControllerLanes } from './controller-lanes.ts';
 
-export type SendToController = {
+export type ControllerSendOptions = {
   /** The total time allowed, including retries. */
   readonly timeoutMs: number;
 };
 
-export type ForwardToController = {
+export type ControllerForwardOptions = {
   /** The API name of the client's request, for error messages. */
   readonly apiName: string;
   /**
@@ -42,21 +42,21 @@ export type ControllerChannel = {
    * Sends one of the broker's own requests, which must be safe to repeat. NOT_CONTROLLER responses are retried and
    * never returned. Rejects with ControllerUnavailableError.
    */
-  send<Q, P>(api: Api<Q, P>, request: Writable<Q>, options: SendToController): Promise<P>;
+  send<Q, P>(api: Api<Q, P>, request: Writable<Q>, options: ControllerSendOptions): Promise<P>;
   /** Forwards a client's request in an Envelope. Resolves to the serialized response, including its header. */
-  forward(context: RequestContext, options: ForwardToController): Promise<Buffer>;
+  forward(context: RequestContext, options: ControllerForwardOptions): Promise<Buffer>;
 };
 
 export type ControllerChannelOptions = AttemptOptions & {
   /** Creates a new set of connections to the controller listeners, addressed by node id. */
   readonly connections: () => NodeConnections;
   /** How long to wait for a response (`controller.socket.timeout.ms`). */
-  readonly answerTimeoutMs: number;
+  readonly responseTimeoutMs: number;
   /**
    * How long to wait for a response from a controller that has lost leadership. It learns the outcome of a pending
    * request as soon as it follows the new leader.
    */
-  readonly formerAnswerTimeoutMs: number;
+  readonly formerLeaderTimeoutMs: number;
   readonly retryBackoffMs?: number;
 };
 
@@ -71,7 +71,7 @@ const clientLanesMax = 16;
 const brokerLanesMax = 16;
 
 export function createControllerChannel(options: ControllerChannelOptions): ControllerChannel & { closeAll(): void } {
-  const { clock, answerTimeoutMs } = options;
+  const { clock, responseTimeoutMs: answerTimeoutMs } = options;
   const backoffMs = options.retryBackoffMs ?? defaultRetryBackoffMs;
   const lanes = (controllerLanesMax: number): ControllerLanes =>
     new ControllerLanes({ clock, open: options.connections, controllerLanesMax });
@@ -82,7 +82,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
     lanesOfKind: ControllerLanes,
     api: Api<Q, P>,
     request: Writable<Q>,
-    { apiName, timeoutMs, isRepeatable }: ForwardToController,
+    { apiName, timeoutMs, isRepeatable }: ControllerForwardOptions,
     answerTimeout: (leftMs: number) => number,
   ): Promise<P> {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
@@ -93,14 +93,19 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
       if (lane !== null) {
         try {
           if (leftMs > 0) {
-            const formerAnswerTimeoutMs = isRepeatable ? 0 : options.formerAnswerTimeoutMs;
-            const terms = { lane, request, timeoutMs: answerTimeout(leftMs), formerAnswerTimeoutMs };
-            const outcome = await attempt(options, api, terms);
+            const formerAnswerTimeoutMs = isRepeatable ? 0 : options.formerLeaderTimeoutMs;
+            const terms = {
+              lane,
+              request,
+              timeoutMs: answerTimeout(leftMs),
+              formerLeaderTimeoutMs: formerAnswerTimeoutMs,
+            };
+            const outcome = await attemptControllerRequest(options, api, terms);
             if (outcome.kind === 'answered') return outcome.response;
             mayBeDone ||= outcome.kind === 'unknown';
           }
         } finally {
-          lanesOfKind.giveBack(lane);
+          lanesOfKind.release(lane);
         }
       }
       if (mayBeDone && !isRepeatable) {
@@ -116,12 +121,12 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
     }
   }
 
-  function send<Q, P>(api: Api<Q, P>, request: Writable<Q>, { timeoutMs }: SendToController): Promise<P> {
+  function send<Q, P>(api: Api<Q, P>, request: Writable<Q>, { timeoutMs }: ControllerSendOptions): Promise<P> {
     const terms = { apiName: api.name, timeoutMs, isRepeatable: true };
     return sendOver(forBroker, api, request, terms, (leftMs) => Math.min(leftMs, answerTimeoutMs));
   }
 
-  async function forward(context: RequestContext, terms: ForwardToController): Promise<Buffer> {
+  async function forward(context: RequestContext, terms: ControllerForwardOptions): Promise<Buffer> {
     const envelope = {
       requestData: context.requestFrame,
       requestPrincipal: principalBytes(context.principal, context.isByToken === true),

@@ -47,7 +47,7 @@ export class ControllerLanes {
     return given.finally(() => timer?.cancel());
   }
 
-  giveBack(lane: NodeConnections): void {
+  release(lane: NodeConnections): void {
     const [next] = this.#waiting;
     if (next === undefined) {
       this.#idle.push(lane);

@@ -50,7 +50,7 @@ export type BrokerLifecycleOptions = {
 
 const registrationRetryMs = 100;
 const hurriedHeartbeatMs = 50;
-const worthWaitingFor: ReadonlySet<number> = new Set([
+const retriableRegistrationErrors: ReadonlySet<number> = new Set([
   ErrorCode.DUPLICATE_BROKER_REGISTRATION,
   ErrorCode.REQUEST_TIMED_OUT,
 ]);
@@ -201,7 +201,7 @@ export class BrokerLifecycle {
     const why = response === null ? 'no controller answered' : errorName(response.errorCode);
     // Retry if the previous incarnation's session has not expired yet, no controller is available, or the controller is
     // overloaded.
-    const canRetry = response === null || worthWaitingFor.has(response.errorCode);
+    const canRetry = response === null || retriableRegistrationErrors.has(response.errorCode);
     if (!canRetry || clock.monotonicMs() >= this.#registrationDeadlineMs) {
       this.#options.onFailure(`broker ${nodeId} could not register: ${why}`);
       return;
@@ -236,7 +236,7 @@ export class BrokerLifecycle {
     const response = await channel.send(brokerHeartbeatApi, request, { timeoutMs }).catch(() => null);
     this.#isSending = false;
     if (this.#phase === 'stopped') return;
-    if (response !== null && !this.#answered(response)) return;
+    if (response !== null && !this.#handleHeartbeatResponse(response)) return;
     if (response?.errorCode === ErrorCode.NONE && !response.isFenced) this.#options.onUnfencedHeartbeat?.(sentMs);
     if (this.#sendsAgain) {
       void this.#heartbeat();
@@ -255,7 +255,7 @@ export class BrokerLifecycle {
   }
 
   /** Handles a heartbeat response. Returns false if this registration should send no more heartbeats. */
-  #answered(response: BrokerHeartbeatResponse): boolean {
+  #handleHeartbeatResponse(response: BrokerHeartbeatResponse): boolean {
     const { clock, registrationTimeoutMs } = this.#options;
     if (
       response.errorCode === ErrorCode.STALE_BROKER_EPOCH ||

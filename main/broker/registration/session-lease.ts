@@ -13,7 +13,7 @@ export class SessionLease {
    * After the lease expires, it stays invalid for another session timeout, because heartbeat responses may arrive
    * before the metadata that names new leaders.
    */
-  #doubtEndMs = 0;
+  #invalidUntilMs = 0;
 
   constructor(clock: Clock, sessionTimeoutMs: number) {
     this.#clock = clock;
@@ -25,12 +25,12 @@ export class SessionLease {
    */
   renew(sentMs: number): void {
     const nowMs = this.#clock.monotonicMs();
-    if (this.#endMs !== null && nowMs >= this.#endMs) this.#doubtEndMs = nowMs + this.#sessionTimeoutMs;
+    if (this.#endMs !== null && nowMs >= this.#endMs) this.#invalidUntilMs = nowMs + this.#sessionTimeoutMs;
     this.#endMs = Math.max(this.#endMs ?? 0, sentMs + this.#sessionTimeoutMs);
   }
 
   get isHeld(): boolean {
     const nowMs = this.#clock.monotonicMs();
-    return this.#endMs !== null && nowMs < this.#endMs && nowMs >= this.#doubtEndMs;
+    return this.#endMs !== null && nowMs < this.#endMs && nowMs >= this.#invalidUntilMs;
   }
 }

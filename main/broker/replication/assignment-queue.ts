@@ -6,7 +6,7 @@
 // same as a broker that lags behind the metadata log. If a partition changes several times while queued, only the
 // latest change is applied.
 
-import { inTurns } from '../../runtime/in-turns.ts';
+import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { AssignmentChanges } from './contract.ts';
 
@@ -79,7 +79,7 @@ export class AssignmentQueue {
     this.#isDraining = true;
     const { clock } = this.#options;
     clock.soon(() => {
-      const rest = inTurns(clock, this.#parts(), changesPerIteration / changesPerChunk);
+      const rest = runInTimeSlices(clock, this.#parts(), changesPerIteration / changesPerChunk);
       if (rest === undefined) this.#settle();
       else void rest.then(() => this.#settle());
     });

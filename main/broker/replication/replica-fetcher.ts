@@ -18,7 +18,7 @@ import type { FetchRequest, FetchResponse } from '../../wire/protocol/messages/f
 import type { Writable } from '../../wire/protocol/schema.ts';
 import { LogError, UnexpectedAppendOffset } from '../log/log-error.ts';
 import { RecordsError } from '../../wire/records/errors.ts';
-import { inTurns } from '../../runtime/in-turns.ts';
+import { runInTimeSlices } from '../../runtime/time-slices.ts';
 import { DiskError, type Clock } from '../../runtime/runtime.ts';
 import type { LeaderConnections, ReplicationConfig, ReplicationThrottle } from './contract.ts';
 import type { Deadline, DeadlineQueue } from './deadlines.ts';
@@ -306,7 +306,7 @@ export class ReplicaFetcher {
       return;
     }
     this.updateSession(sent, response.sessionId);
-    const taken = inTurns(this.options.clock, this.applyPartitions(sent, response), partitionsPerIteration);
+    const taken = runInTimeSlices(this.options.clock, this.applyPartitions(sent, response), partitionsPerIteration);
     if (taken === undefined) this.onResponseApplied(sent);
     else void taken.then(() => this.onResponseApplied(sent));
   }

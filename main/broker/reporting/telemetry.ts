@@ -78,7 +78,7 @@ export class Telemetry {
    * Schedules a report soon, because something visible has changed, such as an event, a leader or an offset. This is
    * cheap if a report is already due.
    */
-  poke(): void {
+  reportSoon(): void {
     if (this.#dueMs - this.#clock.monotonicMs() > this.#intervalMs) {
       this.#schedule(Math.max(this.#clock.monotonicMs(), this.#lastSentMs + this.#intervalMs));
     }
@@ -99,7 +99,7 @@ export class Telemetry {
         // Most metadata records in an idle cluster are no-ops.
         if (delta.topics === null && delta.changedBrokers.size === 0) return;
         this.#noteDelta(delta);
-        this.poke();
+        this.reportSoon();
       },
     };
   }

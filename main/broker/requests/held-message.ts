@@ -2,12 +2,12 @@
 
 import type { CaughtMessage } from '../../runtime/faulty/message-gate.ts';
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
-import type { BrokerReport, KeptBytes } from '../contract.ts';
-import { keepFetchAnswer } from './fetch-answer.ts';
-import { keepBeginning } from './kept-bytes.ts';
-import { secretAnswers, secretApis } from './secret-apis.ts';
+import type { BrokerReport, CapturedBytes } from '../contract.ts';
+import { captureFetchResponse } from './fetch-response.ts';
+import { capturePartialFrame } from './frame-capture.ts';
+import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
 
-export function heldReport(caught: CaughtMessage): BrokerReport {
+export function heldMessageReport(caught: CaughtMessage): BrokerReport {
   const { holdId, from, request, frameBytes } = caught;
   const { apiVersion, clientId } = request;
   return {
@@ -21,10 +21,10 @@ export function heldReport(caught: CaughtMessage): BrokerReport {
   };
 }
 
-function keptOf({ request, message, frame, frameBytes }: CaughtMessage): KeptBytes | null {
+function keptOf({ request, message, frame, frameBytes }: CaughtMessage): CapturedBytes | null {
   const { apiKey, apiVersion } = request;
-  if (message === 'request') return secretApis.has(apiKey) ? null : keepBeginning(frame, frameBytes);
-  if (secretAnswers.has(apiKey)) return null;
+  if (message === 'request') return secretRequestApis.has(apiKey) ? null : capturePartialFrame(frame, frameBytes);
+  if (secretResponseApis.has(apiKey)) return null;
   // Held responses are always complete, so they can be decoded.
-  return apiKey === ApiKey.Fetch ? keepFetchAnswer(frame, apiVersion) : keepBeginning(frame, frameBytes);
+  return apiKey === ApiKey.Fetch ? captureFetchResponse(frame, apiVersion) : capturePartialFrame(frame, frameBytes);
 }

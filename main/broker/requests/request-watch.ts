@@ -8,12 +8,12 @@ import type { OpenedRequest, RequestSource } from '../../wire/net/router.ts';
 import type { RpcServer } from '../../wire/net/server.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
-import { isBrokersClientId } from '../listeners/connection-origin.ts';
-import type { BrokerReport, ConnectionReport, KeptBytes, RequestReport } from '../contract.ts';
-import { keepFetchAnswer } from './fetch-answer.ts';
-import { keepAnswer, keepFrame } from './kept-bytes.ts';
-import { secretAnswers, secretApis } from './secret-apis.ts';
-import { survey, type Survey } from './survey.ts';
+import { isBrokerClientId } from '../listeners/connection-origin.ts';
+import type { BrokerReport, ConnectionReport, CapturedBytes, RequestReport } from '../contract.ts';
+import { captureFetchResponse } from './fetch-response.ts';
+import { captureResponse, captureFrame } from './frame-capture.ts';
+import { secretResponseApis, secretRequestApis } from './secret-apis.ts';
+import { scanMessage, type MessageScan } from './message-scan.ts';
 
 const intervalMs = 100;
 /** Limits per interval on described requests: in total, per connection, and for additional failed requests. */
@@ -34,7 +34,7 @@ type Watched = {
 const headerBytesMin = 8;
 const lengthPrefixBytes = 4;
 
-const nothing: Survey = { errors: [], records: [] };
+const nothing: MessageScan = { errors: [], records: [] };
 
 export class RequestWatch implements RequestTap {
   readonly #clock: Clock;
@@ -42,7 +42,7 @@ export class RequestWatch implements RequestTap {
   readonly #send: (report: BrokerReport) => void;
   readonly #connections = new Map<string, Watched>();
   /** Described requests that have no response yet. */
-  readonly #underWay = new Set<Trace>();
+  readonly #inProgress = new Set<Trace>();
   #reports: RequestReport[] = [];
   #requestCount = 0;
   #described = 0;
@@ -82,7 +82,7 @@ export class RequestWatch implements RequestTap {
     this.#timer = null;
     for (const server of this.#servers) server.tap = null;
     this.#connections.clear();
-    this.#underWay.clear();
+    this.#inProgress.clear();
     this.#reports = [];
   }
 
@@ -101,16 +101,16 @@ export class RequestWatch implements RequestTap {
     if (isDescribed) {
       this.#described++;
       watched.described++;
-      trace.request = this.keepRequest(request);
+      trace.request = this.captureRequest(request);
       trace.isDescribed = true;
-      this.#underWay.add(trace);
+      this.#inProgress.add(trace);
     } else report.unreported++;
     return trace;
   }
 
   refused(frame: Buffer, source: RequestSource): void {
     // A frame without a complete header cannot be described.
-    if (frame.length < headerBytesMin || !this.takesError()) return;
+    if (frame.length < headerBytesMin || !this.reserveErrorSlot()) return;
     const { connectionId, clientAddress, principal, clientSoftware } = source;
     const who = { connectionId, clientAddress, principal, clientSoftware, clientId: null, listenerName: '' };
     const watched = this.#connections.get(connectionId) ?? this.#watched(who);
@@ -137,41 +137,45 @@ export class RequestWatch implements RequestTap {
     if (watched === undefined) return;
     watched.report.isOpen = false;
     watched.isChanged = true;
-    for (const trace of this.#underWay) if (trace.watched === watched) trace.lost();
+    for (const trace of this.#inProgress) if (trace.watched === watched) trace.lost();
   }
 
   get nowMs(): number {
     return this.#clock.monotonicMs();
   }
 
-  keepRequest({ context, body, route }: OpenedRequest): KeptBytes | null {
-    if (this.#kept >= keptMax || secretApis.has(route.api.key)) return null;
-    const { records } = route.api.key === ApiKey.Produce ? survey(body as object) : nothing;
-    return this.#counted(keepFrame(context.requestFrame, records));
+  captureRequest({ context, body, route }: OpenedRequest): CapturedBytes | null {
+    if (this.#kept >= keptMax || secretRequestApis.has(route.api.key)) return null;
+    const { records } = route.api.key === ApiKey.Produce ? scanMessage(body as object) : nothing;
+    return this.#counted(captureFrame(context.requestFrame, records));
   }
 
-  keepAnswer({ context, route }: OpenedRequest, answer: EncodedChunks, records: readonly Buffer[]): KeptBytes | null {
+  captureResponse(
+    { context, route }: OpenedRequest,
+    answer: EncodedChunks,
+    records: readonly Buffer[],
+  ): CapturedBytes | null {
     const { key } = route.api;
-    if (this.#kept >= keptMax || secretAnswers.has(key)) return null;
-    if (key !== ApiKey.Fetch || context.listener === 'client') return this.#counted(keepAnswer(answer, records));
+    if (this.#kept >= keptMax || secretResponseApis.has(key)) return null;
+    if (key !== ApiKey.Fetch || context.listener === 'client') return this.#counted(captureResponse(answer, records));
     const frame = Buffer.concat(answer.chunks, answer.size).subarray(lengthPrefixBytes);
-    const kept = keepFetchAnswer(frame, context.apiVersion);
+    const kept = captureFetchResponse(frame, context.apiVersion);
     return kept && this.#counted(kept);
   }
 
   /** Uses up one slot of the extra allowance for failed requests. Returns false if none is left in this interval. */
-  takesError(): boolean {
+  reserveErrorSlot(): boolean {
     return this.#errorsDescribed++ < errorsDescribedMax;
   }
 
   ended(trace: Trace, report: RequestReport | null): void {
     // Ignore requests that finish after the watch has stopped.
     if (this.#timer === null) return;
-    this.#underWay.delete(trace);
+    this.#inProgress.delete(trace);
     if (report !== null) this.#reports.push(report);
   }
 
-  #counted(bytes: KeptBytes): KeptBytes {
+  #counted(bytes: CapturedBytes): CapturedBytes {
     this.#kept += bytes.bytes.length;
     return bytes;
   }
@@ -191,7 +195,7 @@ export class RequestWatch implements RequestTap {
         address: clientAddress,
         principal,
         listener: listenerName,
-        isBroker: isBrokersClientId(clientId ?? ''),
+        isBroker: isBrokerClientId(clientId ?? ''),
         isOpen: true,
         requests: 0,
         unreported: 0,
@@ -217,8 +221,8 @@ export class RequestWatch implements RequestTap {
 
   #report(): void {
     const beforeMs = this.#clock.monotonicMs() - intervalMs;
-    for (const trace of this.#underWay) {
-      const report = trace.startedMs < beforeMs ? trace.underWay() : null;
+    for (const trace of this.#inProgress) {
+      const report = trace.startedMs < beforeMs ? trace.inProgressReport() : null;
       if (report !== null) this.#reports.push(report);
     }
     const connections: ConnectionReport[] = [];
@@ -242,7 +246,7 @@ class Trace implements RequestTrace {
   readonly watched: Watched;
   readonly startedMs: number;
   isDescribed = false;
-  request: KeptBytes | null = null;
+  request: CapturedBytes | null = null;
   readonly #watch: RequestWatch;
   readonly #opened: OpenedRequest;
   readonly #number: number;
@@ -267,7 +271,7 @@ class Trace implements RequestTrace {
   decided(response: unknown): void {
     this.#decidedMs = this.#watch.nowMs;
     if (typeof response !== 'object' || response === null) return;
-    this.#found = survey(response);
+    this.#found = scanMessage(response);
     const { throttleTimeMs } = response as { readonly throttleTimeMs?: number };
     this.#throttleMs = throttleTimeMs ?? 0;
   }
@@ -281,9 +285,9 @@ class Trace implements RequestTrace {
     this.watched.isChanged = true;
     if (errors.length > 0) {
       report.errors++;
-      if (!this.isDescribed && this.#watch.takesError()) {
+      if (!this.isDescribed && this.#watch.reserveErrorSlot()) {
         this.isDescribed = true;
-        this.request = this.#watch.keepRequest(this.#opened);
+        this.request = this.#watch.captureRequest(this.#opened);
         report.unreported--;
       }
     }
@@ -295,7 +299,7 @@ class Trace implements RequestTrace {
       bytes,
       errors,
       throttleMs: this.#throttleMs,
-      answer: answer === null ? null : this.#watch.keepAnswer(this.#opened, answer, records),
+      answer: answer === null ? null : this.#watch.captureResponse(this.#opened, answer, records),
     };
     this.#watch.ended(this, this.#report(outcome));
   }
@@ -308,7 +312,7 @@ class Trace implements RequestTrace {
   }
 
   /** Returns the in-progress report, or null if it has already been sent. */
-  underWay(): RequestReport | null {
+  inProgressReport(): RequestReport | null {
     return this.#isReported ? null : this.#report(null);
   }
 

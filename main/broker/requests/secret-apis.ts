@@ -3,7 +3,7 @@
 import { ApiKey } from '../../wire/protocol/api-keys.ts';
 
 /** APIs whose requests may contain passwords, keys or tokens. */
-export const secretApis: ReadonlySet<number> = new Set([
+export const secretRequestApis: ReadonlySet<number> = new Set([
   ApiKey.AlterConfigs,
   ApiKey.IncrementalAlterConfigs,
   ApiKey.SaslAuthenticate,
@@ -18,4 +18,4 @@ export const secretApis: ReadonlySet<number> = new Set([
 /**
  * APIs whose responses may contain secrets. This adds metadata snapshots, which hold password configs and SCRAM keys.
  */
-export const secretAnswers: ReadonlySet<number> = new Set([...secretApis, ApiKey.FetchSnapshot]);
+export const secretResponseApis: ReadonlySet<number> = new Set([...secretRequestApis, ApiKey.FetchSnapshot]);

@@ -10,19 +10,19 @@ import type { Api, Writable } from '../../wire/protocol/schema.ts';
 const timeoutMs = 5000;
 
 /** Sends a request to the broker that `turn` selects, round-robin. */
-export type AskInTurn = <Q, P>(turn: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
+export type RoundRobinSend = <Q, P>(turn: number, api: Api<Q, P>, request: Writable<Q>) => Promise<P>;
 
-export type Expected = { readonly exists: boolean; readonly partitions: number } | 'unknown';
+export type ExpectedTopic = { readonly exists: boolean; readonly partitions: number } | 'unknown';
 
 export class Administrator {
-  readonly expected = new Map<string, Expected>();
+  readonly expected = new Map<string, ExpectedTopic>();
   readonly wrong: string[] = [];
   requestCount = 0;
   unknownCount = 0;
-  readonly #ask: AskInTurn;
+  readonly #ask: RoundRobinSend;
   readonly #name: string;
 
-  constructor(ask: AskInTurn, name: string) {
+  constructor(ask: RoundRobinSend, name: string) {
     this.#ask = ask;
     this.#name = name;
   }
@@ -42,7 +42,7 @@ export class Administrator {
   }
 
   /** Runs one operation. Returns false if it failed or timed out, which leaves the topic's state unknown. */
-  async #did(name: string, after: Expected, ask: () => Promise<number | undefined>): Promise<boolean> {
+  async #did(name: string, after: ExpectedTopic, ask: () => Promise<number | undefined>): Promise<boolean> {
     this.requestCount++;
     const code = await ask();
     if (code === ErrorCode.REQUEST_TIMED_OUT) this.unknownCount++;

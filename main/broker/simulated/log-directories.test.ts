@@ -335,7 +335,7 @@ describe('a log directory failure', () => {
   it('at the end of a move takes the moved replica offline and leaves the broker running', async () => {
     const cluster = new SimulatedCluster(9, 1, { 'log.dirs': `${first},${second}` });
     const simulated = cluster.world.disk(1);
-    cluster.spoil = (runtime) => {
+    cluster.wrapRuntime = (runtime) => {
       const { disk } = runtime;
       const rename = disk.rename.bind(disk);
       disk.rename = (from, to) => {

@@ -44,7 +44,7 @@ export class SimulatedCluster {
   /** The cluster id for brokers started from now on. Changing it also requires different `log.dirs`. */
   clusterId = 'simulated-cluster-id-1';
   /** Lets a test wrap each broker's runtime, for example to inject faults. */
-  spoil: (runtime: Runtime) => Runtime = (runtime) => runtime;
+  wrapRuntime: (runtime: Runtime) => Runtime = (runtime) => runtime;
   /** Called after every simulated event. Use it to check invariants. */
   afterEvent: () => void = () => undefined;
 
@@ -95,7 +95,7 @@ export class SimulatedCluster {
   }
 
   async #start(id: number, own: Readonly<Record<string, string>> = {}): Promise<void> {
-    const runtime = this.spoil(this.world.runtimeFor(id));
+    const runtime = this.wrapRuntime(this.world.runtimeFor(id));
     const voters = this.#ids.map((each) => `${each}@node-${each}:${controllerPort(each)}`).join(',');
     const properties = {
       ...timeouts,

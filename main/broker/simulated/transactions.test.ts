@@ -30,7 +30,7 @@ function copier(cluster: SimulatedCluster, version: 1 | 2) {
 const steps = ['InitProducerId', 'AddPartitionsToTxn', 'Produce', 'AddOffsetsToTxn', 'TxnOffsetCommit', 'EndTxn'];
 
 /** Randomly kills the broker that receives a transaction request, and restarts it later. */
-function killWhoIsAsked(
+function killBrokersMidRequest(
   cluster: SimulatedCluster,
   program: ReturnType<typeof copier>,
   killsMax: number,
@@ -102,7 +102,7 @@ describe.each([1, 2] as const)('transaction version %i', (version) => {
     async (seed) => {
       const cluster = await clusterWithTopics(seed);
       const program = copier(cluster, version);
-      const killed = killWhoIsAsked(cluster, program, 12);
+      const killed = killBrokersMidRequest(cluster, program, 12);
       await cluster.world.settle(program.run(), 300_000);
       expect(killed().length).toBeGreaterThan(3);
       expect(program.restarts, 'refusals that no retry helps against').toEqual([]);

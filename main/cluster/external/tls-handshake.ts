@@ -3,7 +3,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';
-import { encryptedConnection, shakeHands as connectAndShake } from '../../runtime/node/node-tls-client.ts';
+import { encryptedConnection, performTlsHandshake as connectAndShake } from '../../runtime/node/node-tls-client.ts';
 import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
 import { NetworkError, type Connection, type ConnectOptions, type Network } from '../../runtime/runtime.ts';
 import { errorMessage } from '../../core/error-message.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CapturedFrame, MessageField } from '../../contract/request-views.ts';
-import { keepAnswer, keepFrame } from '../../broker/requests/kept-bytes.ts';
-import { survey } from '../../broker/requests/survey.ts';
+import { captureResponse, captureFrame } from '../../broker/requests/frame-capture.ts';
+import { scanMessage } from '../../broker/requests/message-scan.ts';
 import { encodeRequest, encodeResponse } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -24,7 +24,7 @@ function keptRequest(api: Api, version: number, body: object): CapturedFrame {
   const frame = Buffer.concat(chunks).subarray(4);
   const reader = new WireReader(frame);
   readRequestHeader(reader);
-  return keepFrame(frame, survey(api.request.decode(reader, version) as object).records);
+  return captureFrame(frame, scanMessage(api.request.decode(reader, version) as object).records);
 }
 
 const at = (fields: readonly MessageField[], path: string): MessageField | undefined =>
@@ -74,7 +74,7 @@ test('a Fetch answer says how many records came, and names its errors', () => {
     ],
   };
   const answer = encodeResponse(fetchApi, 12, 5, body);
-  const frame = keepAnswer(answer, survey(body).records);
+  const frame = captureResponse(answer, scanMessage(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
   const { fields, endsEarly } = answerTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
@@ -91,7 +91,7 @@ test('of many small batches the first are shown, and all that follows the record
     { partitionIndex: 2, errorCode: 6 },
   ];
   const body = { responses: [{ topic: 'orders', partitions }] };
-  const frame = keepAnswer(encodeResponse(fetchApi, 12, 5, body), survey(body).records);
+  const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), scanMessage(body).records);
   const { fields, endsEarly, recordCount } = answerTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(16);

@@ -4,7 +4,7 @@
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { requestsKeptMax, type ClientView, type RequestsPush, type RequestView } from '../../contract/request-views.ts';
-import type { BrokerReport, KeptBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
+import type { BrokerReport, CapturedBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
 import { answerTree, requestTree, type Explain } from '../inspection/message-tree.ts';
 import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
@@ -42,8 +42,8 @@ type Stored = {
   readonly apiKey: number;
   readonly correlationId: number;
   readonly asked: readonly string[];
-  readonly request: KeptBytes | null;
-  answer: KeptBytes | null;
+  readonly request: CapturedBytes | null;
+  answer: CapturedBytes | null;
 };
 
 export class RequestMonitor {

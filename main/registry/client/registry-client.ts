@@ -1,7 +1,7 @@
 // Asks a schema registry that somebody else runs, over Confluent's REST API. Several addresses are one registry: the next is
 // asked when one does not answer.
 
-import { HttpConnections, sendHttp, type HttpAnswer } from '../../runtime/node/node-http.ts';
+import { HttpConnections, sendHttp, type HttpResponse } from '../../runtime/node/node-http.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -78,7 +78,7 @@ export class RegistryClient {
     }
   }
 
-  #send(url: URL, method: Method, body: Json | undefined, authorization: string | null): Promise<HttpAnswer> {
+  #send(url: URL, method: Method, body: Json | undefined, authorization: string | null): Promise<HttpResponse> {
     return sendHttp({
       url,
       method,
@@ -98,7 +98,7 @@ export class RegistryClient {
 
 const loginAdvice = 'check the registry’s login in the connection’s settings';
 
-function valueOf({ status, body }: HttpAnswer, url: URL): Json {
+function valueOf({ status, body }: HttpResponse, url: URL): Json {
   let value: Json;
   try {
     value = JSON.parse(body === '' ? 'null' : body) as Json;

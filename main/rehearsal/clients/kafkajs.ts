@@ -2,13 +2,13 @@
 
 import type { ICustomPartitioner, ISocketFactory, Kafka } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
-import { pathToConnect } from '../../runtime/node/private-sockets.ts';
+import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { PlaceOf } from './broker-sockets.ts';
 
 /** `socketDirectory`: of ports that only this account may reach. */
 export function placesWith(socketDirectory: string): PlaceOf {
   return ({ host, port }) => {
-    const path = pathToConnect(socketDirectory, port);
+    const path = connectSocketPath(socketDirectory, port);
     return path === null ? { host, port } : { path };
   };
 }

@@ -31,7 +31,7 @@ export type ClockFaults = readonly {
 }[];
 
 /** A hold: intercepts the next matching request to this broker, or the response to it. */
-export type WantedMessage = {
+export type MessageHold = {
   readonly holdId: string;
   /** The sender of the request. */
   readonly peer: FaultPeer;
@@ -43,7 +43,7 @@ export type WantedMessage = {
 
 export type BrokerFaults = {
   readonly links: readonly LinkFaults[];
-  readonly holds: readonly WantedMessage[];
+  readonly holds: readonly MessageHold[];
   readonly disk: DiskFaults;
   readonly clock: ClockFaults;
 };

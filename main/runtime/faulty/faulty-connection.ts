@@ -3,8 +3,8 @@
 
 import type { Clock, Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
-import { Flow, type Piece } from './flow.ts';
-import type { Line } from './line.ts';
+import { Flow, type FlowSegment } from './flow.ts';
+import type { LinkDirection } from './link-direction.ts';
 
 /** Beyond this many outgoing bytes in flight, `write` signals backpressure, like a full socket buffer. */
 const outHeldBytesMax = 64 * 1024;
@@ -13,14 +13,14 @@ const inHeldBytesMax = 256 * 1024;
 
 type Receivers = Parameters<Connection['handle']>[0];
 
-export type Lines = { readonly out: Line; readonly in: Line };
+export type DuplexLink = { readonly out: LinkDirection; readonly in: LinkDirection };
 
 export class FaultyConnection implements Connection {
   readonly remoteAddress: string;
   readonly remotePort: number;
   readonly #clock: Clock;
   readonly #base: Connection;
-  readonly #classify: ((firstBytes: Buffer) => Lines | null) | null;
+  readonly #classify: ((firstBytes: Buffer) => DuplexLink | null) | null;
   #receivers: Receivers | null = null;
   #out: Flow | null = null;
   #in: Flow | null = null;
@@ -30,14 +30,14 @@ export class FaultyConnection implements Connection {
   #isDrainAwaited = false;
   /** The owner has destroyed the connection, so only the close event is still delivered. */
   #isAbandoned = false;
-  #isCloseTold = false;
+  #isCloseReported = false;
   #endWatch: () => void = () => undefined;
 
   /**
    * `lines` is either the link to a known peer, or a function that selects the link from the first bytes received and
    * returns null if no faults apply.
    */
-  constructor(clock: Clock, base: Connection, lines: Lines | ((firstBytes: Buffer) => Lines | null)) {
+  constructor(clock: Clock, base: Connection, lines: DuplexLink | ((firstBytes: Buffer) => DuplexLink | null)) {
     this.#clock = clock;
     this.#base = base;
     this.remoteAddress = base.remoteAddress;
@@ -84,13 +84,13 @@ export class FaultyConnection implements Connection {
   pause(): void {
     this.#isPaused = true;
     this.#in?.hold();
-    this.#steerBase();
+    this.#updateReading();
   }
 
   resume(): void {
     this.#isPaused = false;
     this.#in?.proceed();
-    this.#steerBase();
+    this.#updateReading();
   }
 
   end(): void {
@@ -110,11 +110,11 @@ export class FaultyConnection implements Connection {
     // The connection closes locally right away. The peer finds out only when the reset gets through.
     out.clear();
     out.sendClose('reset', null);
-    this.#clock.soon(() => this.#tellClose(null));
+    this.#clock.soon(() => this.#reportClose(null));
   }
 
-  #use(lines: Lines): void {
-    const endWatch = lines.in.watch(() => this.#steerBase());
+  #use(lines: DuplexLink): void {
+    const endWatch = lines.in.watch(() => this.#updateReading());
     this.#out = new Flow(this.#clock, lines.out, (piece) => this.#sendOn(piece));
     this.#in = new Flow(this.#clock, lines.in, (piece) => this.#receive(piece));
     this.#endWatch = endWatch;
@@ -133,18 +133,18 @@ export class FaultyConnection implements Connection {
       return;
     }
     incoming.sendData([chunk]);
-    this.#steerBase();
+    this.#updateReading();
   }
 
   #onBaseClose(reason: Error | null): void {
     this.#out?.stop();
     const incoming = this.#in;
-    if (incoming === null || this.#isAbandoned || incoming.isOpen) this.#tellClose(reason);
+    if (incoming === null || this.#isAbandoned || incoming.isOpen) this.#reportClose(reason);
     // The peer's close also has to travel over the faulty link.
     else incoming.sendClose('end', reason);
   }
 
-  #sendOn(piece: Piece): void {
+  #sendOn(piece: FlowSegment): void {
     if (piece.kind === 'reset') this.#base.destroy();
     else if (piece.kind === 'end') this.#base.end();
     else if (piece.kind === 'data') this.#base.write([piece.bytes]);
@@ -153,17 +153,17 @@ export class FaultyConnection implements Connection {
     this.#receivers?.onDrain();
   }
 
-  #receive(piece: Piece): void {
+  #receive(piece: FlowSegment): void {
     if (piece.kind !== 'data') {
-      this.#tellClose(piece.error);
+      this.#reportClose(piece.error);
       return;
     }
     this.#receivers?.onData(piece.bytes);
-    this.#steerBase();
+    this.#updateReading();
   }
 
   /** Pauses the socket while incoming data cannot be delivered, so that a cut link fills the peer's send buffer. */
-  #steerBase(): void {
+  #updateReading(): void {
     const incoming = this.#in;
     const mustPause = this.#isPaused || (incoming !== null && (incoming.isCut || incoming.heldBytes >= inHeldBytesMax));
     if (mustPause === this.#isBasePaused) return;
@@ -172,9 +172,9 @@ export class FaultyConnection implements Connection {
     else this.#base.resume();
   }
 
-  #tellClose(reason: Error | null): void {
-    if (this.#isCloseTold) return;
-    this.#isCloseTold = true;
+  #reportClose(reason: Error | null): void {
+    if (this.#isCloseReported) return;
+    this.#isCloseReported = true;
     this.#endWatch();
     this.#in?.stop();
     this.#receivers?.onClose(reason);

@@ -7,7 +7,7 @@ import { pause } from '../pause.ts';
 import { DiskError } from '../runtime.ts';
 import { noFaults, type DiskFaults } from './broker-faults.ts';
 import { FaultyFile, type FileHost } from './faulty-file.ts';
-import { NewDirectory } from './new-directory.ts';
+import { NewDirectoryCache } from './new-directory.ts';
 import { UnsyncedFile } from './unsynced-file.ts';
 import { UnsyncedFiles } from './unsynced-files.ts';
 import { UnsyncedNames } from './unsynced-names.ts';
@@ -30,7 +30,7 @@ export class FaultyDisk implements Disk {
   readonly #block: (ms: number) => void;
   readonly #files = new UnsyncedFiles();
   readonly #names = new UnsyncedNames();
-  readonly #newDirectory = new NewDirectory();
+  readonly #newDirectory = new NewDirectoryCache();
   readonly #host: FileHost;
   #faults: DiskFaults = noFaults.disk;
   #hasFaults = false;
@@ -197,7 +197,7 @@ export class FaultyDisk implements Disk {
     this.#newDirectory.forget();
     this.#check('write', path);
     this.#check('sync', path);
-    if (this.#room(path, bytes.length) < bytes.length) throw full(path);
+    if (this.#room(path, bytes.length) < bytes.length) throw diskFullError(path);
     this.#block(this.#faults.syncDelayMs);
     this.#base.writeFileAtomic(path, bytes);
     this.#files.delete(path);
@@ -251,7 +251,7 @@ export class FaultyDisk implements Disk {
     const { freeBytes } = this.#faults;
     if (freeBytes === null) return bytes;
     const left = freeBytes - this.#usedBytes;
-    if (left <= 0) throw full(path);
+    if (left <= 0) throw diskFullError(path);
     const taken = Math.min(bytes, left);
     this.#usedBytes += taken;
     return taken;
@@ -296,6 +296,6 @@ export class FaultyDisk implements Disk {
   }
 }
 
-export function full(path: string): DiskError {
+export function diskFullError(path: string): DiskError {
   return new DiskError('no-space', path, `${path}: no space left on the disk (a fault of this broker's disk)`);
 }

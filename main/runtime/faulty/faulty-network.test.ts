@@ -50,7 +50,7 @@ beforeEach(async () => {
     });
   });
   const neighbours = [{ brokerId: peerId, ports: [listener.port] }];
-  const nobody = { askerOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined };
+  const nobody = { senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined };
   const gate = new MessageGate(nobody);
   network = new FaultyNetwork({ base: nodeNetwork(), clock, random: nodeRandom(), neighbours, isFromBroker, gate });
 });

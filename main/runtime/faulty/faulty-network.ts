@@ -7,9 +7,9 @@ import type { Clock, Connection, ConnectOptions, Listener, ListenOptions, Networ
 import { NetworkError } from '../runtime.ts';
 import type { ClientTls, ClientTlsContext, ServerTls, TlsContext } from '../tls.ts';
 import type { LinkFaults, NeighbourPorts } from './broker-faults.ts';
-import { FaultyConnection, type Lines } from './faulty-connection.ts';
+import { FaultyConnection, type DuplexLink } from './faulty-connection.ts';
 import { GatedConnection } from './gated-connection.ts';
-import { Line } from './line.ts';
+import { LinkDirection } from './link-direction.ts';
 import type { MessageGate } from './message-gate.ts';
 
 /** Determines from the first bytes of an accepted connection whether another broker opened it. */
@@ -27,20 +27,20 @@ export type FaultyNetworkOptions = {
 
 export class FaultyNetwork implements Network {
   readonly #options: FaultyNetworkOptions;
-  readonly #clients: Lines;
-  readonly #peers = new Map<number, Lines>();
-  readonly #byPort = new Map<number, Lines>();
+  readonly #clients: DuplexLink;
+  readonly #peers = new Map<number, DuplexLink>();
+  readonly #byPort = new Map<number, DuplexLink>();
 
   constructor(options: FaultyNetworkOptions) {
     this.#options = options;
     this.#clients = this.#newLines();
-    this.meet(options.neighbours);
+    this.setNeighbours(options.neighbours);
   }
 
   /**
    * Replaces the port-to-peer mapping. Known brokers keep the state of their links, even if their ports have changed.
    */
-  meet(neighbours: NeighbourPorts): void {
+  setNeighbours(neighbours: NeighbourPorts): void {
     this.#byPort.clear();
     for (const { brokerId, ports } of neighbours) {
       const lines = this.#peers.get(brokerId) ?? this.#newLines();
@@ -59,7 +59,7 @@ export class FaultyNetwork implements Network {
 
   listen(where: ListenOptions, onConnection: (connection: Connection) => void): Promise<Listener> {
     const { base, clock, isFromBroker, gate } = this.#options;
-    const linesOf = (firstBytes: Buffer): Lines | null => (isFromBroker(firstBytes) ? null : this.#clients);
+    const linesOf = (firstBytes: Buffer): DuplexLink | null => (isFromBroker(firstBytes) ? null : this.#clients);
     return base.listen(where, (connection) =>
       onConnection(new GatedConnection(new FaultyConnection(clock, connection, linesOf), gate)),
     );
@@ -84,10 +84,10 @@ export class FaultyNetwork implements Network {
   }
 
   /** Simulates the TCP handshake. It needs both directions, so cutting either one prevents the connection. */
-  async #handshake({ out, in: incoming }: Lines, deadlineMs: number, { host, port, timeoutMs }: ConnectOptions) {
+  async #handshake({ out, in: incoming }: DuplexLink, deadlineMs: number, { host, port, timeoutMs }: ConnectOptions) {
     const { clock } = this.#options;
     while (!out.isClear || !incoming.isClear) {
-      const arrivalMs = clock.monotonicMs() + Line.roundTripMs(out, incoming);
+      const arrivalMs = clock.monotonicMs() + LinkDirection.roundTripMs(out, incoming);
       const isThere = await new Promise<boolean>((resolve) => {
         const timer = clock.at(Math.min(arrivalMs, deadlineMs), () => end(arrivalMs <= deadlineMs));
         const end = (isDone: boolean): void => {
@@ -107,8 +107,8 @@ export class FaultyNetwork implements Network {
     }
   }
 
-  #newLines(): Lines {
+  #newLines(): DuplexLink {
     const { clock, random } = this.#options;
-    return { out: new Line(clock, random), in: new Line(clock, random) };
+    return { out: new LinkDirection(clock, random), in: new LinkDirection(clock, random) };
   }
 }

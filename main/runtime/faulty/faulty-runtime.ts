@@ -20,7 +20,7 @@ export type FaultyRuntime = {
   /** Replaces the set of active faults. */
   apply(faults: BrokerFaults): void;
   /** Replaces the ports of the other brokers. */
-  meet(neighbours: NeighbourPorts): void;
+  setNeighbours(neighbours: NeighbourPorts): void;
   /** Drops the held message and breaks its connection. */
   dropMessage(holdId: string): void;
   /** Discards all unsynced data. The process must then exit without doing anything else. */
@@ -50,7 +50,7 @@ export function faultyRuntime(base: Runtime, options: FaultyRuntimeOptions): Fau
       network.apply(faults.links);
       gate.apply(faults.holds);
     },
-    meet: (others) => network.meet(others),
+    setNeighbours: (others) => network.setNeighbours(others),
     dropMessage: (holdId) => gate.drop(holdId),
     losePower: ({ torn }) => disk.losePower(torn ? random : null),
   };

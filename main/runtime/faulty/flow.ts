@@ -2,28 +2,28 @@
 // an arrival time. As in TCP, pieces never overtake each other, and all of them wait while the link is cut.
 
 import type { Clock, Timer } from '../runtime.ts';
-import type { Line } from './line.ts';
+import type { LinkDirection } from './link-direction.ts';
 
-export type Piece =
+export type FlowSegment =
   { readonly kind: 'data'; readonly bytes: Buffer } | { readonly kind: 'end' | 'reset'; readonly error: Error | null };
 
-type Travelling = { readonly piece: Piece; arrivalMs: number };
+type InFlight = { readonly piece: FlowSegment; arrivalMs: number };
 
 /** Larger writes are split, so that a slow link delivers them gradually. */
 const pieceBytesMax = 16 * 1024;
 
 export class Flow {
   readonly #clock: Clock;
-  readonly #line: Line;
-  readonly #deliver: (piece: Piece) => void;
+  readonly #line: LinkDirection;
+  readonly #deliver: (piece: FlowSegment) => void;
   readonly #endWatch: () => void;
-  #travelling: Travelling[] = [];
+  #inFlight: InFlight[] = [];
   #timer: Timer | null = null;
   #heldBytes = 0;
   #isHeld = false;
   #isStopped = false;
 
-  constructor(clock: Clock, line: Line, deliver: (piece: Piece) => void) {
+  constructor(clock: Clock, line: LinkDirection, deliver: (piece: FlowSegment) => void) {
     this.#clock = clock;
     this.#line = line;
     this.#deliver = deliver;
@@ -32,7 +32,7 @@ export class Flow {
 
   /** True if nothing is in flight and the link has no faults, so that data may bypass the flow. */
   get isOpen(): boolean {
-    return this.#line.isClear && this.#travelling.length === 0;
+    return this.#line.isClear && this.#inFlight.length === 0;
   }
 
   get isCut(): boolean {
@@ -57,7 +57,7 @@ export class Flow {
 
   /** Discards the pieces that have not arrived yet. */
   clear(): void {
-    this.#travelling = [];
+    this.#inFlight = [];
     this.#heldBytes = 0;
     this.#schedule();
   }
@@ -79,12 +79,12 @@ export class Flow {
     this.#schedule();
   }
 
-  #push(piece: Piece, wireBytes: number): void {
+  #push(piece: FlowSegment, wireBytes: number): void {
     const byteCount = piece.kind === 'data' ? piece.bytes.length : wireBytes;
-    const before = this.#travelling.at(-1)?.arrivalMs ?? 0;
-    this.#travelling.push({ piece, arrivalMs: Math.max(before, this.#line.arrivalMs(byteCount)) });
+    const before = this.#inFlight.at(-1)?.arrivalMs ?? 0;
+    this.#inFlight.push({ piece, arrivalMs: Math.max(before, this.#line.arrivalMs(byteCount)) });
     if (piece.kind === 'data') this.#heldBytes += byteCount;
-    if (this.#travelling.length === 1) this.#schedule();
+    if (this.#inFlight.length === 1) this.#schedule();
   }
 
   /**
@@ -93,7 +93,7 @@ export class Flow {
    */
   #replan(): void {
     let before = 0;
-    for (const each of this.#travelling) {
+    for (const each of this.#inFlight) {
       const byteCount = each.piece.kind === 'data' ? each.piece.bytes.length : 1;
       const planned = this.#line.arrivalMs(byteCount);
       each.arrivalMs = Math.max(before, this.#line.isCut ? Infinity : Math.min(each.arrivalMs, planned));
@@ -105,7 +105,7 @@ export class Flow {
   #schedule(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    const next = this.#travelling[0];
+    const next = this.#inFlight[0];
     if (next === undefined || next.arrivalMs === Infinity || this.#isHeld || this.#isStopped) return;
     this.#timer = this.#clock.at(next.arrivalMs, () => this.#arrive());
   }
@@ -114,9 +114,9 @@ export class Flow {
     this.#timer = null;
     const now = this.#clock.monotonicMs();
     for (;;) {
-      const next = this.#travelling[0];
+      const next = this.#inFlight[0];
       if (next === undefined || next.arrivalMs > now || this.#isHeld || this.#isStopped) break;
-      this.#travelling.shift();
+      this.#inFlight.shift();
       if (next.piece.kind === 'data') this.#heldBytes -= next.piece.bytes.length;
       this.#deliver(next.piece);
     }

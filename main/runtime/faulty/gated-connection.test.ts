@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import type { Connection, Listener } from '../runtime.ts';
-import type { WantedMessage } from './broker-faults.ts';
+import type { MessageHold } from './broker-faults.ts';
 import { GatedConnection } from './gated-connection.ts';
 import { MessageGate, type CaughtMessage } from './message-gate.ts';
 
@@ -25,7 +25,7 @@ beforeEach(async () => {
   heard = [];
   dialled = [];
   gate = new MessageGate({
-    askerOf: (clientId) => (clientId === 'app' ? null : clientId?.startsWith('broker-') ? 2 : 'clients'),
+    senderOf: (clientId) => (clientId === 'app' ? null : clientId?.startsWith('broker-') ? 2 : 'clients'),
     onCaught: (message) => caught.push({ ...message, frame: Buffer.from(message.frame) }),
     onGivenUp: (holdId) => givenUp.push(holdId),
   });
@@ -105,7 +105,7 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-const wanted = (change: Partial<WantedMessage> = {}): WantedMessage => ({
+const wanted = (change: Partial<MessageHold> = {}): MessageHold => ({
   holdId: 'one',
   peer: 'everyone',
   clientId: null,

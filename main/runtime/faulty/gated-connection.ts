@@ -3,8 +3,8 @@
 
 import type { Connection } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
-import { FrameBorders, requestStartAt, type RequestStart } from './frame-borders.ts';
-import type { Holder, MessageGate } from './message-gate.ts';
+import { FrameBoundaries, parseRequestHeader, type RequestHeaderFields } from './frame-boundaries.ts';
+import type { HoldingConnection, MessageGate } from './message-gate.ts';
 
 /** Beyond this many bytes queued behind a held request, the socket is paused. */
 const unreadBytesMax = 8 * 1024 * 1024;
@@ -14,7 +14,7 @@ const unsentBytesMax = 64 * 1024;
  * The limit on remembered requests whose responses may be held. Requests that get no response would otherwise
  * accumulate.
  */
-const askedMax = 100;
+const awaitedRequestsMax = 100;
 const prefixBytes = 4;
 
 type Receivers = Parameters<Connection['handle']>[0];
@@ -24,15 +24,15 @@ export class GatedConnection implements Connection {
   readonly remotePort: number;
   readonly #base: Connection;
   readonly #gate: MessageGate;
-  readonly #borders = new FrameBorders();
+  readonly #borders = new FrameBoundaries();
   #receivers: Receivers | null = null;
   /** The id of the hold that has a request of this connection. `#unread` holds that request and all later data. */
   #heldRequest: string | null = null;
   #unread: Buffer[] = [];
   /** The id of the hold that has a response. `#unsent` holds that response and all later writes. */
-  #heldAnswer: string | null = null;
+  #heldResponse: string | null = null;
   #unsent: Buffer[] = [];
-  #asked: RequestStart[] = [];
+  #awaitedRequests: RequestHeaderFields[] = [];
   #isPaused = false;
   #mustEnd = false;
   /** Set if the peer closed the connection while one of its requests was held. */
@@ -56,15 +56,16 @@ export class GatedConnection implements Connection {
       roomForNext: () => receivers.roomForNext?.() ?? null,
       onClose: (reason) => this.#onClose(reason, receivers),
       onDrain: () => {
-        if (this.#heldAnswer === null) receivers.onDrain();
+        if (this.#heldResponse === null) receivers.onDrain();
       },
     });
   }
 
   write(chunks: readonly Uint8Array[]): boolean {
     let from = 0;
-    if (this.#heldAnswer === null) {
-      from = this.#gate.isWaiting && this.#asked.length > 0 ? this.#wantedAnswer(chunks) : chunks.length;
+    if (this.#heldResponse === null) {
+      from =
+        this.#gate.isWaiting && this.#awaitedRequests.length > 0 ? this.#findResponseToHold(chunks) : chunks.length;
       if (from === chunks.length) return this.#base.write(chunks);
       if (from > 0) this.#base.write(chunks.slice(0, from));
     }
@@ -88,7 +89,7 @@ export class GatedConnection implements Connection {
   }
 
   end(): void {
-    if (this.#heldAnswer === null) this.#base.end();
+    if (this.#heldResponse === null) this.#base.end();
     else this.#mustEnd = true;
   }
 
@@ -96,9 +97,9 @@ export class GatedConnection implements Connection {
     this.#unread = [];
     this.#unsent = [];
     this.#heldRequest = null;
-    this.#heldAnswer = null;
+    this.#heldResponse = null;
     if (this.#closed === null) this.#base.destroy();
-    else this.#tellClose(this.#closed.reason);
+    else this.#reportClose(this.#closed.reason);
   }
 
   #onData(chunk: Buffer, receivers: Receivers): void {
@@ -124,14 +125,15 @@ export class GatedConnection implements Connection {
   }
 
   #stopsAt(bytes: Buffer, from: number): boolean {
-    const request = requestStartAt(bytes, from);
+    const request = parseRequestHeader(bytes, from);
     if (request === null) return false;
     // The header is incomplete, so wait for more data.
     if (request === 'more') return true;
-    if (this.#gate.wants(request, 'answer')) this.#asked = [...this.#asked.slice(1 - askedMax), request];
+    if (this.#gate.wants(request, 'answer'))
+      this.#awaitedRequests = [...this.#awaitedRequests.slice(1 - awaitedRequestsMax), request];
     const frameBytes = bytes.readUInt32BE(from);
     const frame = bytes.subarray(from + prefixBytes, from + prefixBytes + frameBytes);
-    const holder: Holder = { release: () => this.#releaseRequest(), drop: () => this.#break() };
+    const holder: HoldingConnection = { release: () => this.#releaseRequest(), drop: () => this.#break() };
     this.#heldRequest = this.#gate.catch(request, 'request', { frame, frameBytes, holder });
     return this.#heldRequest !== null;
   }
@@ -142,7 +144,7 @@ export class GatedConnection implements Connection {
     this.#deliver(true);
     // A later request may have been caught by another hold.
     if (this.#heldRequest !== null) return;
-    if (this.#closed !== null) this.#tellClose(this.#closed.reason);
+    if (this.#closed !== null) this.#reportClose(this.#closed.reason);
     else if (!this.#isPaused) this.#base.resume();
   }
 
@@ -150,7 +152,7 @@ export class GatedConnection implements Connection {
    * Returns the index of the chunk that starts the first response to hold, or `chunks.length` if there is none.
    * Responses are always written whole, and never share a chunk.
    */
-  #wantedAnswer(chunks: readonly Uint8Array[]): number {
+  #findResponseToHold(chunks: readonly Uint8Array[]): number {
     let index = 0;
     while (index < chunks.length) {
       const first = chunks[index];
@@ -158,13 +160,13 @@ export class GatedConnection implements Connection {
       const head = Buffer.from(first.buffer, first.byteOffset, first.length);
       const frameBytes = head.readUInt32BE(0);
       const correlationId = head.readInt32BE(prefixBytes);
-      const request = this.#asked.find((each) => each.correlationId === correlationId);
+      const request = this.#awaitedRequests.find((each) => each.correlationId === correlationId);
       if (request !== undefined) {
-        this.#asked = this.#asked.filter((each) => each !== request);
+        this.#awaitedRequests = this.#awaitedRequests.filter((each) => each !== request);
         const frame = Buffer.concat(chunks.slice(index)).subarray(prefixBytes, prefixBytes + frameBytes);
-        const holder: Holder = { release: () => this.#releaseAnswer(), drop: () => this.#break() };
-        this.#heldAnswer = this.#gate.catch(request, 'answer', { frame, frameBytes, holder });
-        if (this.#heldAnswer !== null) return index;
+        const holder: HoldingConnection = { release: () => this.#releaseResponse(), drop: () => this.#break() };
+        this.#heldResponse = this.#gate.catch(request, 'answer', { frame, frameBytes, holder });
+        if (this.#heldResponse !== null) return index;
       }
       for (let left = prefixBytes + frameBytes; left > 0 && index < chunks.length; index++) {
         left -= chunks[index]?.length ?? 0;
@@ -173,9 +175,9 @@ export class GatedConnection implements Connection {
     return chunks.length;
   }
 
-  #releaseAnswer(): void {
-    if (this.#heldAnswer === null) return;
-    this.#heldAnswer = null;
+  #releaseResponse(): void {
+    if (this.#heldResponse === null) return;
+    this.#heldResponse = null;
     const unsent = this.#unsent;
     this.#unsent = [];
     const isTaken = this.#base.write(unsent);
@@ -186,17 +188,17 @@ export class GatedConnection implements Connection {
 
   /** TCP cannot skip a message, so dropping one breaks the connection. */
   #break(): void {
-    if (this.#heldRequest !== null || this.#heldAnswer !== null) this.destroy();
+    if (this.#heldRequest !== null || this.#heldResponse !== null) this.destroy();
   }
 
   #onClose(reason: Error | null, receivers: Receivers): void {
-    for (const holdId of [this.#heldRequest, this.#heldAnswer]) if (holdId !== null) this.#gate.givenUp(holdId);
+    for (const holdId of [this.#heldRequest, this.#heldResponse]) if (holdId !== null) this.#gate.givenUp(holdId);
     // Data sent before the close must still be delivered on release, so defer the close event.
     if (this.#heldRequest !== null) this.#closed = { reason };
     else receivers.onClose(reason);
   }
 
-  #tellClose(reason: Error | null): void {
+  #reportClose(reason: Error | null): void {
     this.#closed = null;
     this.#receivers?.onClose(reason);
   }

@@ -3,14 +3,14 @@
 
 import type { MessagePart } from '../../core/faults.ts';
 import { touches, type LinkEnd } from '../../core/link-conditions.ts';
-import type { WantedMessage } from './broker-faults.ts';
-import type { RequestStart } from './frame-borders.ts';
+import type { MessageHold } from './broker-faults.ts';
+import type { RequestHeaderFields } from './frame-boundaries.ts';
 
 export type CaughtMessage = {
   readonly holdId: string;
   readonly from: LinkEnd;
   /** The header of the request, even if the held message is its response. */
-  readonly request: RequestStart;
+  readonly request: RequestHeaderFields;
   readonly message: MessagePart;
   /** The part of the frame received so far, without its length prefix. */
   readonly frame: Buffer;
@@ -22,19 +22,19 @@ export type MessageGateOptions = {
    * Maps a client id to its sender. Returns null for Highwater's own clients, whose requests are held only if a hold
    * names their client id.
    */
-  readonly askerOf: (clientId: string | null) => LinkEnd | null;
+  readonly senderOf: (clientId: string | null) => LinkEnd | null;
   readonly onCaught: (message: CaughtMessage) => void;
   /** Called when the peer closes the connection of a held message. */
   readonly onGivenUp: (holdId: string) => void;
 };
 
 /** A handle to the connection that is holding a message. */
-export type Holder = { release(): void; drop(): void };
+export type HoldingConnection = { release(): void; drop(): void };
 
 export class MessageGate {
   readonly #options: MessageGateOptions;
-  #wanted: readonly WantedMessage[] = [];
-  readonly #holders = new Map<string, Holder>();
+  #wanted: readonly MessageHold[] = [];
+  readonly #holders = new Map<string, HoldingConnection>();
   #isWaiting = false;
 
   constructor(options: MessageGateOptions) {
@@ -47,7 +47,7 @@ export class MessageGate {
   }
 
   /** Replaces the set of holds, and releases the messages of those that were removed. */
-  apply(wanted: readonly WantedMessage[]): void {
+  apply(wanted: readonly MessageHold[]): void {
     const released = [...this.#holders].filter(([id]) => !wanted.some(({ holdId }) => holdId === id));
     for (const [id] of released) this.#holders.delete(id);
     this.#change(wanted);
@@ -64,22 +64,22 @@ export class MessageGate {
   }
 
   /** Whether a hold is waiting for this request or for its response, as selected by `message`. */
-  wants(request: RequestStart, message: MessagePart): boolean {
+  wants(request: RequestHeaderFields, message: MessagePart): boolean {
     return this.#holdFor(request, message) !== null;
   }
 
   /** Offers a message to the waiting holds. Returns the id of the hold that caught it, or null if none matches. */
   catch(
-    request: RequestStart,
+    request: RequestHeaderFields,
     message: MessagePart,
-    { frame, frameBytes, holder }: Pick<CaughtMessage, 'frame' | 'frameBytes'> & { readonly holder: Holder },
+    { frame, frameBytes, holder }: Pick<CaughtMessage, 'frame' | 'frameBytes'> & { readonly holder: HoldingConnection },
   ): string | null {
     const hold = this.#holdFor(request, message);
     if (hold === null) return null;
     const { holdId } = hold;
     this.#holders.set(holdId, holder);
     this.#change(this.#wanted);
-    const from = this.#options.askerOf(request.clientId) ?? 'clients';
+    const from = this.#options.senderOf(request.clientId) ?? 'clients';
     this.#options.onCaught({ holdId, from, request, message, frame, frameBytes });
     return holdId;
   }
@@ -88,10 +88,10 @@ export class MessageGate {
     this.#options.onGivenUp(holdId);
   }
 
-  #holdFor(request: RequestStart, message: MessagePart): WantedMessage | null {
+  #holdFor(request: RequestHeaderFields, message: MessagePart): MessageHold | null {
     if (!this.#isWaiting) return null;
     const { apiKey, clientId } = request;
-    const from = this.#options.askerOf(clientId);
+    const from = this.#options.senderOf(clientId);
     const found = this.#wanted.find(
       (each) =>
         each.apiKey === apiKey &&
@@ -103,7 +103,7 @@ export class MessageGate {
     return found ?? null;
   }
 
-  #change(wanted: readonly WantedMessage[]): void {
+  #change(wanted: readonly MessageHold[]): void {
     this.#wanted = wanted;
     this.#isWaiting = wanted.some(({ holdId }) => !this.#holders.has(holdId));
   }

@@ -1,7 +1,7 @@
 // Caches the entries of the most recently created directory, so that existence checks in it need no system call.
 // Creating a partition makes about ten such checks.
 
-export class NewDirectory {
+export class NewDirectoryCache {
   #path: string | null = null;
   readonly #names = new Set<string>();
 

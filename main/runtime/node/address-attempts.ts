@@ -2,7 +2,7 @@
 // responds in time, and the connection fails with the error of the last address, often an unroutable IPv6 one.
 
 /** Returns socket options that let three addresses be tried within the overall connection timeout. */
-export function attemptsWithin(timeoutMs: number): { readonly autoSelectFamilyAttemptTimeout: number } {
+export function addressAttemptOptions(timeoutMs: number): { readonly autoSelectFamilyAttemptTimeout: number } {
   return { autoSelectFamilyAttemptTimeout: Math.max(usualMs, Math.floor(timeoutMs / 3)) };
 }
 

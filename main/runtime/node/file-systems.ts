@@ -11,17 +11,17 @@ const zfs = 0x2fc12fc1;
 const overlay = 0x794c7630;
 
 const onDevice = new Set(Object.values(kinds));
-const here = new Set([...onDevice, zfs, overlay]);
+const localTypes = new Set([...onDevice, zfs, overlay]);
 
 /** Whether a sync of the whole file system makes all writes durable and reports any failure. */
-export const isOnDeviceType = (type: number): boolean => onDevice.has(type);
+export const isDeviceBackedType = (type: number): boolean => onDevice.has(type);
 
 /** Whether written data is retained for as long as this machine keeps running. */
-export const isHereType = (type: number): boolean => here.has(type);
+export const isLocalFileSystemType = (type: number): boolean => localTypes.has(type);
 
-export const isOnDevice = (descriptor: number): boolean => isOnDeviceType(typeOf(descriptor));
+export const isDeviceBacked = (descriptor: number): boolean => isDeviceBackedType(typeOf(descriptor));
 
-export const isHere = (descriptor: number): boolean => isHereType(typeOf(descriptor));
+export const isOnLocalFileSystem = (descriptor: number): boolean => isLocalFileSystemType(typeOf(descriptor));
 
 function typeOf(descriptor: number): number {
   return statfsSync(`/dev/fd/${descriptor}`).type;

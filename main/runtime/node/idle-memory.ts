@@ -4,7 +4,7 @@
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-const lookMs = 3000;
+const checkIntervalMs = 3000;
 /** The fraction of one core below which the process counts as idle. Above it, a collection could delay real work. */
 const idleCpuShare = 0.05;
 const growthBytesMin = 4 * 1024 * 1024;
@@ -14,22 +14,22 @@ const growthBytesMin = 4 * 1024 * 1024;
  */
 const growthMin = 1.25;
 /** V8 shrinks the young generation only in a collection that follows five seconds of low allocation. */
-const shrinkAfterLooks = 2;
+const shrinkAfterChecks = 2;
 /** The supervisor of a cluster with few topics stays below this, and has nothing to release. */
 export const supervisorFloorBytes = 48 * 1024 * 1024;
 
 /** Starts the periodic check. No collection is forced while the process holds less than `floorBytes`. */
 export function releaseMemoryWhenIdle(floorBytes = 0): void {
   let keptBytes = 0;
-  let looksUntilShrink = 0;
+  let checksUntilShrink = 0;
   let usedBefore = process.cpuUsage();
   let collect = globalThis.gc;
-  const look = () => {
+  const check = () => {
     const used = process.cpuUsage(usedBefore);
     usedBefore = process.cpuUsage();
-    const isIdle = (used.user + used.system) / 1000 < lookMs * idleCpuShare;
+    const isIdle = (used.user + used.system) / 1000 < checkIntervalMs * idleCpuShare;
     if (!isIdle) return;
-    if (--looksUntilShrink === 0) {
+    if (--checksUntilShrink === 0) {
       void collect?.({ type: 'minor' });
       keptBytes = heldBytes();
     }
@@ -41,9 +41,9 @@ export function releaseMemoryWhenIdle(floorBytes = 0): void {
     void collect();
     setFlagsFromString('--no-compact-on-every-full-gc');
     keptBytes = heldBytes();
-    looksUntilShrink = shrinkAfterLooks;
+    checksUntilShrink = shrinkAfterChecks;
   };
-  setInterval(look, lookMs).unref();
+  setInterval(check, checkIntervalMs).unref();
 }
 
 /** The heap size plus the Buffer memory outside the heap. */

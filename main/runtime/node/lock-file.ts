@@ -5,7 +5,7 @@ import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:
 import { DiskError } from '../runtime.ts';
 import { block } from './block.ts';
 import { systemCode, toDiskError } from './disk-errors.ts';
-import { onceFree } from './held-files.ts';
+import { retryWhileInUse } from './files-in-use.ts';
 import { systemGuards } from './lock-guard.ts';
 import { guardPath, guardPathIn, livingHolder, ownLockContent, type HolderChecks } from './lock-holder.ts';
 import { cachedStartedMs, startedMs } from './process-table.ts';
@@ -19,7 +19,7 @@ const fillingMs = 300;
 
 function readIfPresent(path: string): string | null {
   try {
-    return onceFree(() => readFileSync(path, 'utf8'));
+    return retryWhileInUse(() => readFileSync(path, 'utf8'));
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return null;
     throw toDiskError(error, path, 'read lock');
@@ -33,14 +33,14 @@ export function lockHolder(path: string): number | null {
 }
 
 /** The system operations that tests replace. */
-export type LockMeans = HolderChecks & {
+export type LockOperations = HolderChecks & {
   readonly link: (from: string, to: string) => void;
   readonly wait: (ms: number) => void;
 };
 
-const systemMeans: LockMeans = { link: linkSync, wait: block, guards: systemGuards, startedMs };
+const systemMeans: LockOperations = { link: linkSync, wait: block, guards: systemGuards, startedMs };
 
-export function takeLock(path: string, replaced: Partial<LockMeans> = {}): { release(): void } {
+export function takeLock(path: string, replaced: Partial<LockOperations> = {}): { release(): void } {
   const means = { ...systemMeans, ...replaced };
   const own = `${path}.${process.pid}`;
   const guardId = Math.random().toString(16).slice(2);
@@ -68,10 +68,10 @@ export function takeLock(path: string, replaced: Partial<LockMeans> = {}): { rel
 }
 
 function remove(path: string): void {
-  onceFree(() => rmSync(path, { force: true }));
+  retryWhileInUse(() => rmSync(path, { force: true }));
 }
 
-function linkIfFree(own: string, path: string, means: LockMeans): boolean {
+function linkIfFree(own: string, path: string, means: LockOperations): boolean {
   try {
     linkOrCopy(own, path, means);
     return true;
@@ -85,7 +85,7 @@ function linkIfFree(own: string, path: string, means: LockMeans): boolean {
  * Falls back to an exclusive create. exFAT and many shared folders have no hard links, and each platform reports that
  * with a different error.
  */
-function linkOrCopy(own: string, path: string, means: LockMeans): void {
+function linkOrCopy(own: string, path: string, means: LockOperations): void {
   try {
     means.link(own, path);
   } catch (error) {
@@ -94,7 +94,7 @@ function linkOrCopy(own: string, path: string, means: LockMeans): void {
   }
 }
 
-function readOnceFilled(path: string, means: LockMeans): string | null {
+function readOnceFilled(path: string, means: LockOperations): string | null {
   const content = readIfPresent(path);
   if (content !== '') return content;
   means.wait(fillingMs);
@@ -102,7 +102,7 @@ function readOnceFilled(path: string, means: LockMeans): string | null {
 }
 
 /** Removes the lock if its holder is dead. Throws a 'busy' DiskError if the holder is alive. */
-function removeIfStale(path: string, means: LockMeans): void {
+function removeIfStale(path: string, means: LockOperations): void {
   const content = readOnceFilled(path, means);
   if (content === null) return;
   const pid = livingHolder(content, path, means);
@@ -111,7 +111,7 @@ function removeIfStale(path: string, means: LockMeans): void {
   // judged stale.
   const aside = `${path}.stale.${process.pid}`;
   try {
-    onceFree(() => renameSync(path, aside));
+    retryWhileInUse(() => renameSync(path, aside));
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return;
     throw error;

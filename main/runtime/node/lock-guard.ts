@@ -4,7 +4,7 @@
 
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { systemCode } from './disk-errors.ts';
-import { onceFree } from './held-files.ts';
+import { retryWhileInUse } from './files-in-use.ts';
 
 /** `unknown`: the file is missing or can't be opened, or the system has no such locks. */
 export type GuardState = 'held' | 'abandoned' | 'unknown';
@@ -33,7 +33,7 @@ function hold(path: string): { release(): void } | null {
   const release = (): void => {
     if (descriptor !== null) closeSync(descriptor);
     descriptor = null;
-    onceFree(() => rmSync(path, { force: true }));
+    retryWhileInUse(() => rmSync(path, { force: true }));
   };
   try {
     descriptor = openSync(path, constants.O_CREAT | constants.O_RDWR | system.holdFlags, 0o600);

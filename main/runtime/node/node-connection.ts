@@ -20,7 +20,7 @@ export class NodeConnection implements Connection {
   #isDrainAwaited = false;
 
   /** `lossOf` converts a socket error into a NetworkError. */
-  constructor(socket: Socket, lossOf: (error: Error) => NetworkError = lost) {
+  constructor(socket: Socket, lossOf: (error: Error) => NetworkError = connectionLostError) {
     this.#socket = socket;
     // Private (Unix domain) sockets have no remote address, and their peer is always local.
     this.remoteAddress = socket.remoteAddress ?? '127.0.0.1';
@@ -100,6 +100,6 @@ export class NodeConnection implements Connection {
   }
 }
 
-export function lost(error: Error): NetworkError {
+export function connectionLostError(error: Error): NetworkError {
   return new NetworkError('closed', `connection lost: ${error.message}`, error);
 }

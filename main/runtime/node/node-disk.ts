@@ -24,12 +24,12 @@ import { open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DiskError, type Disk, type OpenMode } from '../runtime.ts';
 import { systemCode, toDiskError } from './disk-errors.ts';
-import { systemSyncs } from './gathered-syncs.ts';
-import { isHeld, onceFree } from './held-files.ts';
+import { systemSyncs } from './sync-batcher.ts';
+import { isFileInUse, retryWhileInUse } from './files-in-use.ts';
 import { takeLock } from './lock-file.ts';
 import { makeDirectories } from './make-directories.ts';
-import { FilesInSync, NodeFile, writeFully } from './node-file.ts';
-import { isPowerMarkTrue, writePowerMark } from './power-mark.ts';
+import { SyncingFiles, NodeFile, writeFully } from './node-file.ts';
+import { isPowerMarkValid, writePowerMark } from './power-mark.ts';
 
 const openFlags: Readonly<Record<OpenMode, number>> = {
   read: constants.O_RDONLY,
@@ -61,33 +61,33 @@ async function runAside(path: string, doing: string, action: () => Promise<void>
 }
 
 export function nodeDisk(isWindows = process.platform === 'win32'): Disk {
-  const inSync = new FilesInSync();
+  const inSync = new SyncingFiles();
   return {
     open: (path, mode) =>
       new NodeFile(
         path,
-        run(path, 'open', () => onceFree(() => openSync(path, openFlags[mode], privateFile))),
+        run(path, 'open', () => retryWhileInUse(() => openSync(path, openFlags[mode], privateFile))),
         inSync,
       ),
     exists: (path) => existsSync(path),
     isDirectory: (path) => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false,
     list: (path) => run(path, 'list', () => readdirSync(path).sort()),
     makeDirectory: (path) => run(path, 'make directory', () => makeDirectories(path, privateDirectory)),
-    remove: (path) => run(path, 'remove', () => onceFree(() => remove(path))),
+    remove: (path) => run(path, 'remove', () => retryWhileInUse(() => remove(path))),
     removeTree: (path) => run(path, 'remove', () => rmSync(path, { recursive: true, force: true, ...heldRetries })),
     discard: (path) => runAside(path, 'remove', () => discard(path, isWindows)),
     rename: (from, to) => {
       if (isWindows) inSync.giveUpBelow(from);
-      run(from, `rename to ${to}`, () => onceFree(() => renameSync(from, to)));
+      run(from, `rename to ${to}`, () => retryWhileInUse(() => renameSync(from, to)));
     },
     syncDirectory: (path) => run(path, 'sync directory', () => syncDirectory(path)),
     settleDirectory: (path) => runAside(path, 'sync directory', () => settleDirectory(path)),
-    readFile: (path) => run(path, 'read', () => onceFree(() => readFileSync(path))),
+    readFile: (path) => run(path, 'read', () => retryWhileInUse(() => readFileSync(path))),
     writeFileAtomic: (path, bytes) => run(path, 'write', () => writeFileAtomic(path, bytes)),
     modifiedMs: (path) => run(path, 'read time', () => statSync(path).mtimeMs),
     setModifiedMs: (path, ms) => run(path, 'set time', () => utimesSync(path, ms / 1000, ms / 1000)),
     markPower: (path) => run(path, 'write', () => writePowerMark(path)),
-    hasKeptPower: isPowerMarkTrue,
+    hasKeptPower: isPowerMarkValid,
     volume: (path) =>
       run(path, 'read volume size', () => {
         const { bsize, blocks, bavail } = statfsSync(path);
@@ -109,7 +109,7 @@ async function discard(path: string, isWindows: boolean): Promise<void> {
   try {
     await rm(path, { recursive: true, force: true, ...heldRetries });
   } catch (error) {
-    if (!isWindows || !isHeld(error)) throw error;
+    if (!isWindows || !isFileInUse(error)) throw error;
     throw new DiskError('busy', path, `${path}: in use by another program (remove)`, error);
   }
 }
@@ -146,7 +146,7 @@ function hasNoDirectorySync(error: unknown): boolean {
 
 function writeFileAtomic(path: string, bytes: Uint8Array): void {
   const temporary = `${path}.tmp`;
-  const descriptor = onceFree(() => openSync(temporary, openFlags.create, privateFile));
+  const descriptor = retryWhileInUse(() => openSync(temporary, openFlags.create, privateFile));
   try {
     // A leftover temporary file would otherwise keep its old mode.
     if (process.platform !== 'win32') fchmodSync(descriptor, privateFile);
@@ -156,6 +156,6 @@ function writeFileAtomic(path: string, bytes: Uint8Array): void {
   } finally {
     closeSync(descriptor);
   }
-  onceFree(() => renameSync(temporary, path));
+  retryWhileInUse(() => renameSync(temporary, path));
   syncDirectory(dirname(path));
 }

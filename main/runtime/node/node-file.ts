@@ -13,7 +13,7 @@ import {
 import type { File } from '../runtime.ts';
 import { DiskError } from '../runtime.ts';
 import { toDiskError } from './disk-errors.ts';
-import { systemSyncs } from './gathered-syncs.ts';
+import { systemSyncs } from './sync-batcher.ts';
 
 /** IOV_MAX on Linux and macOS. */
 const chunkCountMax = 1024;
@@ -22,7 +22,7 @@ const chunkCountMax = 1024;
  * Tracks the files with a sync in progress, which keeps them open after their owner has released them. Windows cannot
  * rename a directory that contains an open file.
  */
-export class FilesInSync {
+export class SyncingFiles {
   readonly #files = new Set<NodeFile>();
 
   async during(file: NodeFile, sync: () => Promise<void>): Promise<void> {
@@ -42,11 +42,11 @@ export class FilesInSync {
 
 export class NodeFile implements File {
   readonly path: string;
-  readonly #inSync: FilesInSync;
+  readonly #inSync: SyncingFiles;
   #descriptor: number | null;
   #isGivenUp = false;
 
-  constructor(path: string, descriptor: number, inSync: FilesInSync) {
+  constructor(path: string, descriptor: number, inSync: SyncingFiles) {
     this.path = path;
     this.#descriptor = descriptor;
     this.#inSync = inSync;

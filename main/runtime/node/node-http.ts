@@ -7,7 +7,7 @@ import { isIP, type LookupFunction } from 'node:net';
 import { isMetadataAddress } from './metadata-address.ts';
 import { NetworkError } from '../runtime.ts';
 import { systemCode } from './disk-errors.ts';
-import { loadTls, messageOf } from './node-tls-context.ts';
+import { loadTls, tlsErrorMessage } from './node-tls-context.ts';
 import { platformAuthorities } from './system-authorities.ts';
 
 /** TLS material as PEM text. `trusted` is used in addition to the platform's certificate authorities. */
@@ -27,7 +27,7 @@ export type HttpRequest = {
   readonly connections: HttpConnections;
 };
 
-export type HttpAnswer = { readonly status: number; readonly body: string };
+export type HttpResponse = { readonly status: number; readonly body: string };
 
 const connectionsMax = 8;
 const idleMs = 30_000;
@@ -64,13 +64,13 @@ function contextOf({ trusted, certificateChain, privateKey }: HttpTls) {
       minVersion: 'TLSv1.2',
     });
   } catch (error) {
-    const message = `the certificate or key given here can't be used: ${messageOf(error)}`;
+    const message = `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`;
     throw new NetworkError('handshake', message, error);
   }
 }
 
 /** Resolves for any HTTP status. Rejects with NetworkError if there is no usable response. */
-export async function sendHttp(request: HttpRequest): Promise<HttpAnswer> {
+export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   const { protocol, hostname } = request.url;
   if (protocol !== 'https:' && protocol !== 'http:') {
     throw new NetworkError('unreachable', `${protocol}// is neither http:// nor https://`);
@@ -86,7 +86,7 @@ export async function sendHttp(request: HttpRequest): Promise<HttpAnswer> {
  * Resolves to null if the server had just closed the reused connection, so that the caller retries. A new connection
  * never gives null, which ends the retries.
  */
-function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpAnswer | null> {
+function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: HttpRequest): Promise<HttpResponse | null> {
   const options: RequestOptions = {
     ...rest,
     headers: { ...rest.headers, ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }) },
@@ -142,5 +142,5 @@ function networkErrorOf(error: Error, { host }: URL, timeoutMs: number): Network
   if (code === 'ECONNREFUSED') return new NetworkError('refused', `nothing listens on ${host}`, error);
   if (code === 'ENOTFOUND') return new NetworkError('unreachable', `DNS has no entry for ${host}`, error);
   const isTls = code !== null && /^ERR_(SSL|TLS)_|CERT|SIGNATURE/.test(code);
-  return new NetworkError(isTls ? 'handshake' : 'unreachable', `${host}: ${messageOf(error)}`, error);
+  return new NetworkError(isTls ? 'handshake' : 'unreachable', `${host}: ${tlsErrorMessage(error)}`, error);
 }

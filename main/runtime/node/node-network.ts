@@ -5,13 +5,13 @@ import { createServer, Socket } from 'node:net';
 import type { Connection, ConnectOptions, Listener, ListenOptions, Network } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsContext } from '../tls.ts';
-import { attemptsWithin } from './address-attempts.ts';
+import { addressAttemptOptions } from './address-attempts.ts';
 import { systemCode } from './disk-errors.ts';
 import { NodeConnection, writeBufferBytesMax } from './node-connection.ts';
 import { TlsAcceptor } from './node-tls.ts';
 import { connectOverTls } from './node-tls-client.ts';
 import { NodeClientTlsContext, NodeTlsContext } from './node-tls-context.ts';
-import { pathToConnect, pathToListen, type PrivateSockets } from './private-sockets.ts';
+import { connectSocketPath, listenSocketPath, type PrivateSockets } from './private-sockets.ts';
 import { requireUnsharedPort } from './shared-ports.ts';
 
 /**
@@ -79,7 +79,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
     listen: (where, onConnection) => {
       const { tls } = where;
       if (tls === undefined) {
-        const path = pathToListen(privateSockets, where.port);
+        const path = listenSocketPath(privateSockets, where.port);
         return listen(where, (socket) => onConnection(accept(socket, buffers, onReceive)), path);
       }
       const acceptor = new TlsAcceptor(ours(tls));
@@ -91,7 +91,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
     connect: (where) => {
       const { tls } = where;
       if (tls === undefined || tls === null) {
-        return connect(where, { buffers, onReceive }, pathToConnect(privateSockets?.directory, where.port));
+        return connect(where, { buffers, onReceive }, connectSocketPath(privateSockets?.directory, where.port));
       }
       if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('a TLS context of another network');
       return connectOverTls(where, tls);
@@ -199,7 +199,7 @@ function connect(options: ConnectOptions, reading: Reading, path: string | null)
       resolve(connection);
     });
     const { host, port, timeoutMs } = options;
-    socket.connect(path === null ? { host, port, ...attemptsWithin(timeoutMs) } : { path });
+    socket.connect(path === null ? { host, port, ...addressAttemptOptions(timeoutMs) } : { path });
   });
 }
 

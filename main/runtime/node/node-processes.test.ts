@@ -13,8 +13,8 @@ let script = '';
 
 /** A child script that echoes its parent's messages. Like a broker, it can be frozen and exits with its parent. */
 const echo = `
-  import { isStandStillCommand, standStill } from './standstill.ts';
-  process.on('message', (message) => (isStandStillCommand(message) ? standStill() : process.send(message)));
+  import { isFreezeCommand, freezeUntilResumed } from './cooperative-freeze.ts';
+  process.on('message', (message) => (isFreezeCommand(message) ? freezeUntilResumed() : process.send(message)));
   process.on('disconnect', () => process.exit(0));
   process.send('ready');`;
 

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { lockHolder } from './lock-file.ts';
 import { isRunning, processEntry } from './process-table.ts';
-import { hasStopSignal, standStillCommand } from './standstill.ts';
+import { hasStopSignal, freezeCommand } from './cooperative-freeze.ts';
 import type { ChildProcess, ExitStatus, Processes, SpawnOptions } from '../processes.ts';
 
 const v8Major = Number.parseInt(process.versions.v8);
@@ -19,9 +19,9 @@ const engineFlags = [
   '--max-semi-space-size=4',
   '--initial-old-space-size=128',
   '--expose-gc',
-  ...patientCompiler(),
+  ...optimizerFlags(),
   ...withoutMemoryReducer(),
-  ...scavengingAlone(),
+  ...serialScavengeFlags(),
 ];
 
 /**
@@ -29,7 +29,7 @@ const engineFlags = [
  * first gigabyte. A four times higher threshold optimizes only code that pays it back (10.5 instead of 12.4 CPU seconds
  * per GB). Later versions have a cheaper mid-tier compiler, and refuse to start with this flag.
  */
-function patientCompiler(): readonly string[] {
+function optimizerFlags(): readonly string[] {
   return process.versions.node.startsWith('20.') ? ['--interrupt-budget=270336'] : [];
 }
 
@@ -47,7 +47,7 @@ function withoutMemoryReducer(): readonly string[] {
  * brokers: 6% of the CPU while creating ten thousand partitions. An unknown flag prevents V8 from starting, so it is
  * passed only to tested versions.
  */
-function scavengingAlone(): readonly string[] {
+function serialScavengeFlags(): readonly string[] {
   return v8Major <= 13 ? ['--no-parallel-scavenge'] : [];
 }
 
@@ -95,7 +95,7 @@ function spawnChild(options: SpawnOptions, stopsBySignal: boolean): ChildProcess
   const signal = (name: NodeJS.Signals): boolean => {
     if (stopsBySignal || (name !== 'SIGSTOP' && name !== 'SIGCONT')) return child.kill(name);
     if (name === 'SIGCONT') return child.stdin?.write('\n') !== undefined;
-    return child.connected && child.send(standStillCommand, () => undefined);
+    return child.connected && child.send(freezeCommand, () => undefined);
   };
   return {
     pid,

@@ -4,7 +4,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { hasStopSignal } from './standstill.ts';
+import { hasStopSignal } from './cooperative-freeze.ts';
 import { windowsCommand } from './windows-command.ts';
 import type { Program, ProgramCommand, ProgramExit, Programs } from '../programs.ts';
 

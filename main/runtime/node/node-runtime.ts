@@ -7,7 +7,7 @@ import { nodeDisk } from './node-disk.ts';
 import { nodeNetwork } from './node-network.ts';
 import { nodeRandom } from './node-random.ts';
 import type { PrivateSockets } from './private-sockets.ts';
-import { TurnWatch } from './turn-watch.ts';
+import { EventLoopMonitor } from './event-loop-monitor.ts';
 
 /** EX_SOFTWARE from sysexits.h: the process terminated itself after a fatal error. */
 const fatalExitCode = 70;
@@ -23,7 +23,7 @@ export type NodeRuntimeOptions = {
 };
 
 export function nodeRuntime(options: NodeRuntimeOptions = {}): Runtime {
-  const turns = new TurnWatch();
+  const turns = new EventLoopMonitor();
   return {
     clock: turns.watched(nodeClock()),
     random: nodeRandom(),

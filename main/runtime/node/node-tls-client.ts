@@ -4,16 +4,16 @@ import { isIP } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import type { Connection, ConnectOptions } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
-import { attemptsWithin } from './address-attempts.ts';
+import { addressAttemptOptions } from './address-attempts.ts';
 import { systemCode } from './disk-errors.ts';
-import { lost, NodeConnection } from './node-connection.ts';
-import { loadTls, messageOf, type NodeClientTlsContext } from './node-tls-context.ts';
+import { connectionLostError, NodeConnection } from './node-connection.ts';
+import { loadTls, tlsErrorMessage, type NodeClientTlsContext } from './node-tls-context.ts';
 
-type Place = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
+type Destination = Pick<ConnectOptions, 'host' | 'port' | 'timeoutMs'>;
 
 /** Opens a TLS connection and verifies the server's certificate. Throws NetworkError. */
 export async function connectOverTls(where: ConnectOptions, { options }: NodeClientTlsContext): Promise<Connection> {
-  const socket = await shakeHands(where, options);
+  const socket = await performTlsHandshake(where, options);
   const connection = encryptedConnection(socket);
   if (socket.authorized) return connection;
   socket.destroy();
@@ -27,7 +27,10 @@ export async function connectOverTls(where: ConnectOptions, { options }: NodeCli
  * Performs the TLS handshake. An untrusted certificate does not fail it, so the caller must check `authorized` before
  * sending anything. Throws a NetworkError with the code `refused`, `unreachable`, `timeout` or `handshake`.
  */
-export function shakeHands({ host, port, timeoutMs }: Place, options: ConnectionOptions): Promise<TLSSocket> {
+export function performTlsHandshake(
+  { host, port, timeoutMs }: Destination,
+  options: ConnectionOptions,
+): Promise<TLSSocket> {
   return new Promise((resolve, reject) => {
     const where = `${host}:${port}`;
     let socket: TLSSocket;
@@ -40,14 +43,14 @@ export function shakeHands({ host, port, timeoutMs }: Place, options: Connection
       fail('timeout', `${where} did not finish the TLS handshake within ${timeoutMs} ms`);
     }, timeoutMs);
     try {
-      const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...attemptsWithin(timeoutMs) };
+      const name = { ...(isIP(host) === 0 ? { servername: host } : {}), ...addressAttemptOptions(timeoutMs) };
       // The caller checks the certificate afterwards, so that it can report exactly why one was rejected.
       socket = loadTls().connect({ host, port, ...name, ...options, rejectUnauthorized: false });
     } catch (error) {
-      fail('handshake', `the certificate or key given here can't be used: ${messageOf(error)}`, error);
+      fail('handshake', `the certificate or key given here can't be used: ${tlsErrorMessage(error)}`, error);
       return;
     }
-    const onError = (error: Error): void => fail(codeOf(error), `${where}: ${messageOf(error)}`, error);
+    const onError = (error: Error): void => fail(codeOf(error), `${where}: ${tlsErrorMessage(error)}`, error);
     const onClose = (): void => fail('handshake', `${where} closed the connection during the TLS handshake`);
     socket.once('error', onError);
     socket.once('close', onClose);
@@ -110,8 +113,8 @@ function unheard(): NetworkError {
 /** In TLS 1.3, the server rejects a client certificate only after the client's handshake has completed. */
 function lossOf(error: Error): NetworkError {
   const { code } = error as { code?: unknown };
-  if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return lost(error);
-  return new NetworkError('handshake', `refused by the other side: ${messageOf(error)}`, error);
+  if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return connectionLostError(error);
+  return new NetworkError('handshake', `refused by the other side: ${tlsErrorMessage(error)}`, error);
 }
 
 const refusals: Readonly<Record<string, string>> = {

@@ -118,7 +118,7 @@ function secureContext(options: SecureContextOptions, { identity, ciphers }: Tls
     try {
       return createSecureContext(tried);
     } catch (error) {
-      throw new TlsError(part, messageOf(error), error);
+      throw new TlsError(part, tlsErrorMessage(error), error);
     }
   };
   if (identity !== null) {
@@ -151,7 +151,7 @@ function checkIdentity({ certificateChain, privateKey, keyPassword }: TlsIdentit
   try {
     key = createPrivateKey({ key: privateKey, ...(keyPassword === null ? {} : { passphrase: keyPassword }) });
   } catch (error) {
-    throw new TlsError('key', messageOf(error), error);
+    throw new TlsError('key', tlsErrorMessage(error), error);
   }
   const [own] = certificatesOf(certificateChain, 'certificate');
   if (own?.checkPrivateKey(key) !== true) {
@@ -165,7 +165,7 @@ function certificatesOf(pem: string, part: 'certificate' | 'trusted'): X509Certi
   try {
     return texts.map((text) => new X509Certificate(text));
   } catch (error) {
-    throw new TlsError(part, messageOf(error), error);
+    throw new TlsError(part, tlsErrorMessage(error), error);
   }
 }
 
@@ -173,7 +173,7 @@ function certificatesOf(pem: string, part: 'certificate' | 'trusted'): X509Certi
  * Extracts the readable reason from an OpenSSL error such as `…:error:0A00010B:SSL routines:ssl3_get_record:wrong
  * version number:…:350:`. Electron's BoringSSL writes the same reason as WRONG_VERSION_NUMBER.
  */
-export function messageOf(error: unknown): string {
+export function tlsErrorMessage(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { reason } = error as { reason?: unknown };
   const text = typeof reason === 'string' ? reason : errorLine.exec(error.message)?.[1];

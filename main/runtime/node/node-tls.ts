@@ -8,7 +8,7 @@ import type { Connection } from '../runtime.ts';
 import { NetworkError } from '../runtime.ts';
 import type { TlsPeer } from '../tls.ts';
 import { NodeConnection } from './node-connection.ts';
-import { loadTls, messageOf, type NodeTlsContext } from './node-tls-context.ts';
+import { loadTls, tlsErrorMessage, type NodeTlsContext } from './node-tls-context.ts';
 
 /** A client that does not complete its handshake in this time is disconnected. */
 const handshakeMsMax = 15_000;
@@ -89,7 +89,7 @@ export class TlsAcceptor {
 /** Returns the reason for a failed handshake, or null if the client simply disconnected. */
 function refusalOf(error: Error, socket: TLSSocket): string | null {
   const { code } = error as { code?: unknown };
-  if (code !== 'ECONNRESET') return messageOf(error);
+  if (code !== 'ECONNRESET') return tlsErrorMessage(error);
   // `authorizationError` is set if the socket was destroyed because of its certificate.
   return (socket.authorizationError as unknown) ? untrusted(socket) : null;
 }

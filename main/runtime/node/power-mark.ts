@@ -4,7 +4,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, writeSync } from 'node:fs';
-import { isHere } from './file-systems.ts';
+import { isOnLocalFileSystem } from './file-systems.ts';
 
 export function writePowerMark(path: string): void {
   const descriptor = openSync(path, 'a', 0o600);
@@ -17,7 +17,7 @@ export function writePowerMark(path: string): void {
 }
 
 /** Whether the mark was written during the current boot. Always false on platforms that provide no boot id. */
-export function isPowerMarkTrue(path: string): boolean {
+export function isPowerMarkValid(path: string): boolean {
   let descriptor: number;
   try {
     descriptor = openSync(path, 'r');
@@ -38,7 +38,7 @@ function markOf(descriptor: number): string | null {
   if (run === null) return null;
   const { dev, ino } = fstatSync(descriptor);
   const connection = connectionOf(dev);
-  if (connection === null && process.platform === 'linux' && !isHere(descriptor)) return null;
+  if (connection === null && process.platform === 'linux' && !isOnLocalFileSystem(descriptor)) return null;
   return `${run} ${dev}:${ino} ${connection ?? '-'}\n`;
 }
 

@@ -16,7 +16,7 @@ export function socketPath(directory: string, port: number): string {
 }
 
 /** Returns the socket path to listen on, or null if the port uses TCP. */
-export function pathToListen(sockets: PrivateSockets | undefined, port: number): string | null {
+export function listenSocketPath(sockets: PrivateSockets | undefined, port: number): string | null {
   if (sockets?.ports.includes(port) !== true) return null;
   const path = socketPath(sockets.directory, port);
   // Remove a socket left by a killed process. The data directory's lock guarantees that no other process is using it.
@@ -25,7 +25,7 @@ export function pathToListen(sockets: PrivateSockets | undefined, port: number):
 }
 
 /** Returns the socket path to connect to, or null if the port uses TCP. */
-export function pathToConnect(directory: string | undefined, port: number): string | null {
+export function connectSocketPath(directory: string | undefined, port: number): string | null {
   if (directory === undefined) return null;
   const path = socketPath(directory, port);
   return existsSync(path) ? path : null;

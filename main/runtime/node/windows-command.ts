@@ -1,7 +1,7 @@
 // Builds the command line for running a program on Windows. There, npm, npx, mvn and gradlew are batch scripts that
 // only cmd.exe can run. The shell parses the line first, so its special characters must be escaped in the arguments.
 
-type Surroundings = {
+type SearchEnvironment = {
   /** The values of `PATH` and `PATHEXT`. */
   readonly path: string;
   readonly extensions: string;
@@ -20,13 +20,18 @@ type WindowsCommand = {
 const shell = 'cmd.exe';
 const shellOptions = ['/d', '/s', '/c'];
 
-export function windowsCommand([file = '', ...args]: readonly string[], surroundings: Surroundings): WindowsCommand {
+export function windowsCommand(
+  [file = '', ...args]: readonly string[],
+  surroundings: SearchEnvironment,
+): WindowsCommand {
   // An explicit cmd.exe command line is passed through. The shell strips only the outer quotes.
   const line = args[shellOptions.length];
   if (file === shell && line !== undefined && args.slice(0, -1).join() === shellOptions.join()) return inShell(line);
   const found = findProgram(file, surroundings);
   if (!/\.(cmd|bat)$/i.test(found ?? file)) return { file, args, isVerbatim: false };
-  return inShell([marked(found ?? file), ...args.map((each) => marked(marked(quoted(each))))].join(' '));
+  return inShell(
+    [escapeForShell(found ?? file), ...args.map((each) => escapeForShell(escapeForShell(quoted(each))))].join(' '),
+  );
 }
 
 function inShell(line: string): WindowsCommand {
@@ -37,7 +42,7 @@ function inShell(line: string): WindowsCommand {
  * Searches like cmd.exe: in the working directory, then along the path, trying each executable extension. Returns null
  * if the program is not found.
  */
-function findProgram(file: string, { path, extensions, directory, exists }: Surroundings): string | null {
+function findProgram(file: string, { path, extensions, directory, exists }: SearchEnvironment): string | null {
   const endings = /\.[^\\/.]+$/.test(file) ? ['', ...extensions.split(';')] : extensions.split(';');
   const folders = /[\\/]/.test(file) ? [''] : [directory, ...path.split(';').filter((each) => each !== '')];
   const isWhole = /^([a-z]:|[\\/])/i.test(file);
@@ -60,6 +65,6 @@ function quoted(argument: string): string {
  * Escapes cmd.exe's special characters. Arguments need this twice, because a script that forwards them parses them
  * again.
  */
-function marked(text: string): string {
+function escapeForShell(text: string): string {
   return text.replace(/[()[\]%!^"`<>&|;, *?]/g, '^$&');
 }

@@ -35,7 +35,7 @@ export class SimulatedConnection implements Connection {
   #isClosed = false;
   #isEnding = false;
   #isDrainAwaited = false;
-  #bytesUnderWay = 0;
+  #bytesInFlight = 0;
   readonly #received: Segment[] = [];
   /** The arrival time of the last segment sent. Later segments never overtake it. */
   lastArrivalMs = 0;
@@ -63,7 +63,7 @@ export class SimulatedConnection implements Connection {
   }
 
   get bufferedBytes(): number {
-    return Math.max(0, this.#bytesUnderWay - socketBufferBytes);
+    return Math.max(0, this.#bytesInFlight - socketBufferBytes);
   }
 
   handle(receivers: Receivers): void {
@@ -76,7 +76,7 @@ export class SimulatedConnection implements Connection {
     // Copy the data, because both the sender and the receiver may modify their buffers in place.
     const bytes = Buffer.concat(chunks);
     if (bytes.length === 0) return true;
-    this.#bytesUnderWay += bytes.length;
+    this.#bytesInFlight += bytes.length;
     this.#wire.send(this, { kind: 'data', bytes });
     if (this.bufferedBytes < writeBufferBytesMax) return true;
     this.#isDrainAwaited = true;
@@ -98,7 +98,7 @@ export class SimulatedConnection implements Connection {
     this.#isEnding = true;
     this.#wire.send(this, { kind: 'end' });
     // Report the close now if nothing is in flight. Otherwise, `wasTaken` does so once the peer has read everything.
-    if (this.#bytesUnderWay === 0) this.life.after(() => this.#close(null));
+    if (this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
   }
 
   destroy(): void {
@@ -148,9 +148,9 @@ export class SimulatedConnection implements Connection {
 
   /** Called when the peer has read bytes. The drain is reported in a separate event of the sender. */
   wasTaken(count: number): void {
-    this.#bytesUnderWay -= count;
+    this.#bytesInFlight -= count;
     if (this.#isClosed || !this.life.isAlive) return;
-    if (this.#isEnding && this.#bytesUnderWay === 0) this.life.after(() => this.#close(null));
+    if (this.#isEnding && this.#bytesInFlight === 0) this.life.after(() => this.#close(null));
     if (!this.#isDrainAwaited || this.bufferedBytes > 0) return;
     this.#isDrainAwaited = false;
     this.life.after(() => {

@@ -5,7 +5,7 @@ import type { Clock, Disk, File, OpenMode } from '../runtime.ts';
 import { pause } from '../pause.ts';
 import { DiskError } from '../runtime.ts';
 import type { SimulatedDisk } from './simulated-disk.ts';
-import { SimulatedDirectory, sizeOf } from './simulated-disk.ts';
+import { SimulatedDirectory, directorySize } from './simulated-disk.ts';
 import { SimulatedFile } from './simulated-file.ts';
 
 /** The parts of a node's life that its disk needs. */
@@ -263,7 +263,7 @@ export class SimulatedDiskView implements Disk {
     const { directory, name } = this.#disk.parentOf(path);
     const entry = directory.names.get(name);
     if (entry === undefined) return;
-    this.#disk.usedBytes -= entry.kind === 'directory' ? sizeOf(entry) : entry.size;
+    this.#disk.usedBytes -= entry.kind === 'directory' ? directorySize(entry) : entry.size;
     directory.keepDurable();
     directory.names.delete(name);
   }

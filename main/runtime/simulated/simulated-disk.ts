@@ -100,7 +100,7 @@ export class SimulatedDisk {
     this.locks.clear();
     this.powerMarks.clear();
     this.#loseIn(this.root, torn);
-    this.usedBytes = sizeOf(this.root);
+    this.usedBytes = directorySize(this.root);
   }
 
   /** Simulates replacing the disk with an empty one. */
@@ -124,8 +124,8 @@ export class SimulatedDisk {
   }
 }
 
-export function sizeOf(directory: SimulatedDirectory): number {
+export function directorySize(directory: SimulatedDirectory): number {
   let bytes = 0;
-  for (const entry of directory.names.values()) bytes += entry.kind === 'directory' ? sizeOf(entry) : entry.size;
+  for (const entry of directory.names.values()) bytes += entry.kind === 'directory' ? directorySize(entry) : entry.size;
   return bytes;
 }

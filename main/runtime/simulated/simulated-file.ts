@@ -4,13 +4,13 @@ import type { Random } from '../runtime.ts';
 
 const pageBytes = 4096;
 /** One in this many of the unsynced pages that survive a power loss has flipped bits. */
-const spoiltPageOneIn = 8;
+const corruptPageOneIn = 8;
 const flippedBitsMax = 8;
 
 /** Whether a power loss may flip a bit in the unsynced byte at position `at`. */
-export type MayFlip = (bytes: Buffer, at: number) => boolean;
+export type CorruptionFilter = (bytes: Buffer, at: number) => boolean;
 
-function spoil(image: Buffer, start: number, end: number, random: Random, mayFlip: MayFlip): void {
+function flipBits(image: Buffer, start: number, end: number, random: Random, mayFlip: CorruptionFilter): void {
   if (end <= start) return;
   for (let count = 1 + random.below(flippedBitsMax); count > 0; count--) {
     const at = start + random.below(end - start);
@@ -131,7 +131,7 @@ export class SimulatedFile {
   }
 
   /** Discards the unsynced bytes. With `torn`, any unsynced page may survive, possibly corrupted. */
-  losePower(torn: Random | null, mayFlip: MayFlip = () => true): void {
+  losePower(torn: Random | null, mayFlip: CorruptionFilter = () => true): void {
     const { size, filled } = this.#durable ?? this.#synced();
     const left = torn === null ? filled : this.#tear(withZeros(filled, size), torn, mayFlip);
     this.#size = torn === null ? size : left.length;
@@ -142,7 +142,7 @@ export class SimulatedFile {
     this.#changeCount++;
   }
 
-  #tear(durable: Buffer, random: Random, mayFlip: MayFlip): Buffer {
+  #tear(durable: Buffer, random: Random, mayFlip: CorruptionFilter): Buffer {
     const least = Math.min(durable.length, this.#size);
     const most = Math.max(durable.length, this.#size);
     // File systems update a file's size only occasionally, so the synced size and the latest size are the most likely.
@@ -155,7 +155,7 @@ export class SimulatedFile {
       const end = Math.min(start + pageBytes, size, this.#size);
       if (end <= start || random.below(2) !== 0) continue;
       present.copy(torn, start, start, end);
-      if (random.below(spoiltPageOneIn) === 0) spoil(torn, Math.max(start, safeBytes), end, random, mayFlip);
+      if (random.below(corruptPageOneIn) === 0) flipBits(torn, Math.max(start, safeBytes), end, random, mayFlip);
     }
     return torn;
   }

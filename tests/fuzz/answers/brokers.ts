@@ -42,7 +42,7 @@ async function run(random: Random): Promise<number> {
   corrupter.allowsCorruption = isFair;
   const cluster = new SimulatedCluster(random.below(1e9), 3);
   cluster.afterEvent = () => watch.afterTurn(cluster.world.nowMs);
-  cluster.spoil = (runtime) => ({ ...runtime, network: corruptingNetwork(runtime.network, corrupter) });
+  cluster.wrapRuntime = (runtime) => ({ ...runtime, network: corruptingNetwork(runtime.network, corrupter) });
   const { world } = cluster;
   try {
     await watch.over(async () => {

@@ -26,7 +26,7 @@ import { updateFeaturesApi } from '../../../wire/protocol/messages/update-featur
 import { updateRaftVoterApi } from '../../../wire/protocol/messages/update-raft-voter.ts';
 import { voteApi } from '../../../wire/protocol/messages/vote.ts';
 import { AclOperation } from '../acl.ts';
-import { clusterGuard, guard, refusals, type GuardEntry } from './guard.ts';
+import { clusterGuard, guard, authorizationErrors, type GuardEntry } from './guard.ts';
 
 const { ALTER, ALTER_CONFIGS, CLUSTER_ACTION, DESCRIBE } = AclOperation;
 
@@ -52,14 +52,14 @@ const nodeGuards: readonly GuardEntry[] = [
 
 export const controllerGuards: readonly GuardEntry[] = [
   ...nodeGuards,
-  guard(electLeadersApi, (access, asking, request, serve) => {
-    if (access.cluster(asking, ALTER)) return serve(request);
+  guard(electLeadersApi, (access, context, request, serve) => {
+    if (access.cluster(context, ALTER)) return serve(request);
     return {
       // Version 0 has no top-level error code.
-      ...(asking.apiVersion >= 1 ? { errorCode: refusals.cluster.errorCode } : {}),
+      ...(context.apiVersion >= 1 ? { errorCode: authorizationErrors.cluster.errorCode } : {}),
       replicaElectionResults: (request.topicPartitions ?? []).map(({ topic, partitions }) => ({
         topic,
-        partitionResult: partitions.map((partitionId) => ({ partitionId, ...refusals.cluster })),
+        partitionResult: partitions.map((partitionId) => ({ partitionId, ...authorizationErrors.cluster })),
       })),
     };
   }),

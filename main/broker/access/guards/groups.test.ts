@@ -6,52 +6,52 @@ import { findCoordinatorApi } from '../../../wire/protocol/messages/find-coordin
 import { joinGroupApi } from '../../../wire/protocol/messages/join-group.ts';
 import { listGroupsApi } from '../../../wire/protocol/messages/list-groups.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
-import { ask, bits, groupDenied, idDenied, topicDenied } from './guards.test-kit.ts';
+import { sendAsAlice, operationBitsOf, groupDenied, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('group guards', () => {
   it.each([3, 4])('FindCoordinator v%i returns different errors for groups and transactional ids', async (version) => {
     const keyOf = (key: string) => (version >= 4 ? { coordinatorKeys: [key] } : { key });
-    const group = await ask({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
-    const id = await ask({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
+    const group = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
+    const id = await sendAsAlice({}, findCoordinatorApi, version, { keyType: 1, ...keyOf('tx') });
     const codeOf = ({ answer }: typeof group) => answer.coordinators[0]?.errorCode ?? answer.errorCode;
-    expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, idDenied]);
+    expect([codeOf(group), codeOf(id)]).toEqual([groupDenied, transactionalIdDenied]);
     const acls = ['ALLOW User:alice READ on GROUP g'];
-    const allowed = await ask({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
+    const allowed = await sendAsAlice({ acls }, findCoordinatorApi, version, { keyType: 0, ...keyOf('g') });
     expect(allowed.served).not.toBeNull();
   });
 
   it.each([5, 9])('an unauthorized JoinGroup v%i returns no member id or protocol name', async (version) => {
     const request = { groupId: 'g', memberId: 'm', protocolType: 'consumer', protocols: [] };
-    const { served, answer } = await ask({}, joinGroupApi, version, request);
+    const { served, answer } = await sendAsAlice({}, joinGroupApi, version, request);
     expect(served).toBeNull();
     expect(answer).toMatchObject({ errorCode: groupDenied, memberId: '', protocolName: version >= 7 ? null : '' });
   });
 
   it('ListGroups returns only describable groups, or all groups with DESCRIBE on the cluster', async () => {
     const handler = () => ({ groups: ['a', 'b'].map((groupId) => ({ groupId })) });
-    const some = await ask({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
+    const some = await sendAsAlice({ acls: ['ALLOW User:alice READ on GROUP a'] }, listGroupsApi, 4, {}, handler);
     expect(some.answer.groups.map(({ groupId }) => groupId)).toEqual(['a']);
     const acls = ['ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
-    const all = await ask({ acls }, listGroupsApi, 4, {}, handler);
+    const all = await sendAsAlice({ acls }, listGroupsApi, 4, {}, handler);
     expect(all.answer.groups).toHaveLength(2);
   });
 
   it('DescribeGroups authorizes each group and reports its authorized operations', async () => {
     const given = { acls: ['ALLOW User:alice READ on GROUP a'] };
     const request = { groups: ['a', 'b'], includeAuthorizedOperations: true };
-    const { answer } = await ask(given, describeGroupsApi, 5, request, ({ groups }) => ({
+    const { answer } = await sendAsAlice(given, describeGroupsApi, 5, request, ({ groups }) => ({
       groups: groups.map((groupId) => ({ groupId, groupState: 'Stable' })),
     }));
     expect(answer.groups).toMatchObject([
       { groupId: 'b', errorCode: groupDenied },
-      { groupId: 'a', errorCode: 0, authorizedOperations: bits('READ', 'DESCRIBE') },
+      { groupId: 'a', errorCode: 0, authorizedOperations: operationBitsOf('READ', 'DESCRIBE') },
     ]);
   });
 
   it('ConsumerGroupHeartbeat requires access to the group and to every subscribed topic', async () => {
     const request = { groupId: 'g', subscribedTopicNames: ['a', 'b'] };
     const codeWith = async (...acls: string[]) =>
-      (await ask({ acls }, consumerGroupHeartbeatApi, 1, request)).answer.errorCode;
+      (await sendAsAlice({ acls }, consumerGroupHeartbeatApi, 1, request)).answer.errorCode;
     const group = 'ALLOW User:alice READ on GROUP g';
     expect(await codeWith()).toBe(groupDenied);
     expect(await codeWith(group, 'ALLOW User:alice READ on TOPIC a')).toBe(topicDenied);
@@ -70,7 +70,7 @@ describe('group guards', () => {
     });
     const acls = ['ALLOW User:alice DESCRIBE on GROUP *', 'ALLOW User:alice READ on TOPIC a'];
     const request = { groupIds: ['g', 'h'] };
-    const { answer } = await ask({ acls }, consumerGroupDescribeApi, 1, request, handler);
+    const { answer } = await sendAsAlice({ acls }, consumerGroupDescribeApi, 1, request, handler);
     expect(answer.groups.map(({ groupId, errorCode, members }) => [groupId, errorCode, members.length])).toEqual([
       ['g', 0, 1],
       ['h', topicDenied, 0],

@@ -16,104 +16,117 @@ import { syncGroupApi } from '../../../wire/protocol/messages/sync-group.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { Access } from '../access.ts';
 import { AclOperation, ResourceType } from '../acl.ts';
-import { afterwards, guard, refusals, split, type Asking, type GuardEntry, type Refusal } from './guard.ts';
+import {
+  mapResponse,
+  guard,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardContext,
+  type GuardEntry,
+  type AuthorizationError,
+} from './guard.ts';
 
-const { errorCode } = refusals.group;
+const { errorCode } = authorizationErrors.group;
 const CoordinatorType = { GROUP: 0, TRANSACTION: 1, SHARE: 2 } as const;
 const keyTypesFrom = 1;
 const severalKeysFrom = 4;
 const shareKeysFrom = 6;
-const nowhere = { nodeId: -1, host: '', port: -1 } as const;
+const noCoordinator = { nodeId: -1, host: '', port: -1 } as const;
 
-export function mayRead(access: Access, asking: Asking, groupId: string): boolean {
-  return access.group(asking, AclOperation.READ, groupId);
+export function mayReadGroup(access: Access, context: GuardContext, groupId: string): boolean {
+  return access.group(context, AclOperation.READ, groupId);
 }
 
-export function mayDescribeAll(access: Access, asking: Asking, topics: Iterable<string>): boolean {
-  for (const topic of topics) if (!access.topic(asking, AclOperation.DESCRIBE, topic)) return false;
+export function mayDescribeTopics(access: Access, context: GuardContext, topics: Iterable<string>): boolean {
+  for (const topic of topics) if (!access.topic(context, AclOperation.DESCRIBE, topic)) return false;
   return true;
 }
 
-function coordinatorRefusal(access: Access, asking: Asking, keyType: number, key: string): Refusal | null {
+function coordinatorRefusal(
+  access: Access,
+  context: GuardContext,
+  keyType: number,
+  key: string,
+): AuthorizationError | null {
   switch (keyType) {
     case CoordinatorType.GROUP:
-      return access.group(asking, AclOperation.DESCRIBE, key) ? null : refusals.group;
+      return access.group(context, AclOperation.DESCRIBE, key) ? null : authorizationErrors.group;
     case CoordinatorType.TRANSACTION:
-      return access.transactionalId(asking, AclOperation.DESCRIBE, key) ? null : refusals.transactionalId;
+      return access.transactionalId(context, AclOperation.DESCRIBE, key) ? null : authorizationErrors.transactionalId;
     case CoordinatorType.SHARE:
-      if (asking.apiVersion < shareKeysFrom) return null;
-      return access.cluster(asking, AclOperation.CLUSTER_ACTION) ? null : refusals.cluster;
+      if (context.apiVersion < shareKeysFrom) return null;
+      return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : authorizationErrors.cluster;
     default:
       return null;
   }
 }
 
-const findCoordinatorGuard = guard(findCoordinatorApi, (access, asking, request, serve) => {
-  const keyType = asking.apiVersion < keyTypesFrom ? CoordinatorType.GROUP : request.keyType;
-  if (asking.apiVersion < severalKeysFrom) {
-    const refusal = coordinatorRefusal(access, asking, keyType, request.key);
-    return refusal === null ? serve(request) : { ...refusal, ...nowhere };
+const findCoordinatorGuard = guard(findCoordinatorApi, (access, context, request, serve) => {
+  const keyType = context.apiVersion < keyTypesFrom ? CoordinatorType.GROUP : request.keyType;
+  if (context.apiVersion < severalKeysFrom) {
+    const refusal = coordinatorRefusal(access, context, keyType, request.key);
+    return refusal === null ? serve(request) : { ...refusal, ...noCoordinator };
   }
-  const refusalOf = (key: string): Refusal | null => coordinatorRefusal(access, asking, keyType, key);
-  const { allowed, refused } = split(request.coordinatorKeys, (key) => refusalOf(key) === null);
+  const refusalOf = (key: string): AuthorizationError | null => coordinatorRefusal(access, context, keyType, key);
+  const { allowed, refused } = partitionByAccess(request.coordinatorKeys, (key) => refusalOf(key) === null);
   if (refused.length === 0) return serve(request);
   const failed = refused.map((key) => ({
     key,
-    ...nowhere,
+    ...noCoordinator,
     errorCode: refusalOf(key)?.errorCode ?? errorCode,
     // Only brokers may look up a share coordinator, and only that denial carries a message.
-    errorMessage: keyType === CoordinatorType.SHARE ? refusals.cluster.errorMessage : '',
+    errorMessage: keyType === CoordinatorType.SHARE ? authorizationErrors.cluster.errorMessage : '',
   }));
-  return afterwards(serve({ ...request, coordinatorKeys: allowed }), (response) => ({
+  return mapResponse(serve({ ...request, coordinatorKeys: allowed }), (response) => ({
     ...response,
     coordinators: [...(response.coordinators ?? []), ...failed],
   }));
 });
 
 const classicGuards: readonly GuardEntry[] = [
-  guard(joinGroupApi, (access, asking, request, serve) => {
-    if (mayRead(access, asking, request.groupId)) return serve(request);
+  guard(joinGroupApi, (access, context, request, serve) => {
+    if (mayReadGroup(access, context, request.groupId)) return serve(request);
     // The protocol name is null from version 7 on, and empty in earlier versions.
-    return { errorCode, protocolName: asking.apiVersion >= 7 ? null : '' };
+    return { errorCode, protocolName: context.apiVersion >= 7 ? null : '' };
   }),
-  guard(syncGroupApi, (access, asking, request, serve) =>
-    mayRead(access, asking, request.groupId) ? serve(request) : { errorCode },
+  guard(syncGroupApi, (access, context, request, serve) =>
+    mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(heartbeatApi, (access, asking, request, serve) =>
-    mayRead(access, asking, request.groupId) ? serve(request) : { errorCode },
+  guard(heartbeatApi, (access, context, request, serve) =>
+    mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(leaveGroupApi, (access, asking, request, serve) =>
-    mayRead(access, asking, request.groupId) ? serve(request) : { errorCode },
+  guard(leaveGroupApi, (access, context, request, serve) =>
+    mayReadGroup(access, context, request.groupId) ? serve(request) : { errorCode },
   ),
-  guard(listGroupsApi, (access, asking, request, serve) => {
-    if (access.cluster(asking, AclOperation.DESCRIBE)) return serve(request);
-    return afterwards(serve(request), (response) => ({
+  guard(listGroupsApi, (access, context, request, serve) => {
+    if (access.cluster(context, AclOperation.DESCRIBE)) return serve(request);
+    return mapResponse(serve(request), (response) => ({
       ...response,
       groups: (response.groups ?? []).filter(({ groupId }) =>
-        access.group(asking, AclOperation.DESCRIBE, groupId ?? ''),
+        access.group(context, AclOperation.DESCRIBE, groupId ?? ''),
       ),
     }));
   }),
-  guard(describeGroupsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.groups, (groupId) =>
-      access.group(asking, AclOperation.DESCRIBE, groupId),
+  guard(describeGroupsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.groups, (groupId) =>
+      access.group(context, AclOperation.DESCRIBE, groupId),
     );
-    return afterwards(serve({ ...request, groups: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, groups: allowed }), (response) => ({
       ...response,
       groups: [
         ...refused.map((groupId) => ({ groupId, errorCode })),
         ...(response.groups ?? []).map((group) =>
-          withOperations(access, asking, request.includeAuthorizedOperations, group),
+          withOperations(access, context, request.includeAuthorizedOperations, group),
         ),
       ],
     }));
   }),
-  guard(deleteGroupsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.groupsNames, (groupId) =>
-      access.group(asking, AclOperation.DELETE, groupId),
+  guard(deleteGroupsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.groupsNames, (groupId) =>
+      access.group(context, AclOperation.DELETE, groupId),
     );
     if (refused.length === 0) return serve(request);
-    return afterwards(serve({ ...request, groupsNames: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, groupsNames: allowed }), (response) => ({
       ...response,
       results: [...(response.results ?? []), ...refused.map((groupId) => ({ groupId, errorCode }))],
     }));
@@ -133,14 +146,14 @@ function consumerTopics({ members }: DescribedConsumerGroup): string[] {
 const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
 const consumerGuards: readonly GuardEntry[] = [
-  guard(consumerGroupHeartbeatApi, (access, asking, request, serve) => {
-    if (!mayRead(access, asking, request.groupId)) return { errorCode };
-    const isFine = mayDescribeAll(access, asking, request.subscribedTopicNames ?? []);
-    return isFine ? serve(request) : { errorCode: refusals.topic.errorCode };
+  guard(consumerGroupHeartbeatApi, (access, context, request, serve) => {
+    if (!mayReadGroup(access, context, request.groupId)) return { errorCode };
+    const isFine = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
+    return isFine ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(consumerGroupDescribeApi, (access, asking, request, serve) => {
-    const groups = describedGroups(access, asking, request, consumerTopics, describedTopicHidden);
-    return afterwards(serve({ ...request, groupIds: groups.allowed }), (response) => ({
+  guard(consumerGroupDescribeApi, (access, context, request, serve) => {
+    const groups = authorizeGroupDescribe(access, context, request, consumerTopics, describedTopicHidden);
+    return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
     }));
@@ -161,9 +174,9 @@ type RefusedGroup = { readonly groupId: string; readonly errorCode: number; read
  * Authorizes a describe request for consumer, share or streams groups. A group that uses a topic the client cannot
  * describe is replaced by a TOPIC_AUTHORIZATION_FAILED entry.
  */
-export function describedGroups<Group extends DescribedGroup>(
+export function authorizeGroupDescribe<Group extends DescribedGroup>(
   access: Access,
-  asking: Asking,
+  context: GuardContext,
   request: { readonly groupIds: readonly string[]; readonly includeAuthorizedOperations: boolean },
   topicsOf: (group: Group) => readonly string[],
   hiddenMessage: string,
@@ -171,13 +184,13 @@ export function describedGroups<Group extends DescribedGroup>(
   readonly allowed: readonly string[];
   readonly merge: (described: readonly Group[]) => (Group | RefusedGroup)[];
 } {
-  const { allowed, refused } = split(request.groupIds, (groupId) =>
-    access.group(asking, AclOperation.DESCRIBE, groupId),
+  const { allowed, refused } = partitionByAccess(request.groupIds, (groupId) =>
+    access.group(context, AclOperation.DESCRIBE, groupId),
   );
   const shown = (group: Group): Group | RefusedGroup =>
-    mayDescribeAll(access, asking, topicsOf(group))
-      ? withOperations(access, asking, request.includeAuthorizedOperations, group)
-      : { groupId: group.groupId ?? '', errorCode: refusals.topic.errorCode, errorMessage: hiddenMessage };
+    mayDescribeTopics(access, context, topicsOf(group))
+      ? withOperations(access, context, request.includeAuthorizedOperations, group)
+      : { groupId: group.groupId ?? '', errorCode: authorizationErrors.topic.errorCode, errorMessage: hiddenMessage };
   return {
     allowed,
     merge: (described) => [...refused.map((groupId) => ({ groupId, errorCode })), ...described.map(shown)],
@@ -186,10 +199,10 @@ export function describedGroups<Group extends DescribedGroup>(
 
 function withOperations<Group extends DescribedGroup>(
   access: Access,
-  asking: Asking,
+  context: GuardContext,
   isAsked: boolean,
   group: Group,
 ): Group {
   if (!isAsked || (group.errorCode ?? 0) !== 0) return group;
-  return { ...group, authorizedOperations: access.operations(asking, ResourceType.GROUP, group.groupId ?? '') };
+  return { ...group, authorizedOperations: access.operations(context, ResourceType.GROUP, group.groupId ?? '') };
 }

@@ -8,16 +8,16 @@ import type { Api, Writable } from '../../../wire/protocol/schema.ts';
 import type { Access } from '../access.ts';
 import type { AclOperation } from '../acl.ts';
 
-export type Asking = Requester & { readonly apiVersion: number };
+export type GuardContext = Requester & { readonly apiVersion: number };
 
-export type Answer<Response> = Writable<Response> | null | Promise<Writable<Response> | null>;
+export type HandlerResult<Response> = Writable<Response> | null | Promise<Writable<Response> | null>;
 
 export type Guard<Request, Response> = (
   access: Access,
-  asking: Asking,
+  context: GuardContext,
   request: Request,
-  serve: (request: Request) => Answer<Response>,
-) => Answer<Response>;
+  serve: (request: Request) => HandlerResult<Response>,
+) => HandlerResult<Response>;
 
 export type GuardEntry = { readonly api: Api; readonly guard: Guard<unknown, unknown> };
 
@@ -27,9 +27,9 @@ export function guard<Request, Response>(api: Api<Request, Response>, check: Gua
   return { api: api as Api, guard: check as unknown as Guard<unknown, unknown> };
 }
 
-export type Refusal = { readonly errorCode: number; readonly errorMessage: string };
+export type AuthorizationError = { readonly errorCode: number; readonly errorMessage: string };
 
-export const refusals = {
+export const authorizationErrors = {
   topic: { errorCode: ErrorCode.TOPIC_AUTHORIZATION_FAILED, errorMessage: 'Topic authorization failed.' },
   group: { errorCode: ErrorCode.GROUP_AUTHORIZATION_FAILED, errorMessage: 'Group authorization failed.' },
   cluster: { errorCode: ErrorCode.CLUSTER_AUTHORIZATION_FAILED, errorMessage: 'Cluster authorization failed.' },
@@ -43,18 +43,18 @@ export const refusals = {
 export function clusterGuard<Request, Response>(
   api: Api<Request, Response>,
   operation: AclOperation,
-  refused: (request: Request, refusal: Refusal) => Writable<Response>,
+  refused: (request: Request, refusal: AuthorizationError) => Writable<Response>,
 ): GuardEntry {
-  return guard(api, (access, asking, request, serve) =>
-    access.cluster(asking, operation) ? serve(request) : refused(request, refusals.cluster),
+  return guard(api, (access, context, request, serve) =>
+    access.cluster(context, operation) ? serve(request) : refused(request, authorizationErrors.cluster),
   );
 }
 
 /** Transforms the handler's response, whether it is returned directly or as a promise. */
-export function afterwards<Response>(
-  answer: Answer<Response>,
+export function mapResponse<Response>(
+  answer: HandlerResult<Response>,
   change: (response: Writable<Response>) => Writable<Response>,
-): Answer<Response> {
+): HandlerResult<Response> {
   if (answer instanceof Promise) return answer.then((response) => (response === null ? null : change(response)));
   return answer === null ? null : change(answer);
 }
@@ -63,7 +63,7 @@ export function afterwards<Response>(
  * Splits a list into allowed and refused items, preserving order. If nothing is refused, `allowed` is the input array
  * itself.
  */
-export function split<T>(
+export function partitionByAccess<T>(
   all: readonly T[],
   isAllowed: (each: T) => boolean,
 ): { readonly allowed: readonly T[]; readonly refused: readonly T[] } {

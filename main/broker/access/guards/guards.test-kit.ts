@@ -5,17 +5,17 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { Api, Writable } from '../../../wire/protocol/schema.ts';
 import { testAccess, type TestAccess } from '../access.test-kit.ts';
 import { AclOperation } from '../acl.ts';
-import { guarded } from '../guarded-routes.ts';
+import { serveAuthorized } from '../guarded-routes.ts';
 
 export const alice = { principal: 'User:alice', clientAddress: '127.0.0.1' };
 
-export const bits = (...operations: (keyof typeof AclOperation)[]): number =>
+export const operationBitsOf = (...operations: (keyof typeof AclOperation)[]): number =>
   operations.reduce((sum, operation) => sum | (1 << AclOperation[operation]), 0);
 
 /** `served` is the request that reached the handler, or null if the handler was not called. */
 type Outcome<Q, P> = { readonly served: Q | null; readonly answer: P };
 
-export async function ask<Q, P>(
+export async function sendAsAlice<Q, P>(
   given: TestAccess,
   api: Api<Q, P>,
   apiVersion: number,
@@ -26,7 +26,7 @@ export async function ask<Q, P>(
   const access = await testAccess(given);
   let served: Q | null = null;
   const decoded = api.request.decodeFrom(api.request.encodeToBuffer(apiVersion, request), apiVersion);
-  const answer = await guarded(access, listener, api.key, { ...alice, apiVersion }, decoded, (allowed) => {
+  const answer = await serveAuthorized(access, listener, api.key, { ...alice, apiVersion }, decoded, (allowed) => {
     served = allowed as Q;
     return handler(allowed as Q);
   });
@@ -37,4 +37,4 @@ export async function ask<Q, P>(
 export const topicDenied = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
 export const groupDenied = ErrorCode.GROUP_AUTHORIZATION_FAILED;
 export const clusterDenied = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
-export const idDenied = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+export const transactionalIdDenied = ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;

@@ -5,7 +5,7 @@ import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incr
 import { metadataApi } from '../../../wire/protocol/messages/metadata.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { type TestAccess, topicIdOf } from '../access.test-kit.ts';
-import { ask, bits, clusterDenied, groupDenied, topicDenied } from './guards.test-kit.ts';
+import { sendAsAlice, operationBitsOf, clusterDenied, groupDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('Metadata guard', () => {
   const topics = ['mine', 'other'];
@@ -13,20 +13,24 @@ describe('Metadata guard', () => {
   const all = (names: readonly string[]) => ({ topics: names.map((name) => ({ name, topicId: topicIdOf(name) })) });
 
   it('a request for all topics returns only those the client can describe', async () => {
-    const { answer } = await ask({ acls, topics }, metadataApi, 12, { topics: null }, () => all(topics));
+    const { answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: null }, () => all(topics));
     expect(answer.topics.map(({ name }) => name)).toEqual(['mine']);
   });
 
   it('v0 treats an empty list as all topics, but does not return all topics when every named topic is denied', async () => {
-    const everything = await ask({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
+    const everything = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [] }, () => all(topics));
     expect(everything.answer.topics.map(({ name }) => name)).toEqual(['mine']);
-    const other = await ask({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () => all(topics));
+    const other = await sendAsAlice({ acls, topics }, metadataApi, 0, { topics: [{ name: 'other' }] }, () =>
+      all(topics),
+    );
     expect(other.answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied }]);
   });
 
   it('does not reveal whether an unauthorized topic exists', async () => {
     const asked = [{ name: 'other' }, { name: 'nowhere' }, { name: 'mine' }];
-    const { served, answer } = await ask({ acls, topics }, metadataApi, 12, { topics: asked }, () => all(['mine']));
+    const { served, answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: asked }, () =>
+      all(['mine']),
+    );
     expect(served?.topics?.map(({ name }) => name)).toEqual(['mine']);
     expect(answer.topics.slice(1)).toMatchObject([
       { name: 'other', topicId: zeroUuid, errorCode: topicDenied, partitions: [] },
@@ -36,7 +40,7 @@ describe('Metadata guard', () => {
 
   it('does not reveal the name of an unauthorized topic requested by id', async () => {
     const asked = [{ name: null, topicId: topicIdOf('other') }];
-    const { answer } = await ask({ acls, topics }, metadataApi, 12, { topics: asked });
+    const { answer } = await sendAsAlice({ acls, topics }, metadataApi, 12, { topics: asked });
     expect(answer.topics).toMatchObject([{ name: null, topicId: topicIdOf('other'), errorCode: topicDenied }]);
   });
 
@@ -47,20 +51,20 @@ describe('Metadata guard', () => {
   ])('auto-creates a missing topic only with CREATE permission: %j', async (rights, mayCreate) => {
     const given = { acls: ['ALLOW User:alice DESCRIBE on TOPIC *', ...rights], topics };
     const request = { topics: [{ name: 'new' }], allowAutoTopicCreation: true };
-    const { served, answer } = await ask(given, metadataApi, 12, request, () => all(['new']));
+    const { served, answer } = await sendAsAlice(given, metadataApi, 12, request, () => all(['new']));
     expect(served?.topics?.length).toBe(mayCreate ? 1 : 0);
     if (!mayCreate) expect(answer.topics.at(-1)).toMatchObject({ name: 'new', errorCode: topicDenied });
   });
 
   it('reports only the operations that the client is authorized for', async () => {
     const request = { topics: null, includeTopicAuthorizedOperations: true, includeClusterAuthorizedOperations: true };
-    const handler = () => ({ ...all(['mine']), clusterAuthorizedOperations: bits('ALTER') });
-    const without = await ask({ acls, topics }, metadataApi, 9, request, handler);
-    expect(without.answer.topics[0]?.topicAuthorizedOperations).toBe(bits('READ', 'DESCRIBE'));
+    const handler = () => ({ ...all(['mine']), clusterAuthorizedOperations: operationBitsOf('ALTER') });
+    const without = await sendAsAlice({ acls, topics }, metadataApi, 9, request, handler);
+    expect(without.answer.topics[0]?.topicAuthorizedOperations).toBe(operationBitsOf('READ', 'DESCRIBE'));
     expect(without.answer.clusterAuthorizedOperations).toBe(0);
     const describes = [...acls, 'ALLOW User:alice DESCRIBE on CLUSTER kafka-cluster'];
-    const withRight = await ask({ acls: describes, topics }, metadataApi, 9, request, handler);
-    expect(withRight.answer.clusterAuthorizedOperations).toBe(bits('DESCRIBE'));
+    const withRight = await sendAsAlice({ acls: describes, topics }, metadataApi, 9, request, handler);
+    expect(withRight.answer.clusterAuthorizedOperations).toBe(operationBitsOf('DESCRIBE'));
   });
 });
 
@@ -72,18 +76,26 @@ describe('DescribeTopicPartitions guard', () => {
 
   it('a request for all topics returns only those the client can describe', async () => {
     const given = { acls: ['ALLOW User:alice READ on TOPIC mine'], topics };
-    const { answer } = await ask(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
-    expect(answer.topics).toMatchObject([{ name: 'mine', topicAuthorizedOperations: bits('READ', 'DESCRIBE') }]);
+    const { answer } = await sendAsAlice(given, describeTopicPartitionsApi, 0, { topics: [] }, handler);
+    expect(answer.topics).toMatchObject([
+      { name: 'mine', topicAuthorizedOperations: operationBitsOf('READ', 'DESCRIBE') },
+    ]);
   });
 
   it('a request for all topics returns nothing if the client can describe none', async () => {
-    const { served, answer } = await ask({ topics }, describeTopicPartitionsApi, 0, { topics: [] }, handler);
+    const { served, answer } = await sendAsAlice({ topics }, describeTopicPartitionsApi, 0, { topics: [] }, handler);
     expect(served).toBeNull();
     expect(answer).toMatchObject({ topics: [], nextCursor: null });
   });
 
   it('denies an unauthorized topic requested by name', async () => {
-    const { answer } = await ask({ topics }, describeTopicPartitionsApi, 0, { topics: [{ name: 'other' }] }, handler);
+    const { answer } = await sendAsAlice(
+      { topics },
+      describeTopicPartitionsApi,
+      0,
+      { topics: [{ name: 'other' }] },
+      handler,
+    );
     expect(answer.topics).toMatchObject([{ name: 'other', errorCode: topicDenied, topicId: zeroUuid }]);
   });
 });
@@ -99,13 +111,13 @@ describe('config guards', () => {
     async (resourceType, resourceName, code, on) => {
       const described = { resources: [{ resourceType, resourceName }] };
       const altered = { resources: [{ resourceType, resourceName, configs: [] }] };
-      const { answer } = await ask({}, describeConfigsApi, 4, described);
+      const { answer } = await sendAsAlice({}, describeConfigsApi, 4, described);
       expect(answer.results).toMatchObject([{ errorCode: code, resourceType, resourceName, configs: [] }]);
       const alterer = { acls: [`ALLOW User:alice ALTER_CONFIGS on ${on}`] };
       const describer = { acls: [`ALLOW User:alice DESCRIBE_CONFIGS on ${on}`] };
       const alter = async (given: TestAccess) =>
-        (await ask(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
-      expect((await ask(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
+        (await sendAsAlice(given, incrementalAlterConfigsApi, 1, altered, undefined, 'controller')).answer.responses;
+      expect((await sendAsAlice(alterer, describeConfigsApi, 4, described)).answer.results).toEqual([]);
       expect(await alter(alterer)).toEqual([]);
       expect(await alter(describer)).toMatchObject([{ errorCode: code, resourceType, resourceName }]);
     },

@@ -16,72 +16,72 @@ import { ConfigResourceType } from '../../metadata/settings-image.ts';
 import type { Access } from '../access.ts';
 import { AclOperation, clusterName, ResourceType } from '../acl.ts';
 import {
-  afterwards,
+  mapResponse,
   clusterGuard,
   guard,
-  refusals,
-  split,
-  type Asking,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardContext,
   type GuardEntry,
-  type Refusal,
+  type AuthorizationError,
 } from './guard.ts';
 
-const { errorCode } = refusals.topic;
+const { errorCode } = authorizationErrors.topic;
 const topicIdsFrom = 12;
 const clusterOperationsIn = (apiVersion: number): boolean => apiVersion >= 8 && apiVersion <= 10;
 
 type MetadataTopic = NonNullable<Writable<MetadataResponse>['topics']>[number];
 
-const metadataGuard = guard(metadataApi, (access, asking, request, serve) => {
-  const mayDescribe = (name: string): boolean => access.topic(asking, AclOperation.DESCRIBE, name);
-  const asksForAll = request.topics === null || (asking.apiVersion === 0 && request.topics.length === 0);
-  const { allowed, refused } = asksForAll
+const metadataGuard = guard(metadataApi, (access, context, request, serve) => {
+  const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
+  const wantsAllTopics = request.topics === null || (context.apiVersion === 0 && request.topics.length === 0);
+  const { allowed, refused } = wantsAllTopics
     ? { allowed: null, refused: [] }
-    : sortOut(access, asking, request.topics ?? [], request.allowAutoTopicCreation);
+    : authorizeTopics(access, context, request.topics ?? [], request.allowAutoTopicCreation);
   // In version 0, an empty list means all topics.
-  const isNothingLeft = asking.apiVersion === 0 && allowed?.length === 0;
+  const isNothingLeft = context.apiVersion === 0 && allowed?.length === 0;
   const served = serve({ ...request, topics: isNothingLeft ? null : allowed });
-  return afterwards(served, (response) => {
+  return mapResponse(served, (response) => {
     const described = isNothingLeft ? [] : (response.topics ?? []);
-    const shown = asksForAll
+    const shown = wantsAllTopics
       ? described.filter(({ name }) => typeof name === 'string' && mayDescribe(name))
       : described;
     return {
       ...response,
       topics: [
         ...(request.includeTopicAuthorizedOperations
-          ? shown.map((topic) => withOperations(access, asking, topic))
+          ? shown.map((topic) => withOperations(access, context, topic))
           : shown),
         ...refused,
       ],
       // Only set this field in the versions that have it.
-      ...(request.includeClusterAuthorizedOperations && clusterOperationsIn(asking.apiVersion)
-        ? { clusterAuthorizedOperations: clusterOperations(access, asking) }
+      ...(request.includeClusterAuthorizedOperations && clusterOperationsIn(context.apiVersion)
+        ? { clusterAuthorizedOperations: clusterOperations(access, context) }
         : {}),
     };
   });
 });
 
-type AskedTopic = NonNullable<MetadataRequest['topics']>[number];
+type RequestedTopic = NonNullable<MetadataRequest['topics']>[number];
 
-function sortOut(
+function authorizeTopics(
   access: Access,
-  asking: Asking,
-  topics: readonly AskedTopic[],
+  context: GuardContext,
+  topics: readonly RequestedTopic[],
   allowsCreation: boolean,
-): { readonly allowed: AskedTopic[]; readonly refused: MetadataTopic[] } {
-  const allowed: AskedTopic[] = [];
+): { readonly allowed: RequestedTopic[]; readonly refused: MetadataTopic[] } {
+  const allowed: RequestedTopic[] = [];
   const refused = new Map<string, MetadataTopic>();
-  const createsMissing = allowsCreation && access.createsTopics && !access.cluster(asking, AclOperation.CREATE);
+  const createsMissing = allowsCreation && access.createsTopics && !access.cluster(context, AclOperation.CREATE);
   for (const topic of topics) {
     const byId = topic.topicId !== zeroUuid || topic.name === null;
     const name = byId ? access.topicName(topic.topicId) : topic.name;
     // The handler rejects unknown topic ids, and ids in versions that do not support them.
-    if (name === null || (byId && asking.apiVersion < topicIdsFrom)) allowed.push(topic);
-    else if (!access.topic(asking, AclOperation.DESCRIBE, name)) {
+    if (name === null || (byId && context.apiVersion < topicIdsFrom)) allowed.push(topic);
+    else if (!access.topic(context, AclOperation.DESCRIBE, name)) {
       // Echo only what the client sent, so that the response does not reveal which name belongs to which id.
       refused.set(name, { errorCode, name: byId ? null : name, topicId: byId ? topic.topicId : zeroUuid });
-    } else if (createsMissing && !access.hasTopic(name) && !access.topic(asking, AclOperation.CREATE, name)) {
+    } else if (createsMissing && !access.hasTopic(name) && !access.topic(context, AclOperation.CREATE, name)) {
       refused.set(name, { errorCode, name, topicId: zeroUuid });
     } else allowed.push(topic);
   }
@@ -90,35 +90,35 @@ function sortOut(
 
 function withOperations<
   Topic extends { readonly name?: string | null | undefined; readonly errorCode?: number | undefined },
->(access: Access, asking: Asking, topic: Topic): Topic {
+>(access: Access, context: GuardContext, topic: Topic): Topic {
   if (typeof topic.name !== 'string') return topic;
-  return { ...topic, topicAuthorizedOperations: access.operations(asking, ResourceType.TOPIC, topic.name) };
+  return { ...topic, topicAuthorizedOperations: access.operations(context, ResourceType.TOPIC, topic.name) };
 }
 
 /** Returns no operations if the client cannot describe the cluster. */
-function clusterOperations(access: Access, asking: Asking): number {
-  if (!access.cluster(asking, AclOperation.DESCRIBE)) return 0;
-  return access.operations(asking, ResourceType.CLUSTER, clusterName);
+function clusterOperations(access: Access, context: GuardContext): number {
+  if (!access.cluster(context, AclOperation.DESCRIBE)) return 0;
+  return access.operations(context, ResourceType.CLUSTER, clusterName);
 }
 
 /**
  * Authorizes one resource of a DescribeConfigs or AlterConfigs request. Returns the error, or null if it is allowed.
  */
-export function configRefusal(
+export function configAuthorizationError(
   access: Access,
-  asking: Asking,
+  context: GuardContext,
   operation: AclOperation,
   { resourceType, resourceName }: { readonly resourceType: number; readonly resourceName: string },
-): Refusal | null {
+): AuthorizationError | null {
   switch (resourceType) {
     case ConfigResourceType.TOPIC:
-      return access.topic(asking, operation, resourceName) ? null : refusals.topic;
+      return access.topic(context, operation, resourceName) ? null : authorizationErrors.topic;
     case ConfigResourceType.GROUP:
-      return access.group(asking, operation, resourceName) ? null : refusals.group;
+      return access.group(context, operation, resourceName) ? null : authorizationErrors.group;
     case ConfigResourceType.BROKER:
     case ConfigResourceType.BROKER_LOGGER:
     case ConfigResourceType.CLIENT_METRICS:
-      return access.cluster(asking, operation) ? null : refusals.cluster;
+      return access.cluster(context, operation) ? null : authorizationErrors.cluster;
     default:
       // The handler rejects unknown resource types.
       return null;
@@ -126,26 +126,26 @@ export function configRefusal(
 }
 
 /** Guards that apply to both the client listener and the controller listener. */
-export const describingGuards: readonly GuardEntry[] = [
-  guard(describeClusterApi, (access, asking, request, serve) =>
-    afterwards(serve(request), (response) =>
+export const sharedDescribeGuards: readonly GuardEntry[] = [
+  guard(describeClusterApi, (access, context, request, serve) =>
+    mapResponse(serve(request), (response) =>
       request.includeClusterAuthorizedOperations
-        ? { ...response, clusterAuthorizedOperations: clusterOperations(access, asking) }
+        ? { ...response, clusterAuthorizedOperations: clusterOperations(access, context) }
         : response,
     ),
   ),
-  guard(describeConfigsApi, (access, asking, request, serve) => {
-    const refusalOf = (resource: (typeof request.resources)[number]): Refusal | null =>
-      configRefusal(access, asking, AclOperation.DESCRIBE_CONFIGS, resource);
-    const { allowed, refused } = split(request.resources, (resource) => refusalOf(resource) === null);
+  guard(describeConfigsApi, (access, context, request, serve) => {
+    const refusalOf = (resource: (typeof request.resources)[number]): AuthorizationError | null =>
+      configAuthorizationError(access, context, AclOperation.DESCRIBE_CONFIGS, resource);
+    const { allowed, refused } = partitionByAccess(request.resources, (resource) => refusalOf(resource) === null);
     if (refused.length === 0) return serve(request);
     const failed = refused.map((resource) => ({
-      ...(refusalOf(resource) ?? refusals.cluster),
+      ...(refusalOf(resource) ?? authorizationErrors.cluster),
       resourceType: resource.resourceType,
       resourceName: resource.resourceName,
       configs: [],
     }));
-    return afterwards(serve({ ...request, resources: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
       ...response,
       results: [...(response.results ?? []), ...failed],
     }));
@@ -161,16 +161,18 @@ export const describingGuards: readonly GuardEntry[] = [
 
 export const metadataGuards: readonly GuardEntry[] = [
   metadataGuard,
-  guard(describeTopicPartitionsApi, (access, asking, request, serve) => {
-    const asksForAll = request.topics.length === 0;
-    const asked = asksForAll ? access.topicNames().map((name) => ({ name })) : request.topics;
-    const { allowed, refused } = split(asked, ({ name }) => access.topic(asking, AclOperation.DESCRIBE, name));
-    const failed = asksForAll ? [] : refused.map(({ name }) => ({ errorCode, name }));
+  guard(describeTopicPartitionsApi, (access, context, request, serve) => {
+    const wantsAllTopics = request.topics.length === 0;
+    const asked = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;
+    const { allowed, refused } = partitionByAccess(asked, ({ name }) =>
+      access.topic(context, AclOperation.DESCRIBE, name),
+    );
+    const failed = wantsAllTopics ? [] : refused.map(({ name }) => ({ errorCode, name }));
     // Skip the handler, which would treat an empty list as all topics.
     if (allowed.length === 0) return { topics: failed, nextCursor: null };
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
-      topics: [...(response.topics ?? []).map((topic) => withOperations(access, asking, topic)), ...failed],
+      topics: [...(response.topics ?? []).map((topic) => withOperations(access, context, topic)), ...failed],
     }));
   }),
   clusterGuard(describeClientQuotasApi, AclOperation.DESCRIBE_CONFIGS, (_request, refusal) => ({

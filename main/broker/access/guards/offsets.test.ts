@@ -3,7 +3,7 @@ import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.t
 import { offsetFetchApi } from '../../../wire/protocol/messages/offset-fetch.ts';
 import { txnOffsetCommitApi } from '../../../wire/protocol/messages/txn-offset-commit.ts';
 import { topicIdOf } from '../access.test-kit.ts';
-import { ask, groupDenied, idDenied, topicDenied } from './guards.test-kit.ts';
+import { sendAsAlice, groupDenied, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('offset guards', () => {
   const topics = ['mine', 'other'];
@@ -16,7 +16,7 @@ describe('offset guards', () => {
       partitions: [{ partitionIndex: 0, committedOffset: 1 }],
     }));
     const request = { groupId: 'g', topics: asked };
-    const { served, answer } = await ask({ acls, topics }, offsetCommitApi, version, request, (allowed) => ({
+    const { served, answer } = await sendAsAlice({ acls, topics }, offsetCommitApi, version, request, (allowed) => ({
       topics: allowed.topics.map(({ name, topicId }) => ({
         name,
         topicId,
@@ -25,7 +25,7 @@ describe('offset guards', () => {
     }));
     expect(served?.topics).toHaveLength(1);
     expect(answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([topicDenied, 0]);
-    const none = await ask({ topics }, offsetCommitApi, version, request);
+    const none = await sendAsAlice({ topics }, offsetCommitApi, version, request);
     expect(none.served).toBeNull();
     expect(none.answer.topics.map(({ partitions }) => partitions[0]?.errorCode)).toEqual([groupDenied, groupDenied]);
   });
@@ -49,7 +49,7 @@ describe('offset guards', () => {
           ...(topicId === undefined ? {} : { topicId }),
           partitions: [{ partitionIndex: 0, committedOffset: 3, metadata: '', errorCode: 0 }],
         }));
-      const { answer } = await ask({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
+      const { answer } = await sendAsAlice({ acls, topics }, offsetFetchApi, version, request, (allowed) =>
         version >= 8
           ? { groups: allowed.groups.map(({ groupId, topics: list }) => ({ groupId, topics: rows(list) })) }
           : { topics: rows(allowed.topics) },
@@ -66,7 +66,7 @@ describe('offset guards', () => {
   it('OffsetFetch for all topics omits those that the client cannot describe', async () => {
     const rows = topics.map((name) => ({ name, partitions: [] }));
     const request = { groups: [{ groupId: 'g', topics: null }] };
-    const { answer } = await ask({ acls, topics }, offsetFetchApi, 8, request, () => ({
+    const { answer } = await sendAsAlice({ acls, topics }, offsetFetchApi, 8, request, () => ({
       groups: [{ groupId: 'g', topics: rows }],
     }));
     expect(answer.groups[0]?.topics.map(({ name }) => name)).toEqual(['mine']);
@@ -79,10 +79,10 @@ describe('offset guards', () => {
       topics: topics.map((name) => ({ name, partitions: [{ partitionIndex: 0, committedOffset: 1 }] })),
     };
     const codes = async (rights: readonly string[]) =>
-      (await ask({ acls: rights, topics }, txnOffsetCommitApi, 3, request)).answer.topics.map(
+      (await sendAsAlice({ acls: rights, topics }, txnOffsetCommitApi, 3, request)).answer.topics.map(
         ({ partitions }) => partitions[0]?.errorCode,
       );
-    expect(await codes(acls)).toEqual([idDenied, idDenied]);
+    expect(await codes(acls)).toEqual([transactionalIdDenied, transactionalIdDenied]);
     const id = 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx';
     expect(await codes([id])).toEqual([groupDenied, groupDenied]);
     // The stub handler returns no topics, so only the denied topic appears.

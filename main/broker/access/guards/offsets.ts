@@ -12,13 +12,20 @@ import { txnOffsetCommitApi } from '../../../wire/protocol/messages/txn-offset-c
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import type { Access } from '../access.ts';
 import { AclOperation } from '../acl.ts';
-import { mayRead } from './groups.ts';
-import { afterwards, guard, refusals, split, type Asking, type GuardEntry } from './guard.ts';
+import { mayReadGroup } from './groups.ts';
+import {
+  mapResponse,
+  guard,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardContext,
+  type GuardEntry,
+} from './guard.ts';
 
 const topicIdsFrom = 10;
 const severalGroupsFrom = 8;
 const groupErrorFrom = 2;
-const { errorCode } = refusals.topic;
+const { errorCode } = authorizationErrors.topic;
 
 type Failed = { readonly partitionIndex: number; readonly errorCode: number };
 
@@ -29,80 +36,85 @@ function failed(partitions: readonly { readonly partitionIndex: number }[], code
 /** An unknown topic id passes the guard, so that the handler can report it. */
 function mayUse(
   access: Access,
-  asking: Asking,
+  context: GuardContext,
   operation: AclOperation,
   { name, topicId }: { readonly name: string; readonly topicId: string },
 ): boolean {
-  const topic = asking.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
-  return topic === null || access.topic(asking, operation, topic);
+  const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
+  return topic === null || access.topic(context, operation, topic);
 }
 
 export const offsetGuards: readonly GuardEntry[] = [
-  guard(offsetCommitApi, (access, asking, request, serve) => {
-    if (!mayRead(access, asking, request.groupId)) {
-      const code = refusals.group.errorCode;
+  guard(offsetCommitApi, (access, context, request, serve) => {
+    if (!mayReadGroup(access, context, request.groupId)) {
+      const code = authorizationErrors.group.errorCode;
       return {
         topics: request.topics.map((topic) => ({ ...nameOf(topic), partitions: failed(topic.partitions, code) })),
       };
     }
-    const { allowed, refused } = split(request.topics, (topic) => mayUse(access, asking, AclOperation.READ, topic));
+    const { allowed, refused } = partitionByAccess(request.topics, (topic) =>
+      mayUse(access, context, AclOperation.READ, topic),
+    );
     if (refused.length === 0) return serve(request);
     const topics = refused.map((topic) => ({ ...nameOf(topic), partitions: failed(topic.partitions, errorCode) }));
     if (allowed.length === 0) return { topics };
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...topics, ...(response.topics ?? [])],
     }));
   }),
-  guard(offsetFetchApi, (access, asking, request, serve) => {
-    const asked: readonly AskedGroup[] =
-      asking.apiVersion < severalGroupsFrom ? [singleGroup(request)] : request.groups;
-    const filters = asked.map((group) => filterOf(access, asking, group));
+  guard(offsetFetchApi, (access, context, request, serve) => {
+    const asked: readonly RequestedGroup[] =
+      context.apiVersion < severalGroupsFrom ? [singleGroup(request)] : request.groups;
+    const filters = asked.map((group) => filterOf(access, context, group));
     const served = filters.flatMap(({ allowed }) => (allowed === null ? [] : [allowed]));
-    if (asking.apiVersion < severalGroupsFrom) {
+    if (context.apiVersion < severalGroupsFrom) {
       const [filter] = filters;
       const [group] = served;
-      if (filter === undefined || group === undefined) return refusedGroup(asking, request);
-      return afterwards(serve({ ...request, topics: group.topics }), (response) => ({
+      if (filter === undefined || group === undefined) return refusedGroup(context, request);
+      return mapResponse(serve({ ...request, topics: group.topics }), (response) => ({
         ...response,
         topics: filter.merge({ ...response, groupId: request.groupId }).topics ?? [],
       }));
     }
-    return afterwards(serve({ ...request, groups: served }), (response) => {
+    return mapResponse(serve({ ...request, groups: served }), (response) => {
       const left = [...(response.groups ?? [])];
       const groups = filters.map(({ groupId, allowed, merge }) => {
         const answered = allowed === null ? undefined : left.shift();
-        return answered === undefined ? { groupId, errorCode: refusals.group.errorCode } : merge(answered);
+        return answered === undefined ? { groupId, errorCode: authorizationErrors.group.errorCode } : merge(answered);
       });
       return { ...response, groups };
     });
   }),
-  guard(offsetDeleteApi, (access, asking, request, serve) => {
-    if (!access.group(asking, AclOperation.DELETE, request.groupId)) return { errorCode: refusals.group.errorCode };
-    const { allowed, refused } = split(request.topics, ({ name }) => access.topic(asking, AclOperation.READ, name));
+  guard(offsetDeleteApi, (access, context, request, serve) => {
+    if (!access.group(context, AclOperation.DELETE, request.groupId))
+      return { errorCode: authorizationErrors.group.errorCode };
+    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+      access.topic(context, AclOperation.READ, name),
+    );
     if (refused.length === 0) return serve(request);
     const topics = refused.map(({ name, partitions }) => ({ name, partitions: failed(partitions, errorCode) }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) =>
+    return mapResponse(serve({ ...request, topics: allowed }), (response) =>
       (response.errorCode ?? ErrorCode.NONE) === ErrorCode.NONE
         ? { ...response, topics: [...topics, ...(response.topics ?? [])] }
         : response,
     );
   }),
-  guard(txnOffsetCommitApi, (access, asking, request, serve) => {
-    const refusal = !access.transactionalId(asking, AclOperation.WRITE, request.transactionalId)
-      ? refusals.transactionalId
-      : !mayRead(access, asking, request.groupId)
-        ? refusals.group
+  guard(txnOffsetCommitApi, (access, context, request, serve) => {
+    const refusal = !access.transactionalId(context, AclOperation.WRITE, request.transactionalId)
+      ? authorizationErrors.transactionalId
+      : !mayReadGroup(access, context, request.groupId)
+        ? authorizationErrors.group
         : null;
-    const { allowed, refused } = split(
+    const { allowed, refused } = partitionByAccess(
       request.topics,
-      ({ name }) => refusal === null && access.topic(asking, AclOperation.READ, name),
+      ({ name }) => refusal === null && access.topic(context, AclOperation.READ, name),
     );
     if (refused.length === 0 && refusal === null) return serve(request);
     const code = refusal?.errorCode ?? errorCode;
     const topics = refused.map(({ name, partitions }) => ({ name, partitions: failed(partitions, code) }));
     if (allowed.length === 0) return { topics };
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...topics, ...(response.topics ?? [])],
     }));
@@ -118,10 +130,10 @@ function nameOf({ name, topicId }: { readonly name: string; readonly topicId: st
 
 // OffsetFetch helpers.
 
-type AskedGroup = OffsetFetchRequest['groups'][number];
-type AskedTopic = NonNullable<AskedGroup['topics']>[number];
-type GroupAnswer = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
-type TopicAnswer = NonNullable<GroupAnswer['topics']>[number];
+type RequestedGroup = OffsetFetchRequest['groups'][number];
+type RequestedTopic = NonNullable<RequestedGroup['topics']>[number];
+type GroupResponse = NonNullable<Writable<OffsetFetchResponse>['groups']>[number];
+type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 
 /**
  * The authorized part of one group's request (null if the group is denied), and a function that applies the denials to
@@ -129,27 +141,29 @@ type TopicAnswer = NonNullable<GroupAnswer['topics']>[number];
  */
 type GroupFilter = {
   readonly groupId: string;
-  readonly allowed: AskedGroup | null;
-  readonly merge: (answered: GroupAnswer) => GroupAnswer;
+  readonly allowed: RequestedGroup | null;
+  readonly merge: (answered: GroupResponse) => GroupResponse;
 };
 
-function filterOf(access: Access, asking: Asking, group: AskedGroup): GroupFilter {
+function filterOf(access: Access, context: GuardContext, group: RequestedGroup): GroupFilter {
   const { groupId, topics } = group;
-  const same = (answered: GroupAnswer): GroupAnswer => answered;
-  if (!access.group(asking, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
+  const same = (answered: GroupResponse): GroupResponse => answered;
+  if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
     // The request covers all of the group's topics. Omit those that the client cannot describe.
-    const isShown = ({ name, topicId }: TopicAnswer): boolean =>
-      mayUse(access, asking, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
-    const merge = (answered: GroupAnswer): GroupAnswer => ({
+    const isShown = ({ name, topicId }: TopicResponse): boolean =>
+      mayUse(access, context, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
+    const merge = (answered: GroupResponse): GroupResponse => ({
       ...answered,
       topics: (answered.topics ?? []).filter(isShown),
     });
     return { groupId, allowed: group, merge };
   }
-  const { allowed, refused } = split(topics, (topic) => mayUse(access, asking, AclOperation.DESCRIBE, topic));
+  const { allowed, refused } = partitionByAccess(topics, (topic) =>
+    mayUse(access, context, AclOperation.DESCRIBE, topic),
+  );
   if (refused.length === 0) return { groupId, allowed: group, merge: same };
-  const merge = (answered: GroupAnswer): GroupAnswer => {
+  const merge = (answered: GroupResponse): GroupResponse => {
     if ((answered.errorCode ?? ErrorCode.NONE) !== ErrorCode.NONE) return answered;
     return {
       ...answered,
@@ -160,18 +174,18 @@ function filterOf(access: Access, asking: Asking, group: AskedGroup): GroupFilte
 }
 
 /** Before version 8, the request holds a single group in its top-level fields. */
-function singleGroup({ groupId, topics }: OffsetFetchRequest): AskedGroup {
+function singleGroup({ groupId, topics }: OffsetFetchRequest): RequestedGroup {
   const named = topics?.map((topic) => ({ ...topic, topicId: '' })) ?? null;
   return { groupId, memberId: null, memberEpoch: -1, topics: named };
 }
 
-function refusedGroup(asking: Asking, { topics }: OffsetFetchRequest): Writable<OffsetFetchResponse> {
-  const code = refusals.group.errorCode;
-  if (asking.apiVersion >= groupErrorFrom) return { errorCode: code, topics: [] };
+function refusedGroup(context: GuardContext, { topics }: OffsetFetchRequest): Writable<OffsetFetchResponse> {
+  const code = authorizationErrors.group.errorCode;
+  if (context.apiVersion >= groupErrorFrom) return { errorCode: code, topics: [] };
   return { topics: (topics ?? []).map((topic) => failedTopic({ ...topic, topicId: '' }, code)) };
 }
 
-function failedTopic({ name, topicId, partitionIndexes }: AskedTopic, code: number): TopicAnswer {
+function failedTopic({ name, topicId, partitionIndexes }: RequestedTopic, code: number): TopicResponse {
   const partitions = partitionIndexes.map((partitionIndex) => ({
     partitionIndex,
     committedOffset: -1,

@@ -5,10 +5,10 @@ import { produceApi } from '../../../wire/protocol/messages/produce.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { buildBatch } from '../../../wire/records/batch-builder.ts';
 import { testAccess, topicIdOf } from '../access.test-kit.ts';
-import { guarded } from '../guarded-routes.ts';
-import { fetchRefusal } from './records.ts';
+import { serveAuthorized } from '../guarded-routes.ts';
+import { createFetchAccessCheck } from './records.ts';
 import { fetchApi, type FetchRequest } from '../../../wire/protocol/messages/fetch.ts';
-import { alice, ask, idDenied, topicDenied } from './guards.test-kit.ts';
+import { alice, sendAsAlice, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('Produce guard', () => {
   const records = buildBatch({}, [{ key: null, value: Buffer.from('x'), timestamp: 1 }]);
@@ -23,7 +23,7 @@ describe('Produce guard', () => {
 
   it.each([7, 13])('v%i passes writable topics to the handler and denies the others', async (version) => {
     const topicData = [topic('other', version), topic('mine', version)];
-    const { served, answer } = await ask(given, produceApi, version, { acks: -1, topicData }, (request) => ({
+    const { served, answer } = await sendAsAlice(given, produceApi, version, { acks: -1, topicData }, (request) => ({
       responses: request.topicData.map(({ name, topicId }) => ({
         name,
         topicId,
@@ -40,7 +40,7 @@ describe('Produce guard', () => {
   it('with acks=0, writes the authorized topics and closes the connection', async () => {
     let written: readonly string[] = [];
     const topicData = [topic('other', 7), topic('mine', 7)];
-    const asked = ask(given, produceApi, 7, { acks: 0, topicData }, (request) => {
+    const asked = sendAsAlice(given, produceApi, 7, { acks: 0, topicData }, (request) => {
       written = request.topicData.map(({ name }) => name);
       return { responses: [] };
     });
@@ -61,20 +61,20 @@ describe('Produce guard', () => {
       await Promise.resolve();
       throw new CloseConnection('it can not be written');
     };
-    const asking = { ...alice, apiVersion: 7 };
+    const context = { ...alice, apiVersion: 7 };
     const decoded = produceApi.request.decodeFrom(encoded, 7);
-    const answer = guarded(access, 'client', produceApi.key, asking, decoded, failing);
+    const answer = serveAuthorized(access, 'client', produceApi.key, context, decoded, failing);
     // Otherwise the failure would be an unhandled rejection and end the process.
     await expect(answer).rejects.toThrow('it can not be written');
   });
 
   it('transactional batches require WRITE on the transactional id, even for an authorized topic', async () => {
     const request = { transactionalId: 'tx', acks: -1, topicData: [topic('mine', 7, transactional)] };
-    const refused = await ask(given, produceApi, 7, request);
+    const refused = await sendAsAlice(given, produceApi, 7, request);
     expect(refused.served).toBeNull();
-    expect(refused.answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(idDenied);
+    expect(refused.answer.responses[0]?.partitionResponses[0]?.errorCode).toBe(transactionalIdDenied);
     const acls = [...given.acls, 'ALLOW User:alice WRITE on TRANSACTIONAL_ID tx'];
-    expect((await ask({ ...given, acls }, produceApi, 7, request)).served).not.toBeNull();
+    expect((await sendAsAlice({ ...given, acls }, produceApi, 7, request)).served).not.toBeNull();
   });
 });
 
@@ -82,7 +82,7 @@ describe('fetchRefusal', () => {
   const refusal = async (acls: string[], request: Partial<FetchRequest> = {}) => {
     const access = await testAccess({ acls, topics: ['mine', 'other'] });
     const full = fetchApi.request.decodeFrom(fetchApi.request.encodeToBuffer(11, request as object), 11);
-    return fetchRefusal(access, { ...alice, apiVersion: 11 }, { ...full, ...request });
+    return createFetchAccessCheck(access, { ...alice, apiVersion: 11 }, { ...full, ...request });
   };
 
   it('a consumer needs READ on the topic, whether it fetches by name or by id', async () => {
@@ -109,7 +109,7 @@ describe('OffsetForLeaderEpoch guard', () => {
     [['ALLOW User:alice CLUSTER_ACTION on CLUSTER kafka-cluster'], true],
   ])('with ACLs %j, the topic is served: %s', async (acls, isServed) => {
     const topics = [{ topic: 'foo', partitions: [{ partition: 0, leaderEpoch: 1 }] }];
-    const { served, answer } = await ask({ acls }, offsetForLeaderEpochApi, 4, { topics });
+    const { served, answer } = await sendAsAlice({ acls }, offsetForLeaderEpochApi, 4, { topics });
     expect(served?.topics.length).toBe(isServed ? 1 : 0);
     if (!isServed) expect(answer.topics[0]?.partitions[0]?.errorCode).toBe(topicDenied);
   });

@@ -15,87 +15,101 @@ import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { RecordBatch, recordBatchOverheadBytes } from '../../../wire/records/record-batch.ts';
 import type { Access } from '../access.ts';
 import { AclOperation } from '../acl.ts';
-import { afterwards, clusterGuard, guard, refusals, split, type Asking, type GuardEntry } from './guard.ts';
+import {
+  mapResponse,
+  clusterGuard,
+  guard,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardContext,
+  type GuardEntry,
+} from './guard.ts';
 
 const topicIdsFrom = 13;
 const magicOfTransactions = 2;
-const { errorCode } = refusals.topic;
+const { errorCode } = authorizationErrors.topic;
 
 export const recordGuards: readonly GuardEntry[] = [
-  guard(produceApi, (access, asking, request, serve) => {
+  guard(produceApi, (access, context, request, serve) => {
     const { transactionalId, topicData } = request;
     const mayBeTransactional =
       transactionalId === null ||
-      access.transactionalId(asking, AclOperation.WRITE, transactionalId) ||
+      access.transactionalId(context, AclOperation.WRITE, transactionalId) ||
       !hasTransactionalBatches(request);
     if (!mayBeTransactional) {
-      return unlessUnanswered(request, failedTopics(topicData, refusals.transactionalId.errorCode));
+      return respondOrClose(request, failedTopics(topicData, authorizationErrors.transactionalId.errorCode));
     }
-    const { allowed, refused } = split(topicData, ({ name, topicId }) => {
-      const topic = asking.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
+    const { allowed, refused } = partitionByAccess(topicData, ({ name, topicId }) => {
+      const topic = context.apiVersion >= topicIdsFrom ? access.topicName(topicId) : name;
       // An unknown topic id passes the guard, so that the handler can report it.
-      return topic === null || access.topic(asking, AclOperation.WRITE, topic);
+      return topic === null || access.topic(context, AclOperation.WRITE, topic);
     });
     if (refused.length === 0) return serve(request);
     const failed = failedTopics(refused, errorCode);
-    if (allowed.length === 0) return unlessUnanswered(request, failed);
+    if (allowed.length === 0) return respondOrClose(request, failed);
     const answer = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
       // Writing the authorized topics may be asynchronous and may fail, so wait for it before closing the connection.
       return answer instanceof Promise
-        ? answer.then(() => unlessUnanswered(request, failed))
-        : unlessUnanswered(request, failed);
+        ? answer.then(() => respondOrClose(request, failed))
+        : respondOrClose(request, failed);
     }
-    return afterwards(answer, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
+    return mapResponse(answer, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
   }),
-  guard(listOffsetsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.topics, ({ name }) => access.topic(asking, AclOperation.DESCRIBE, name));
+  guard(listOffsetsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+      access.topic(context, AclOperation.DESCRIBE, name),
+    );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, timestamp: -1, offset: -1 })),
     }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(offsetForLeaderEpochApi, (access, asking, request, serve) => {
+  guard(offsetForLeaderEpochApi, (access, context, request, serve) => {
     // Followers are authorized by CLUSTER_ACTION, and consumers by DESCRIBE on the topic (KIP-320).
-    if (access.cluster(asking, AclOperation.CLUSTER_ACTION)) return serve(request);
-    const { allowed, refused } = split(request.topics, ({ topic }) =>
-      access.topic(asking, AclOperation.DESCRIBE, topic),
+    if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
+    const { allowed, refused } = partitionByAccess(request.topics, ({ topic }) =>
+      access.topic(context, AclOperation.DESCRIBE, topic),
     );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ topic, partitions }) => ({
       topic,
       partitions: partitions.map(({ partition }) => ({ partition, errorCode })),
     }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(deleteRecordsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.topics, ({ name }) => access.topic(asking, AclOperation.DELETE, name));
+  guard(deleteRecordsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+      access.topic(context, AclOperation.DELETE, name),
+    );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode, lowWatermark: -1 })),
     }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...(response.topics ?? []), ...failed],
     }));
   }),
-  guard(describeProducersApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.topics, ({ name }) => access.topic(asking, AclOperation.READ, name));
+  guard(describeProducersApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>
+      access.topic(context, AclOperation.READ, name),
+    );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ name, partitionIndexes }) => ({
       name,
-      partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...refusals.topic })),
+      partitions: partitionIndexes.map((partitionIndex) => ({ partitionIndex, ...authorizationErrors.topic })),
     }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       topics: [...(response.topics ?? []), ...failed],
     }));
@@ -116,20 +130,24 @@ export const recordGuards: readonly GuardEntry[] = [
 ];
 
 /** Returns true if a Fetch may not read the topic. `topicId` is the zero UUID when the topic is requested by name. */
-export type FetchRefusal = (topicId: string, topic: string) => boolean;
+export type FetchAccessCheck = (topicId: string, topic: string) => boolean;
 
 /**
  * Builds the authorization check for a Fetch, or returns null if everything is allowed. A fetch session retains
  * partitions between requests, so the handler checks each partition as it reads it. Followers need CLUSTER_ACTION.
  */
-export function fetchRefusal(access: Access, asking: Asking, request: FetchRequest): FetchRefusal | null {
-  if (access.mayAnything(asking)) return null;
+export function createFetchAccessCheck(
+  access: Access,
+  context: GuardContext,
+  request: FetchRequest,
+): FetchAccessCheck | null {
+  if (access.isSuperUser(context)) return null;
   if (request.replicaId >= 0 || request.replicaState.replicaId >= 0) {
-    return access.cluster(asking, AclOperation.CLUSTER_ACTION) ? null : () => true;
+    return access.cluster(context, AclOperation.CLUSTER_ACTION) ? null : () => true;
   }
   return (topicId, topic) => {
     const name = topicId === zeroUuid ? topic : access.topicName(topicId);
-    return name !== null && !access.topic(asking, AclOperation.READ, name);
+    return name !== null && !access.topic(context, AclOperation.READ, name);
   };
 }
 
@@ -145,7 +163,7 @@ function failedTopics(topics: readonly ProducedTopic[], code: number): FailedTop
 }
 
 /** With acks=0 there is no response, so closing the connection is the only way to signal an error. */
-function unlessUnanswered({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
+function respondOrClose({ acks }: ProduceRequest, responses: FailedTopics): Writable<ProduceResponse> {
   if (acks === 0) throw new CloseConnection('a produce request with acks=0 was not allowed; the connection is closed');
   return { responses };
 }

@@ -19,13 +19,21 @@ import { writeShareGroupStateApi } from '../../../wire/protocol/messages/write-s
 import type { Writable } from '../../../wire/protocol/schema.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { AclOperation } from '../acl.ts';
-import { describedGroups, mayDescribeAll, mayRead } from './groups.ts';
-import { afterwards, clusterGuard, guard, refusals, split, type GuardEntry, type Refusal } from './guard.ts';
+import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import {
+  mapResponse,
+  clusterGuard,
+  guard,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardEntry,
+  type AuthorizationError,
+} from './guard.ts';
 
-type AskedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
+type RequestedState = { readonly topicId: string; readonly partitions: readonly { readonly partition: number }[] };
 
 /** Builds the denial for the share state APIs, which only brokers may call. */
-function refusedState(request: { readonly topics: readonly AskedState[] }, refusal: Refusal) {
+function refusedState(request: { readonly topics: readonly RequestedState[] }, refusal: AuthorizationError) {
   return {
     results: request.topics.map(({ topicId, partitions }) => ({
       topicId,
@@ -45,46 +53,46 @@ function assignedTopics({ members }: DescribedShareGroup): string[] {
 const describedTopicHidden = 'The group has described topic(s) that the client is not authorized to describe.';
 
 /** Like Kafka, deny group members with an error code and no message. */
-const withoutMessage = { errorCode: refusals.group.errorCode } as const;
+const withoutMessage = { errorCode: authorizationErrors.group.errorCode } as const;
 
 const memberGuards: readonly GuardEntry[] = [
-  guard(shareGroupHeartbeatApi, (access, asking, request, serve) => {
-    if (!mayRead(access, asking, request.groupId)) return withoutMessage;
-    const isFine = mayDescribeAll(access, asking, request.subscribedTopicNames ?? []);
-    return isFine ? serve(request) : { errorCode: refusals.topic.errorCode };
+  guard(shareGroupHeartbeatApi, (access, context, request, serve) => {
+    if (!mayReadGroup(access, context, request.groupId)) return withoutMessage;
+    const isFine = mayDescribeTopics(access, context, request.subscribedTopicNames ?? []);
+    return isFine ? serve(request) : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(shareGroupDescribeApi, (access, asking, request, serve) => {
-    const groups = describedGroups(access, asking, request, assignedTopics, describedTopicHidden);
-    return afterwards(serve({ ...request, groupIds: groups.allowed }), (response) => ({
+  guard(shareGroupDescribeApi, (access, context, request, serve) => {
+    const groups = authorizeGroupDescribe(access, context, request, assignedTopics, describedTopicHidden);
+    return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
     }));
   }),
-  guard(shareFetchApi, (access, asking, request, serve) =>
-    request.groupId === null || mayRead(access, asking, request.groupId) ? serve(request) : withoutMessage,
+  guard(shareFetchApi, (access, context, request, serve) =>
+    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
   ),
-  guard(shareAcknowledgeApi, (access, asking, request, serve) =>
-    request.groupId === null || mayRead(access, asking, request.groupId) ? serve(request) : withoutMessage,
+  guard(shareAcknowledgeApi, (access, context, request, serve) =>
+    request.groupId === null || mayReadGroup(access, context, request.groupId) ? serve(request) : withoutMessage,
   ),
 ];
 
 const offsetGuards: readonly GuardEntry[] = [
-  guard(describeShareGroupOffsetsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.groups, ({ groupId }) =>
-      access.group(asking, AclOperation.DESCRIBE, groupId),
+  guard(describeShareGroupOffsetsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.groups, ({ groupId }) =>
+      access.group(context, AclOperation.DESCRIBE, groupId),
     );
-    const mayDescribe = (name: string): boolean => access.topic(asking, AclOperation.DESCRIBE, name);
+    const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
     const asked = allowed.map((group) => ({
       group,
-      ...split(group.topics ?? [], ({ topicName }) => mayDescribe(topicName)),
+      ...partitionByAccess(group.topics ?? [], ({ topicName }) => mayDescribe(topicName)),
     }));
     const groups = asked.map((each) =>
       each.group.topics === null ? each.group : { ...each.group, topics: each.allowed },
     );
-    return afterwards(serve({ ...request, groups }), (response) => ({
+    return mapResponse(serve({ ...request, groups }), (response) => ({
       ...response,
       groups: [
-        ...refused.map(({ groupId }) => ({ groupId, errorCode: refusals.group.errorCode })),
+        ...refused.map(({ groupId }) => ({ groupId, errorCode: authorizationErrors.group.errorCode })),
         ...(response.groups ?? []).map((group, index) => {
           if ((group.errorCode ?? 0) !== 0) return group;
           const failed = (asked[index]?.refused ?? []).map(({ topicName, partitions }) => ({
@@ -94,7 +102,7 @@ const offsetGuards: readonly GuardEntry[] = [
               partitionIndex,
               startOffset: -1,
               leaderEpoch: 0,
-              ...refusals.topic,
+              ...authorizationErrors.topic,
             })),
           }));
           const shown = (group.topics ?? []).filter(({ topicName }) => mayDescribe(topicName ?? ''));
@@ -103,31 +111,31 @@ const offsetGuards: readonly GuardEntry[] = [
       ],
     }));
   }),
-  guard(alterShareGroupOffsetsApi, (access, asking, request, serve) => {
-    if (!mayRead(access, asking, request.groupId)) return refusals.group;
-    const { allowed, refused } = split(request.topics, ({ topicName }) =>
-      access.topic(asking, AclOperation.READ, topicName),
+  guard(alterShareGroupOffsetsApi, (access, context, request, serve) => {
+    if (!mayReadGroup(access, context, request.groupId)) return authorizationErrors.group;
+    const { allowed, refused } = partitionByAccess(request.topics, ({ topicName }) =>
+      access.topic(context, AclOperation.READ, topicName),
     );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ topicName, partitions }) => ({
       topicName,
       topicId: zeroUuid,
-      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...refusals.topic })),
+      partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, ...authorizationErrors.topic })),
     }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(deleteShareGroupOffsetsApi, (access, asking, request, serve) => {
-    if (!access.group(asking, AclOperation.DELETE, request.groupId)) return refusals.group;
-    const { allowed, refused } = split(request.topics, ({ topicName }) =>
-      access.topic(asking, AclOperation.READ, topicName),
+  guard(deleteShareGroupOffsetsApi, (access, context, request, serve) => {
+    if (!access.group(context, AclOperation.DELETE, request.groupId)) return authorizationErrors.group;
+    const { allowed, refused } = partitionByAccess(request.topics, ({ topicName }) =>
+      access.topic(context, AclOperation.READ, topicName),
     );
     if (refused.length === 0) return serve(request);
-    const failed = refused.map(({ topicName }) => ({ topicName, topicId: zeroUuid, ...refusals.topic }));
+    const failed = refused.map(({ topicName }) => ({ topicName, topicId: zeroUuid, ...authorizationErrors.topic }));
     if (allowed.length === 0) return { responses: failed };
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       responses: [...(response.responses ?? []), ...failed],
     }));

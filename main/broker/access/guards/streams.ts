@@ -10,8 +10,8 @@ import {
   type StreamsGroupHeartbeatRequest,
 } from '../../../wire/protocol/messages/streams-group-heartbeat.ts';
 import type { Writable } from '../../../wire/protocol/schema.ts';
-import { describedGroups, mayDescribeAll, mayRead } from './groups.ts';
-import { afterwards, guard, refusals, type GuardEntry } from './guard.ts';
+import { authorizeGroupDescribe, mayDescribeTopics, mayReadGroup } from './groups.ts';
+import { mapResponse, guard, authorizationErrors, type GuardEntry } from './guard.ts';
 
 type Topology = NonNullable<StreamsGroupHeartbeatRequest['topology']>;
 type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>['groups']>[number];
@@ -19,14 +19,16 @@ type DescribedStreamsGroup = NonNullable<Writable<StreamsGroupDescribeResponse>[
 const usedTopicHidden = 'The described group uses topics that the client is not authorized to describe.';
 
 export const streamsGuards: readonly GuardEntry[] = [
-  guard(streamsGroupHeartbeatApi, (access, asking, request, serve) => {
-    if (!mayRead(access, asking, request.groupId)) return { errorCode: refusals.group.errorCode };
+  guard(streamsGroupHeartbeatApi, (access, context, request, serve) => {
+    if (!mayReadGroup(access, context, request.groupId)) return { errorCode: authorizationErrors.group.errorCode };
     const topics = request.topology === null ? [] : requestedTopics(request.topology);
-    return mayDescribeAll(access, asking, topics) ? serve(request) : { errorCode: refusals.topic.errorCode };
+    return mayDescribeTopics(access, context, topics)
+      ? serve(request)
+      : { errorCode: authorizationErrors.topic.errorCode };
   }),
-  guard(streamsGroupDescribeApi, (access, asking, request, serve) => {
-    const groups = describedGroups(access, asking, request, describedTopics, usedTopicHidden);
-    return afterwards(serve({ ...request, groupIds: groups.allowed }), (response) => ({
+  guard(streamsGroupDescribeApi, (access, context, request, serve) => {
+    const groups = authorizeGroupDescribe(access, context, request, describedTopics, usedTopicHidden);
+    return mapResponse(serve({ ...request, groupIds: groups.allowed }), (response) => ({
       ...response,
       groups: groups.merge(response.groups ?? []),
     }));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../wire/protocol/messages/create-delegation-token.ts';
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
-import { ask } from './guards.test-kit.ts';
+import { sendAsAlice } from './guards.test-kit.ts';
 
 describe('delegation token guards', () => {
   const token = (owner: string, tokenId: string, renewer?: string) => ({
@@ -18,7 +18,7 @@ describe('delegation token guards', () => {
     token('carol', 'far'),
   ];
   const shown = async (acls: readonly string[]): Promise<string[]> => {
-    const { answer } = await ask({ acls }, describeDelegationTokenApi, 3, { owners: null }, () => ({ tokens }));
+    const { answer } = await sendAsAlice({ acls }, describeDelegationTokenApi, 3, { owners: null }, () => ({ tokens }));
     return answer.tokens.map(({ tokenId }) => tokenId);
   };
 
@@ -31,7 +31,7 @@ describe('delegation token guards', () => {
   it('creating a token for another user requires CREATE_TOKENS', async () => {
     const create = (acls: readonly string[], owner: string | null) => {
       const request = { ownerPrincipalType: 'User', ownerPrincipalName: owner, renewers: [], maxLifetimeMs: -1 };
-      return ask({ acls }, createDelegationTokenApi, 3, request, () => ({ tokenId: 'made' }), 'controller');
+      return sendAsAlice({ acls }, createDelegationTokenApi, 3, request, () => ({ tokenId: 'made' }), 'controller');
     };
     expect((await create([], null)).answer.tokenId).toBe('made');
     expect((await create([], 'alice')).answer.tokenId).toBe('made');

@@ -6,24 +6,24 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { createDelegationTokenApi } from '../../../wire/protocol/messages/create-delegation-token.ts';
 import { describeDelegationTokenApi } from '../../../wire/protocol/messages/describe-delegation-token.ts';
 import { AclOperation } from '../acl.ts';
-import { afterwards, guard, type GuardEntry } from './guard.ts';
+import { mapResponse, guard, type GuardEntry } from './guard.ts';
 
 /** Guards for the controller listener, to which brokers forward CreateDelegationToken. */
 export const tokenCreationGuards: readonly GuardEntry[] = [
-  guard(createDelegationTokenApi, (access, asking, request, serve) => {
+  guard(createDelegationTokenApi, (access, context, request, serve) => {
     const { ownerPrincipalType, ownerPrincipalName } = request;
-    const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : asking.principal;
-    const isAllowed = owner === asking.principal || access.user(asking, AclOperation.CREATE_TOKENS, owner);
+    const owner = ownerPrincipalName ? `${ownerPrincipalType ?? ''}:${ownerPrincipalName}` : context.principal;
+    const isAllowed = owner === context.principal || access.user(context, AclOperation.CREATE_TOKENS, owner);
     // If the connection may not use the token APIs at all, the handler's error takes precedence.
-    if (isAllowed || !mayUseTokenApis(asking)) return serve(request);
+    if (isAllowed || !mayUseTokenApis(context)) return serve(request);
     return {
       errorCode: ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
       principalType: principalType(owner),
       principalName: principalName(owner),
-      ...(asking.apiVersion >= 3
+      ...(context.apiVersion >= 3
         ? {
-            tokenRequesterPrincipalType: principalType(asking.principal),
-            tokenRequesterPrincipalName: principalName(asking.principal),
+            tokenRequesterPrincipalType: principalType(context.principal),
+            tokenRequesterPrincipalName: principalName(context.principal),
           }
         : {}),
       issueTimestampMs: -1,
@@ -34,17 +34,17 @@ export const tokenCreationGuards: readonly GuardEntry[] = [
 ];
 
 export const tokenGuards: readonly GuardEntry[] = [
-  guard(describeDelegationTokenApi, (access, asking, request, serve) =>
-    afterwards(serve(request), (response) => ({
+  guard(describeDelegationTokenApi, (access, context, request, serve) =>
+    mapResponse(serve(request), (response) => ({
       ...response,
       tokens: (response.tokens ?? []).filter((token) => {
         const owner = nameOf(token);
         const isTheirs =
-          owner === asking.principal || (token.renewers ?? []).some((each) => nameOf(each) === asking.principal);
+          owner === context.principal || (token.renewers ?? []).some((each) => nameOf(each) === context.principal);
         return (
           isTheirs ||
-          access.delegationToken(asking, AclOperation.DESCRIBE, token.tokenId ?? '') ||
-          access.user(asking, AclOperation.DESCRIBE_TOKENS, owner)
+          access.delegationToken(context, AclOperation.DESCRIBE, token.tokenId ?? '') ||
+          access.user(context, AclOperation.DESCRIBE_TOKENS, owner)
         );
       }),
     })),

@@ -3,7 +3,7 @@ import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.t
 import { deleteTopicsApi } from '../../../wire/protocol/messages/delete-topics.ts';
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import { topicIdOf } from '../access.test-kit.ts';
-import { ask, topicDenied } from './guards.test-kit.ts';
+import { sendAsAlice, topicDenied } from './guards.test-kit.ts';
 
 describe('topic guards on the controller listener', () => {
   const created = (name: string) => ({ name, numPartitions: 1, replicationFactor: 1 });
@@ -22,7 +22,7 @@ describe('topic guards on the controller listener', () => {
     [['ALLOW User:alice CREATE on CLUSTER kafka-cluster'], ['a1', 'b1']],
   ])('CreateTopics with ACLs %j creates %j', async (acls, expected) => {
     const request = { topics: [created('a1'), created('b1')] };
-    const { served, answer } = await ask({ acls }, createTopicsApi, 7, request, handler, 'controller');
+    const { served, answer } = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics.map(({ name }) => name)).toEqual(expected);
     const refused = answer.topics.filter(({ errorCode }) => errorCode !== 0);
     expect(refused).toMatchObject(
@@ -35,18 +35,18 @@ describe('topic guards on the controller listener', () => {
   it('CreateTopics returns the new topic’s configs only with DESCRIBE_CONFIGS', async () => {
     const create = 'ALLOW User:alice CREATE on TOPIC a';
     const request = { topics: [created('a')] };
-    const hidden = await ask({ acls: [create] }, createTopicsApi, 7, request, handler, 'controller');
+    const hidden = await sendAsAlice({ acls: [create] }, createTopicsApi, 7, request, handler, 'controller');
     expect(hidden.answer.topics).toMatchObject([
       { errorCode: 0, topicConfigErrorCode: topicDenied, numPartitions: -1, replicationFactor: -1, configs: [] },
     ]);
     const acls = [create, 'ALLOW User:alice DESCRIBE_CONFIGS on TOPIC a'];
-    const shown = await ask({ acls }, createTopicsApi, 7, request, handler, 'controller');
+    const shown = await sendAsAlice({ acls }, createTopicsApi, 7, request, handler, 'controller');
     expect(shown.answer.topics).toMatchObject([{ topicConfigErrorCode: 0, numPartitions: 1 }]);
   });
 
   it('CreateTopics leaves duplicate topic names for the handler to reject', async () => {
     const request = { topics: [created('a'), created('a')] };
-    const { served } = await ask({}, createTopicsApi, 7, request, handler, 'controller');
+    const { served } = await sendAsAlice({}, createTopicsApi, 7, request, handler, 'controller');
     expect(served?.topics).toHaveLength(2);
   });
 
@@ -57,7 +57,7 @@ describe('topic guards on the controller listener', () => {
     };
     const byId = (name: string) => ({ name: null, topicId: topicIdOf(name) });
     const request = { topics: ['hidden', 'seen', 'mine', 'nowhere'].map(byId) };
-    const { served, answer } = await ask(given, deleteTopicsApi, 6, request, undefined, 'controller');
+    const { served, answer } = await sendAsAlice(given, deleteTopicsApi, 6, request, undefined, 'controller');
     expect(served?.topics.map(({ topicId }) => topicId)).toEqual(['mine', 'nowhere'].map(topicIdOf));
     expect(answer.responses).toMatchObject([
       { name: null, topicId: topicIdOf('hidden'), errorCode: topicDenied },
@@ -67,7 +67,14 @@ describe('topic guards on the controller listener', () => {
 
   it('DeleteTopics by name does not reveal whether the topic exists', async () => {
     const request = { topics: ['hidden', 'nowhere'].map((name) => ({ name, topicId: zeroUuid })) };
-    const { served, answer } = await ask({ topics: ['hidden'] }, deleteTopicsApi, 6, request, undefined, 'controller');
+    const { served, answer } = await sendAsAlice(
+      { topics: ['hidden'] },
+      deleteTopicsApi,
+      6,
+      request,
+      undefined,
+      'controller',
+    );
     expect(served?.topics).toEqual([]);
     expect(answer.responses.map(({ name, errorCode }) => [name, errorCode])).toEqual([
       ['hidden', topicDenied],

@@ -9,11 +9,19 @@ import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incr
 import { zeroUuid } from '../../../wire/protocol/uuid.ts';
 import type { Access } from '../access.ts';
 import { AclOperation } from '../acl.ts';
-import { afterwards, guard, refusals, split, type Asking, type GuardEntry, type Refusal } from './guard.ts';
-import { configRefusal } from './metadata.ts';
+import {
+  mapResponse,
+  guard,
+  authorizationErrors,
+  partitionByAccess,
+  type GuardContext,
+  type GuardEntry,
+  type AuthorizationError,
+} from './guard.ts';
+import { configAuthorizationError } from './metadata.ts';
 
 const metadataTopic = '__cluster_metadata';
-const { errorCode } = refusals.topic;
+const { errorCode } = authorizationErrors.topic;
 
 /**
  * Returns a predicate for names that occur only once. Duplicates pass the guards, because the handler rejects them
@@ -27,73 +35,76 @@ function namedOnce(names: readonly (string | null)[]): (name: string | null) => 
 }
 
 export const topicGuards: readonly GuardEntry[] = [
-  guard(createTopicsApi, (access, asking, request, serve) => {
-    const mayCreateAll = access.cluster(asking, AclOperation.CREATE);
+  guard(createTopicsApi, (access, context, request, serve) => {
+    const mayCreateAll = access.cluster(context, AclOperation.CREATE);
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
-    const { allowed, refused } = split(
+    const { allowed, refused } = partitionByAccess(
       request.topics,
       ({ name }) =>
-        mayCreateAll || !isNamedOnce(name) || name === metadataTopic || access.topic(asking, AclOperation.CREATE, name),
+        mayCreateAll ||
+        !isNamedOnce(name) ||
+        name === metadataTopic ||
+        access.topic(context, AclOperation.CREATE, name),
     );
     const failed = refused.map(({ name }) => ({ name, errorCode, errorMessage: 'Authorization failed.' }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
-      topics: [...(response.topics ?? []).map((topic) => withoutHiddenConfigs(access, asking, topic)), ...failed],
+      topics: [...(response.topics ?? []).map((topic) => withoutHiddenConfigs(access, context, topic)), ...failed],
     }));
   }),
-  guard(deleteTopicsApi, (access, asking, request, serve) => {
-    if (access.cluster(asking, AclOperation.DELETE)) return serve(request);
+  guard(deleteTopicsApi, (access, context, request, serve) => {
+    if (access.cluster(context, AclOperation.DELETE)) return serve(request);
     const refusedByName = (name: string): boolean =>
-      !access.topic(asking, AclOperation.DESCRIBE, name) ||
-      (access.hasTopic(name) && !access.topic(asking, AclOperation.DELETE, name));
+      !access.topic(context, AclOperation.DESCRIBE, name) ||
+      (access.hasTopic(name) && !access.topic(context, AclOperation.DELETE, name));
     const isNamedOnce = namedOnce([...request.topicNames, ...request.topics.map(({ name }) => name)]);
     const isIdOnce = namedOnce(request.topics.map(({ topicId }) => topicId));
-    const names = split(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
-    const topics = split(request.topics, ({ name, topicId }) => {
+    const names = partitionByAccess(request.topicNames, (name) => !isNamedOnce(name) || !refusedByName(name));
+    const topics = partitionByAccess(request.topics, ({ name, topicId }) => {
       if (name !== null) return topicId !== zeroUuid || !isNamedOnce(name) || !refusedByName(name);
       const known = access.topicName(topicId);
-      return known === null || !isIdOnce(topicId) || access.topic(asking, AclOperation.DELETE, known);
+      return known === null || !isIdOnce(topicId) || access.topic(context, AclOperation.DELETE, known);
     });
     if (names.refused.length + topics.refused.length === 0) return serve(request);
     const failed = [
-      ...names.refused.map((name) => ({ name, topicId: zeroUuid, ...refusals.topic })),
+      ...names.refused.map((name) => ({ name, topicId: zeroUuid, ...authorizationErrors.topic })),
       ...topics.refused.map(({ name, topicId }) => {
-        if (name !== null) return { name, topicId: zeroUuid, ...refusals.topic };
+        if (name !== null) return { name, topicId: zeroUuid, ...authorizationErrors.topic };
         const known = access.topicName(topicId) ?? '';
-        const mayKnow = access.topic(asking, AclOperation.DESCRIBE, known);
-        return { name: mayKnow ? known : null, topicId, ...refusals.topic };
+        const mayKnow = access.topic(context, AclOperation.DESCRIBE, known);
+        return { name: mayKnow ? known : null, topicId, ...authorizationErrors.topic };
       }),
     ];
-    return afterwards(serve({ ...request, topicNames: names.allowed, topics: topics.allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topicNames: names.allowed, topics: topics.allowed }), (response) => ({
       ...response,
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(createPartitionsApi, (access, asking, request, serve) => {
+  guard(createPartitionsApi, (access, context, request, serve) => {
     const isNamedOnce = namedOnce(request.topics.map(({ name }) => name));
-    const { allowed, refused } = split(
+    const { allowed, refused } = partitionByAccess(
       request.topics,
-      ({ name }) => !isNamedOnce(name) || access.topic(asking, AclOperation.ALTER, name),
+      ({ name }) => !isNamedOnce(name) || access.topic(context, AclOperation.ALTER, name),
     );
     if (refused.length === 0) return serve(request);
     const failed = refused.map(({ name }) => ({ name, errorCode, errorMessage: null }));
-    return afterwards(serve({ ...request, topics: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, topics: allowed }), (response) => ({
       ...response,
       results: [...(response.results ?? []), ...failed],
     }));
   }),
-  guard(alterConfigsApi, (access, asking, request, serve) => {
-    const { allowed, failed } = alterable(access, asking, request.resources);
+  guard(alterConfigsApi, (access, context, request, serve) => {
+    const { allowed, failed } = alterable(access, context, request.resources);
     if (failed.length === 0) return serve(request);
-    return afterwards(serve({ ...request, resources: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
       ...response,
       responses: [...(response.responses ?? []), ...failed],
     }));
   }),
-  guard(incrementalAlterConfigsApi, (access, asking, request, serve) => {
-    const { allowed, failed } = alterable(access, asking, request.resources);
+  guard(incrementalAlterConfigsApi, (access, context, request, serve) => {
+    const { allowed, failed } = alterable(access, context, request.resources);
     if (failed.length === 0) return serve(request);
-    return afterwards(serve({ ...request, resources: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, resources: allowed }), (response) => ({
       ...response,
       responses: [...(response.responses ?? []), ...failed],
     }));
@@ -102,12 +113,16 @@ export const topicGuards: readonly GuardEntry[] = [
 
 type ConfigResource = { readonly resourceType: number; readonly resourceName: string };
 
-function alterable<Resource extends ConfigResource>(access: Access, asking: Asking, resources: readonly Resource[]) {
-  const refusalOf = (resource: Resource): Refusal | null =>
-    configRefusal(access, asking, AclOperation.ALTER_CONFIGS, resource);
-  const { allowed, refused } = split(resources, (resource) => refusalOf(resource) === null);
+function alterable<Resource extends ConfigResource>(
+  access: Access,
+  context: GuardContext,
+  resources: readonly Resource[],
+) {
+  const refusalOf = (resource: Resource): AuthorizationError | null =>
+    configAuthorizationError(access, context, AclOperation.ALTER_CONFIGS, resource);
+  const { allowed, refused } = partitionByAccess(resources, (resource) => refusalOf(resource) === null);
   const failed = refused.map((resource) => ({
-    ...(refusalOf(resource) ?? refusals.cluster),
+    ...(refusalOf(resource) ?? authorizationErrors.cluster),
     resourceType: resource.resourceType,
     resourceName: resource.resourceName,
   }));
@@ -117,8 +132,8 @@ function alterable<Resource extends ConfigResource>(access: Access, asking: Aski
 type CreatedTopic = { readonly name?: string | undefined; readonly errorCode?: number | undefined };
 
 /** Permission to create a topic does not imply permission to read its configs. */
-function withoutHiddenConfigs<Topic extends CreatedTopic>(access: Access, asking: Asking, topic: Topic): Topic {
+function withoutHiddenConfigs<Topic extends CreatedTopic>(access: Access, context: GuardContext, topic: Topic): Topic {
   if ((topic.errorCode ?? 0) !== 0) return topic;
-  if (access.topic(asking, AclOperation.DESCRIBE_CONFIGS, topic.name ?? '')) return topic;
+  if (access.topic(context, AclOperation.DESCRIBE_CONFIGS, topic.name ?? '')) return topic;
   return { ...topic, topicConfigErrorCode: errorCode, numPartitions: -1, replicationFactor: -1, configs: [] };
 }

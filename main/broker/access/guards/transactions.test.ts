@@ -3,7 +3,7 @@ import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../../wire/protocol/messages/add-partitions-to-txn.ts';
 import { describeTransactionsApi } from '../../../wire/protocol/messages/describe-transactions.ts';
 import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer-id.ts';
-import { ask, clusterDenied, idDenied, topicDenied } from './guards.test-kit.ts';
+import { sendAsAlice, clusterDenied, transactionalIdDenied, topicDenied } from './guards.test-kit.ts';
 
 describe('transaction guards', () => {
   it.each([
@@ -12,7 +12,7 @@ describe('transaction guards', () => {
     [['ALLOW User:alice WRITE on TOPIC any'], 0],
     [['ALLOW User:alice READ on TOPIC any'], clusterDenied],
   ])('InitProducerId without a transactional id and with ACLs %j returns error code %i', async (acls, code) => {
-    const { answer } = await ask({ acls }, initProducerIdApi, 4, { transactionalId: null });
+    const { answer } = await sendAsAlice({ acls }, initProducerIdApi, 4, { transactionalId: null });
     expect(answer.errorCode).toBe(code);
     if (code !== 0) expect([answer.producerId, answer.producerEpoch]).toEqual([-1, -1]);
   });
@@ -20,26 +20,26 @@ describe('transaction guards', () => {
   it('InitProducerId with a transactional id requires access to that id', async () => {
     const request = { transactionalId: 'tx' };
     const acls = ['ALLOW User:alice WRITE on TOPIC *'];
-    expect((await ask({ acls }, initProducerIdApi, 4, request)).answer.errorCode).toBe(idDenied);
+    expect((await sendAsAlice({ acls }, initProducerIdApi, 4, request)).answer.errorCode).toBe(transactionalIdDenied);
   });
 
   it('AddPartitionsToTxn fails all topics if one is denied, and requires CLUSTER_ACTION from brokers', async () => {
     const acls = ['ALLOW User:alice WRITE on TRANSACTIONAL_ID tx', 'ALLOW User:alice WRITE on TOPIC mine'];
     const v3AndBelowTopics = ['mine', 'other', '__consumer_offsets'].map((name) => ({ name, partitions: [0] }));
     const request = { v3AndBelowTransactionalId: 'tx', v3AndBelowTopics };
-    const { served, answer } = await ask({ acls, topics: ['mine'] }, addPartitionsToTxnApi, 3, request);
+    const { served, answer } = await sendAsAlice({ acls, topics: ['mine'] }, addPartitionsToTxnApi, 3, request);
     expect(served).toBeNull();
     const codes = answer.resultsByTopicV3AndBelow.map(
       ({ resultsByPartition }) => resultsByPartition[0]?.partitionErrorCode,
     );
     expect(codes).toEqual([ErrorCode.OPERATION_NOT_ATTEMPTED, topicDenied, topicDenied]);
-    expect((await ask({ acls }, addPartitionsToTxnApi, 5, {})).answer.errorCode).toBe(clusterDenied);
+    expect((await sendAsAlice({ acls }, addPartitionsToTxnApi, 5, {})).answer.errorCode).toBe(clusterDenied);
   });
 
   it('DescribeTransactions omits topics that the client cannot describe', async () => {
     const acls = ['ALLOW User:alice DESCRIBE on TRANSACTIONAL_ID tx', 'ALLOW User:alice READ on TOPIC mine'];
     const request = { transactionalIds: ['tx', 'other'] };
-    const { answer } = await ask({ acls }, describeTransactionsApi, 0, request, ({ transactionalIds }) => ({
+    const { answer } = await sendAsAlice({ acls }, describeTransactionsApi, 0, request, ({ transactionalIds }) => ({
       transactionStates: transactionalIds.map((transactionalId) => ({
         transactionalId,
         topics: ['mine', 'secret'].map((topic) => ({ topic, partitions: [0] })),
@@ -49,7 +49,7 @@ describe('transaction guards', () => {
       answer.transactionStates.map(({ errorCode, topics }) => [errorCode, topics.map(({ topic }) => topic)]),
     ).toEqual([
       [0, ['mine']],
-      [idDenied, []],
+      [transactionalIdDenied, []],
     ]);
   });
 });

@@ -11,30 +11,30 @@ import { initProducerIdApi } from '../../../wire/protocol/messages/init-producer
 import { listTransactionsApi } from '../../../wire/protocol/messages/list-transactions.ts';
 import { writeTxnMarkersApi } from '../../../wire/protocol/messages/write-txn-markers.ts';
 import { AclOperation } from '../acl.ts';
-import { mayRead } from './groups.ts';
-import { afterwards, guard, refusals, split, type GuardEntry } from './guard.ts';
+import { mayReadGroup } from './groups.ts';
+import { mapResponse, guard, authorizationErrors, partitionByAccess, type GuardEntry } from './guard.ts';
 
 /** From this version on, AddPartitionsToTxn is sent only by brokers. */
 const brokersFrom = 4;
-const { errorCode: transactionalIdCode } = refusals.transactionalId;
+const { errorCode: transactionalIdCode } = authorizationErrors.transactionalId;
 
 export const transactionGuards: readonly GuardEntry[] = [
-  guard(initProducerIdApi, (access, asking, request, serve) => {
+  guard(initProducerIdApi, (access, context, request, serve) => {
     const { transactionalId } = request;
     if (transactionalId !== null) {
-      const may = (operation: AclOperation): boolean => access.transactionalId(asking, operation, transactionalId);
+      const may = (operation: AclOperation): boolean => access.transactionalId(context, operation, transactionalId);
       const isAllowed = may(AclOperation.WRITE) && (!request.enable2Pc || may(AclOperation.TWO_PHASE_COMMIT));
       return isAllowed ? serve(request) : { errorCode: transactionalIdCode, producerEpoch: -1 };
     }
     // WRITE on any topic is enough for an idempotent producer (KIP-679).
     const isAllowed =
-      access.cluster(asking, AclOperation.IDEMPOTENT_WRITE) || access.anyTopic(asking, AclOperation.WRITE);
-    return isAllowed ? serve(request) : { errorCode: refusals.cluster.errorCode, producerEpoch: -1 };
+      access.cluster(context, AclOperation.IDEMPOTENT_WRITE) || access.anyTopic(context, AclOperation.WRITE);
+    return isAllowed ? serve(request) : { errorCode: authorizationErrors.cluster.errorCode, producerEpoch: -1 };
   }),
-  guard(addPartitionsToTxnApi, (access, asking, request, serve) => {
-    if (asking.apiVersion >= brokersFrom) {
-      if (access.cluster(asking, AclOperation.CLUSTER_ACTION)) return serve(request);
-      return { errorCode: refusals.cluster.errorCode };
+  guard(addPartitionsToTxnApi, (access, context, request, serve) => {
+    if (context.apiVersion >= brokersFrom) {
+      if (access.cluster(context, AclOperation.CLUSTER_ACTION)) return serve(request);
+      return { errorCode: authorizationErrors.cluster.errorCode };
     }
     const topics = request.v3AndBelowTopics;
     const results = (codeOf: (topic: string) => number) => ({
@@ -43,33 +43,36 @@ export const transactionGuards: readonly GuardEntry[] = [
         resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: codeOf(name) })),
       })),
     });
-    if (!access.transactionalId(asking, AclOperation.WRITE, request.v3AndBelowTransactionalId)) {
+    if (!access.transactionalId(context, AclOperation.WRITE, request.v3AndBelowTransactionalId)) {
       return results(() => transactionalIdCode);
     }
     // Clients may never add an internal topic to a transaction. As in Kafka, the authorizer is not consulted.
     const mayWrite = (name: string): boolean =>
-      !isInternalTopic(name) && access.topic(asking, AclOperation.WRITE, name);
-    const { refused } = split(topics, ({ name }) => mayWrite(name));
+      !isInternalTopic(name) && access.topic(context, AclOperation.WRITE, name);
+    const { refused } = partitionByAccess(topics, ({ name }) => mayWrite(name));
     if (refused.length === 0) return serve(request);
     // If one topic is denied, the whole request fails.
     return results((name) => {
-      if (!mayWrite(name)) return refusals.topic.errorCode;
+      if (!mayWrite(name)) return authorizationErrors.topic.errorCode;
       return access.hasTopic(name) ? ErrorCode.OPERATION_NOT_ATTEMPTED : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     });
   }),
-  guard(addOffsetsToTxnApi, (access, asking, request, serve) => {
-    if (!access.transactionalId(asking, AclOperation.WRITE, request.transactionalId)) {
+  guard(addOffsetsToTxnApi, (access, context, request, serve) => {
+    if (!access.transactionalId(context, AclOperation.WRITE, request.transactionalId)) {
       return { errorCode: transactionalIdCode };
     }
-    return mayRead(access, asking, request.groupId) ? serve(request) : { errorCode: refusals.group.errorCode };
+    return mayReadGroup(access, context, request.groupId)
+      ? serve(request)
+      : { errorCode: authorizationErrors.group.errorCode };
   }),
-  guard(endTxnApi, (access, asking, request, serve) =>
-    access.transactionalId(asking, AclOperation.WRITE, request.transactionalId)
+  guard(endTxnApi, (access, context, request, serve) =>
+    access.transactionalId(context, AclOperation.WRITE, request.transactionalId)
       ? serve(request)
       : { errorCode: transactionalIdCode },
   ),
-  guard(writeTxnMarkersApi, (access, asking, request, serve) => {
-    const isAllowed = access.cluster(asking, AclOperation.ALTER) || access.cluster(asking, AclOperation.CLUSTER_ACTION);
+  guard(writeTxnMarkersApi, (access, context, request, serve) => {
+    const isAllowed =
+      access.cluster(context, AclOperation.ALTER) || access.cluster(context, AclOperation.CLUSTER_ACTION);
     if (isAllowed) return serve(request);
     return {
       markers: request.markers.map(({ producerId, topics }) => ({
@@ -78,32 +81,32 @@ export const transactionGuards: readonly GuardEntry[] = [
           name,
           partitions: partitionIndexes.map((partitionIndex) => ({
             partitionIndex,
-            errorCode: refusals.cluster.errorCode,
+            errorCode: authorizationErrors.cluster.errorCode,
           })),
         })),
       })),
     };
   }),
-  guard(describeTransactionsApi, (access, asking, request, serve) => {
-    const { allowed, refused } = split(request.transactionalIds, (transactionalId) =>
-      access.transactionalId(asking, AclOperation.DESCRIBE, transactionalId),
+  guard(describeTransactionsApi, (access, context, request, serve) => {
+    const { allowed, refused } = partitionByAccess(request.transactionalIds, (transactionalId) =>
+      access.transactionalId(context, AclOperation.DESCRIBE, transactionalId),
     );
-    return afterwards(serve({ ...request, transactionalIds: allowed }), (response) => ({
+    return mapResponse(serve({ ...request, transactionalIds: allowed }), (response) => ({
       ...response,
       transactionStates: [
         ...(response.transactionStates ?? []).map((state) => ({
           ...state,
-          topics: (state.topics ?? []).filter(({ topic }) => access.topic(asking, AclOperation.DESCRIBE, topic ?? '')),
+          topics: (state.topics ?? []).filter(({ topic }) => access.topic(context, AclOperation.DESCRIBE, topic ?? '')),
         })),
         ...refused.map((transactionalId) => ({ transactionalId, errorCode: transactionalIdCode })),
       ],
     }));
   }),
-  guard(listTransactionsApi, (access, asking, request, serve) =>
-    afterwards(serve(request), (response) => ({
+  guard(listTransactionsApi, (access, context, request, serve) =>
+    mapResponse(serve(request), (response) => ({
       ...response,
       transactionStates: (response.transactionStates ?? []).filter(({ transactionalId }) =>
-        access.transactionalId(asking, AclOperation.DESCRIBE, transactionalId ?? ''),
+        access.transactionalId(context, AclOperation.DESCRIBE, transactionalId ?? ''),
       ),
     })),
   ),

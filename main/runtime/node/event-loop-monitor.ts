@@ -8,7 +8,7 @@ import type { Clock } from '../runtime.ts';
 /** The reported maximum covers the last one to two periods. */
 const periodMs = 30_000;
 
-export class TurnWatch {
+export class EventLoopMonitor {
   #isOpen = false;
   #beganMs = 0;
   #periodBeganMs = 0;

@@ -4,7 +4,7 @@
 import { logOverheadBytes, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import type { EncodedChunks } from '../../wire/protocol/schema.ts';
 import { referenceBytesMin } from '../../wire/protocol/wire-writer.ts';
-import type { KeptBytes } from '../contract.ts';
+import type { CapturedBytes } from '../contract.ts';
 
 /** The maximum number of bytes captured from one frame. */
 const keptBytesMax = 16 * 1024;
@@ -15,8 +15,8 @@ const lengthPrefixBytes = 4;
  * Captures a complete frame. `records` are views into the frame, in order. Record sets shorter than `longFrom` are kept
  * in full.
  */
-export function keepFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): KeptBytes {
-  const keeper = new Keeper();
+export function captureFrame(frame: Buffer, records: readonly Buffer[], longFrom = referenceBytesMin): CapturedBytes {
+  const keeper = new FrameCapture();
   let from = 0;
   for (const each of records) {
     const at = each.byteOffset - frame.byteOffset;
@@ -30,8 +30,8 @@ export function keepFrame(frame: Buffer, records: readonly Buffer[], longFrom = 
 }
 
 /** Captures an encoded response. `records` are its record sets, of which the long ones appear as separate chunks. */
-export function keepAnswer({ chunks }: EncodedChunks, records: readonly Buffer[]): KeptBytes {
-  const keeper = new Keeper();
+export function captureResponse({ chunks }: EncodedChunks, records: readonly Buffer[]): CapturedBytes {
+  const keeper = new FrameCapture();
   for (const [index, chunk] of chunks.entries()) {
     if (records.includes(chunk)) keeper.keepHeaders(chunk);
     else keeper.keep(index === 0 ? chunk.subarray(lengthPrefixBytes) : chunk);
@@ -40,14 +40,14 @@ export function keepAnswer({ chunks }: EncodedChunks, records: readonly Buffer[]
 }
 
 /** Captures the start of a frame of `frameBytes` bytes, which may have been received only in part. */
-export function keepBeginning(frame: Buffer, frameBytes: number): KeptBytes {
-  const keeper = new Keeper();
+export function capturePartialFrame(frame: Buffer, frameBytes: number): CapturedBytes {
+  const keeper = new FrameCapture();
   keeper.keep(frame);
   keeper.skip(frameBytes - frame.length);
   return keeper.result();
 }
 
-class Keeper {
+class FrameCapture {
   readonly #kept: Buffer[] = [];
   readonly #gaps: number[] = [];
   #keptBytes = 0;
@@ -76,7 +76,7 @@ class Keeper {
   }
 
   /** Copies the captured bytes, because the frame may be modified or released afterwards. */
-  result(): KeptBytes {
+  result(): CapturedBytes {
     return { size: this.#size, bytes: Buffer.concat(this.#kept).toString('base64'), gaps: this.#gaps };
   }
 

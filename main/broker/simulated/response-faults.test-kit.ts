@@ -4,7 +4,7 @@
 import type { Connection, Network, Runtime, Timer } from '../../runtime/runtime.ts';
 import { envelopeApi } from '../../wire/protocol/messages/envelope.ts';
 
-export type AnswerTrouble = {
+export type ResponseFaults = {
   /** `late`, `lost` and `doubled` are fractions of all responses. */
   readonly late: number;
   readonly lost: number;
@@ -13,20 +13,20 @@ export type AnswerTrouble = {
 };
 
 /** How many responses each fault has affected so far. */
-export type TroubleCounts = { late: number; lost: number; doubled: number };
+export type ResponseFaultCounts = { late: number; lost: number; doubled: number };
 
 const apiKeyOffset = 4;
 
-class TroubledConnection implements Connection {
+class FaultyResponseConnection implements Connection {
   readonly #inner: Connection;
   readonly #runtime: Runtime;
-  readonly #trouble: AnswerTrouble;
-  readonly #counts: TroubleCounts;
+  readonly #trouble: ResponseFaults;
+  readonly #counts: ResponseFaultCounts;
   #isForwarding = false;
   #timer: Timer | null = null;
   #behind: Uint8Array[][] = [];
 
-  constructor(inner: Connection, runtime: Runtime, trouble: AnswerTrouble, counts: TroubleCounts) {
+  constructor(inner: Connection, runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts) {
     this.#inner = inner;
     this.#runtime = runtime;
     this.#trouble = trouble;
@@ -102,13 +102,13 @@ class TroubledConnection implements Connection {
   }
 }
 
-export function withTroubledAnswers(runtime: Runtime, trouble: AnswerTrouble, counts: TroubleCounts): Runtime {
+export function withResponseFaults(runtime: Runtime, trouble: ResponseFaults, counts: ResponseFaultCounts): Runtime {
   const { network } = runtime;
   const troubled: Network = {
     ...network,
     listen: (options, onConnection) =>
       network.listen(options, (connection) =>
-        onConnection(new TroubledConnection(connection, runtime, trouble, counts)),
+        onConnection(new FaultyResponseConnection(connection, runtime, trouble, counts)),
       ),
   };
   return { ...runtime, network: troubled };

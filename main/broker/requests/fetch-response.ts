@@ -6,11 +6,11 @@ import { readResponseHeader } from '../../wire/protocol/headers.ts';
 import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { ProtocolError } from '../../wire/protocol/protocol-error.ts';
 import { WireReader } from '../../wire/protocol/wire-reader.ts';
-import type { KeptBytes } from '../contract.ts';
-import { keepFrame } from './kept-bytes.ts';
+import type { CapturedBytes } from '../contract.ts';
+import { captureFrame } from './frame-capture.ts';
 
 /** Returns null if the response cannot be decoded, since it might then contain secrets. */
-export function keepFetchAnswer(frame: Buffer, apiVersion: number): KeptBytes | null {
+export function captureFetchResponse(frame: Buffer, apiVersion: number): CapturedBytes | null {
   try {
     const reader = new WireReader(frame);
     readResponseHeader(reader, fetchApi, apiVersion);
@@ -19,7 +19,7 @@ export function keepFetchAnswer(frame: Buffer, apiVersion: number): KeptBytes | 
       ({ topic, topicId }) => topic === metadataTopicName || topicId === metadataTopicId,
     );
     const records = responses.flatMap(({ partitions }) => partitions.flatMap((each) => each.records ?? []));
-    return isMetadata ? keepFrame(frame, records, 1) : keepFrame(frame, records);
+    return isMetadata ? captureFrame(frame, records, 1) : captureFrame(frame, records);
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
     return null;

@@ -10,7 +10,7 @@ const waitsMs = [1, 2, 5, 10, 20, 50, 100, 200, 300, 300];
  * Whether the error means that the file is in use on Windows. On other platforms, EPERM and EACCES are permanent
  * permission errors.
  */
-export function isHeld(error: unknown): boolean {
+export function isFileInUse(error: unknown): boolean {
   const code = systemCode(error);
   return code === 'EPERM' || code === 'EACCES' || code === 'EBUSY';
 }
@@ -18,12 +18,16 @@ export function isHeld(error: unknown): boolean {
 /**
  * Runs the action, retrying on Windows while the file is in use. Blocks the process while it waits, for up to a second.
  */
-export function onceFree<Result>(action: () => Result, isWindows = process.platform === 'win32', wait = block): Result {
+export function retryWhileInUse<Result>(
+  action: () => Result,
+  isWindows = process.platform === 'win32',
+  wait = block,
+): Result {
   for (const waitMs of isWindows ? waitsMs : []) {
     try {
       return action();
     } catch (error) {
-      if (!isHeld(error)) throw error;
+      if (!isFileInUse(error)) throw error;
       wait(waitMs);
     }
   }

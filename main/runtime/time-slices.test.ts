@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inTurns } from './in-turns.ts';
+import { runInTimeSlices } from './time-slices.ts';
 import { SimulatedWorld } from './simulated/simulated-world.ts';
 
 /** Sets up a clock on which each step of work takes `stepMs`. */
@@ -20,15 +20,15 @@ function setUp(stepMs: number) {
 
 test('work that fits in one time slice completes synchronously', () => {
   const { clock, done, work } = setUp(1);
-  expect(inTurns(clock, work('a', 3))).toBeUndefined();
+  expect(runInTimeSlices(clock, work('a', 3))).toBeUndefined();
   expect(done).toEqual(['a1', 'a2', 'a3']);
 });
 
 test('long work yields to other callbacks and shares its time slices with other long work', async () => {
   const { world, clock, done, work } = setUp(4);
-  const first = inTurns(clock, work('a', 5));
+  const first = runInTimeSlices(clock, work('a', 5));
   clock.soon(() => done.push('somebody else'));
-  const second = inTurns(clock, work('b', 3));
+  const second = runInTimeSlices(clock, work('b', 3));
   expect(done).toEqual(['a1', 'a2', 'b1']);
   await world.settle(Promise.all([first, second]));
   expect(done).toEqual(['a1', 'a2', 'b1', 'a3', 'a4', 'somebody else', 'b2', 'b3', 'a5']);
@@ -36,7 +36,7 @@ test('long work yields to other callbacks and shares its time slices with other 
 
 test('a time slice ends after stepsPerTurn steps if the clock does not advance', async () => {
   const { world, clock, done, work } = setUp(0);
-  const rest = inTurns(clock, work('a', 5), 2);
+  const rest = runInTimeSlices(clock, work('a', 5), 2);
   expect(done).toEqual(['a1', 'a2']);
   await world.settle(Promise.resolve(rest));
   expect(done).toHaveLength(5);
@@ -48,8 +48,8 @@ test('failing work rejects its own promise without affecting other work', async 
     yield* work('a', 2);
     throw new Error('the disk is gone');
   };
-  const failed = Promise.resolve(inTurns(clock, failing())).catch((error: unknown) => String(error));
-  const other = inTurns(clock, work('b', 2));
+  const failed = Promise.resolve(runInTimeSlices(clock, failing())).catch((error: unknown) => String(error));
+  const other = runInTimeSlices(clock, work('b', 2));
   expect(await world.settle(failed)).toBe('Error: the disk is gone');
   await world.settle(Promise.resolve(other));
   expect(done).toEqual(['a1', 'b1', 'a2', 'b2']);

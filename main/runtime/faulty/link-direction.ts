@@ -10,7 +10,7 @@ const segmentBytes = 1460;
 const retransmissionMs = 200;
 const retransmissionMsMax = 60_000;
 
-export class Line {
+export class LinkDirection {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #watchers = new Set<() => void>();
@@ -78,7 +78,7 @@ export class Line {
   }
 
   /** The round-trip time, which is how long a connection takes to establish. */
-  static roundTripMs(out: Line, incoming: Line): number {
+  static roundTripMs(out: LinkDirection, incoming: LinkDirection): number {
     const now = out.#clock.monotonicMs();
     return out.arrivalMs(1) - now + (incoming.arrivalMs(1) - now);
   }

@@ -21,7 +21,11 @@ const waitingOf = new WeakMap<Clock, Work[]>();
  * if the work finished in the first slice, which avoids a promise. `stepsPerTurn` ends a slice even if the clock does
  * not advance, as in a simulation.
  */
-export function inTurns(clock: Clock, steps: Iterable<unknown>, stepsPerTurn = Infinity): Promise<void> | undefined {
+export function runInTimeSlices(
+  clock: Clock,
+  steps: Iterable<unknown>,
+  stepsPerTurn = Infinity,
+): Promise<void> | undefined {
   const left = steps[Symbol.iterator]();
   const isCrowded = (waitingOf.get(clock)?.length ?? 0) > 0;
   const endMs = clock.monotonicMs() + (isCrowded ? crowdedTurnMs : turnMs);

@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { fstatSync } from 'node:fs';
 import { release } from 'node:os';
-import { isOnDevice } from './file-systems.ts';
+import { isDeviceBacked } from './file-systems.ts';
 
 /** The system call that syncs a single file. */
 type SyncAlone = (descriptor: number, done: (error: Error | null) => void) => void;
@@ -24,7 +24,7 @@ const atOnceMax = 4;
 /** This many queued syncs justify spawning the `sync` program, which blocks this process for a few milliseconds. */
 const manyMin = 200;
 
-export class GatheredSyncs {
+export class SyncBatcher {
   readonly #fileSystems: FileSystems;
   #waiting: Waiting[] = [];
   #runningCount = 0;
@@ -39,13 +39,13 @@ export class GatheredSyncs {
   sync(descriptor: number, alone: SyncAlone): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ descriptor, alone, resolve, reject });
-      if (this.#runningCount < atOnceMax) this.#goOn();
+      if (this.#runningCount < atOnceMax) this.#startNext();
       // Defer, so that the batch includes every sync requested in this event-loop iteration.
-      else if (this.#waiting.length === manyMin) setImmediate(() => this.#goOn());
+      else if (this.#waiting.length === manyMin) setImmediate(() => this.#startNext());
     });
   }
 
-  #goOn(): void {
+  #startNext(): void {
     if (this.#isGathering) return;
     if (this.#waiting.length >= manyMin && this.#mayGather) {
       void this.#syncAll(this.#waiting.splice(0));
@@ -64,7 +64,7 @@ export class GatheredSyncs {
       this.#runningCount--;
       if (error === null) resolve();
       else reject(error);
-      this.#goOn();
+      this.#startNext();
     });
   }
 
@@ -79,7 +79,7 @@ export class GatheredSyncs {
     this.#isGathering = false;
     // Sync the rest individually, so that each file gets its own result.
     for (const each of unsafe) this.#syncOne(each);
-    this.#goOn();
+    this.#startNext();
   }
 
   /** Returns the files that are not durable yet. */
@@ -101,16 +101,16 @@ export class GatheredSyncs {
 }
 
 /** Linux reports write failures from a file-system-wide sync only since version 5.8. */
-function tellsOfFailures(): boolean {
+function reportsSyncFailures(): boolean {
   const [major = 0, minor = 0] = release().split('.').map(Number);
   return process.platform === 'linux' && (major > 5 || (major === 5 && minor >= 8));
 }
 
-export const systemSyncs = new GatheredSyncs({
+export const systemSyncs = new SyncBatcher({
   deviceOf: (descriptor) => fstatSync(descriptor).dev,
   syncFileSystem: (descriptor) => {
     // On other systems, or without the `sync` program, fall back to individual syncs.
-    if (!tellsOfFailures() || !isOnDevice(descriptor)) return Promise.resolve(false);
+    if (!reportsSyncFailures() || !isDeviceBacked(descriptor)) return Promise.resolve(false);
     const program = spawn('sync', ['-f', '/dev/fd/3'], { stdio: ['ignore', 'ignore', 'ignore', descriptor] });
     return new Promise((resolve) => {
       program.on('error', () => resolve(false));

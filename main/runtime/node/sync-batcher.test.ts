@@ -2,7 +2,7 @@ import { closeSync, fdatasync, mkdtempSync, openSync, rmSync, writeSync } from '
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { GatheredSyncs, systemSyncs } from './gathered-syncs.ts';
+import { SyncBatcher, systemSyncs } from './sync-batcher.ts';
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -12,7 +12,7 @@ function setUp() {
   const ends: (() => void)[] = [];
   const systems: { readonly device: number; end(isSafe: boolean): void }[] = [];
   const safe: number[] = [];
-  const syncs = new GatheredSyncs({
+  const syncs = new SyncBatcher({
     deviceOf: (descriptor) => Math.floor(descriptor / 1000),
     syncFileSystem: (descriptor) =>
       new Promise((resolve) => systems.push({ device: Math.floor(descriptor / 1000), end: resolve })),

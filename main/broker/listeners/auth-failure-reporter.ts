@@ -4,28 +4,28 @@
 import type { Journal } from '../../core/journal.ts';
 import type { Clock, NetworkError } from '../../runtime/runtime.ts';
 
-export type RefusalReportsOptions = {
+export type AuthFailureReporterOptions = {
   readonly clock: Clock;
   readonly journal: Journal;
   readonly log: (text: string) => void;
 };
 
-const againAfterMs = 60_000;
+const repeatAfterMs = 60_000;
 /** The number of distinct failures to remember. When it is exceeded, all are forgotten and may be reported again. */
 const rememberedMax = 1000;
 
-export class RefusalReports {
-  readonly #options: RefusalReportsOptions;
-  readonly #toldMs = new Map<string, number>();
+export class AuthFailureReporter {
+  readonly #options: AuthFailureReporterOptions;
+  readonly #reportedMs = new Map<string, number>();
 
-  constructor(options: RefusalReportsOptions) {
+  constructor(options: AuthFailureReporterOptions) {
     this.#options = options;
   }
 
   /** Returns a callback that reports authentication failures on outgoing connections to other nodes over `listener`. */
-  towards(listener: string): (peer: number, error: NetworkError) => void {
+  outgoing(listener: string): (peer: number, error: NetworkError) => void {
     return (peer, { message: reason }) => {
-      if (!this.#isNews(`${listener} ${peer} ${reason}`)) return;
+      if (!this.#shouldReport(`${listener} ${peer} ${reason}`)) return;
       this.#options.log(`can't reach node ${peer} over ${listener}: ${reason}`);
       this.#options.journal.record({ kind: 'node.refused', listener, peer, reason });
     };
@@ -35,18 +35,18 @@ export class RefusalReports {
    * Reports an incoming connection that failed authentication. Set `isForNodes` if the listener mainly serves other
    * nodes, to record the failure in the journal too.
    */
-  here(listener: string, address: string, reason: string, isForNodes: boolean): void {
-    if (!this.#isNews(`${listener} ${address} ${reason}`)) return;
+  incoming(listener: string, address: string, reason: string, isForNodes: boolean): void {
+    if (!this.#shouldReport(`${listener} ${address} ${reason}`)) return;
     this.#options.log(`refused ${address} on ${listener}: ${reason}`);
     if (isForNodes) this.#options.journal.record({ kind: 'node.refused', listener, peer: null, reason });
   }
 
-  #isNews(what: string): boolean {
+  #shouldReport(what: string): boolean {
     const nowMs = this.#options.clock.monotonicMs();
-    const toldMs = this.#toldMs.get(what);
-    if (toldMs !== undefined && nowMs - toldMs < againAfterMs) return false;
-    if (this.#toldMs.size >= rememberedMax) this.#toldMs.clear();
-    this.#toldMs.set(what, nowMs);
+    const toldMs = this.#reportedMs.get(what);
+    if (toldMs !== undefined && nowMs - toldMs < repeatAfterMs) return false;
+    if (this.#reportedMs.size >= rememberedMax) this.#reportedMs.clear();
+    this.#reportedMs.set(what, nowMs);
     return true;
   }
 }

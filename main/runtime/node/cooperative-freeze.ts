@@ -9,15 +9,13 @@ import { constants } from 'node:os';
 export const hasStopSignal = 'SIGSTOP' in constants.signals;
 
 /** The IPC message that a parent sends to freeze its child. */
-export const standStillCommand = { type: 'stand-still' } as const;
+export const freezeCommand = { type: 'stand-still' } as const;
 
-export function isStandStillCommand(message: unknown): boolean {
-  return (
-    typeof message === 'object' && message !== null && 'type' in message && message.type === standStillCommand.type
-  );
+export function isFreezeCommand(message: unknown): boolean {
+  return typeof message === 'object' && message !== null && 'type' in message && message.type === freezeCommand.type;
 }
 
 /** Blocks until the parent writes a byte or exits. */
-export function standStill(): void {
+export function freezeUntilResumed(): void {
   readSync(0, Buffer.alloc(1));
 }

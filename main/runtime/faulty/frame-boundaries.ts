@@ -7,14 +7,14 @@ const prefixBytes = 4;
 const bytesBeforeClientId = 14;
 
 /** The header fields that every request starts with. */
-export type RequestStart = {
+export type RequestHeaderFields = {
   readonly apiKey: number;
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly clientId: string | null;
 };
 
-export class FrameBorders {
+export class FrameBoundaries {
   /** The number of bytes until the next frame begins. */
   #left = 0;
   /** Accumulates a length prefix that is split across chunks. */
@@ -53,7 +53,7 @@ export class FrameBorders {
  * Parses the header of the frame at `from`. Returns `more` if it is incomplete, or null if the frame is too short to be
  * a request.
  */
-export function requestStartAt(bytes: Buffer, from: number): RequestStart | 'more' | null {
+export function parseRequestHeader(bytes: Buffer, from: number): RequestHeaderFields | 'more' | null {
   const there = bytes.length - from;
   if (there < prefixBytes) return 'more';
   const frameBytes = prefixBytes + uint32At(bytes, from);

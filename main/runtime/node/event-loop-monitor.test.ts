@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { block } from './block.ts';
 import { nodeClock } from './node-clock.ts';
-import { TurnWatch } from './turn-watch.ts';
+import { EventLoopMonitor } from './event-loop-monitor.ts';
 
 test.each(['at', 'soon'] as const)(
   'reports a blocking clock.%s action as the longest event-loop iteration',
   async (how) => {
-    const turns = new TurnWatch();
+    const turns = new EventLoopMonitor();
     const clock = turns.watched(nodeClock());
     const before = turns.longestMs;
     const work = (done: () => void) => (): void => {

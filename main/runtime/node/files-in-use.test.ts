@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { onceFree } from './held-files.ts';
+import { retryWhileInUse } from './files-in-use.ts';
 
 /** Returns an action that fails `times` times with the given error code. */
 function heldFor(times: number, code = 'EPERM'): { tries: number; action: () => void } {
@@ -15,17 +15,17 @@ function heldFor(times: number, code = 'EPERM'): { tries: number; action: () => 
 test('on Windows, retries until another program has released the file', () => {
   const held = heldFor(4);
   let waitedMs = 0;
-  onceFree(held.action, true, (ms) => (waitedMs += ms));
+  retryWhileInUse(held.action, true, (ms) => (waitedMs += ms));
   expect([held.tries, waitedMs]).toEqual([5, 18]);
 });
 
 test('rethrows persistent failures, other error codes, and all errors on other platforms', () => {
   const waits: number[] = [];
   const wait = (ms: number): void => void waits.push(ms);
-  expect(() => onceFree(heldFor(100).action, true, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(heldFor(100).action, true, wait)).toThrow('not permitted');
   expect(waits.reduce((sum, ms) => sum + ms, 0)).toBeLessThan(1000);
   waits.length = 0;
-  expect(() => onceFree(heldFor(1, 'ENOENT').action, true, wait)).toThrow('not permitted');
-  expect(() => onceFree(heldFor(1).action, false, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(heldFor(1, 'ENOENT').action, true, wait)).toThrow('not permitted');
+  expect(() => retryWhileInUse(heldFor(1).action, false, wait)).toThrow('not permitted');
   expect(waits).toEqual([]);
 });

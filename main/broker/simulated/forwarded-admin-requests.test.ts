@@ -2,19 +2,19 @@
 // either the true outcome or a timeout.
 
 import { describe, expect, test } from 'vitest';
-import { Administrator, type AskInTurn } from './administrator.test-kit.ts';
+import { Administrator, type RoundRobinSend } from './administrator.test-kit.ts';
 import { SimulatedCluster } from './simulated-cluster.test-kit.ts';
-import { withTroubledAnswers, type AnswerTrouble, type TroubleCounts } from './troubled-answers.test-kit.ts';
+import { withResponseFaults, type ResponseFaults, type ResponseFaultCounts } from './response-faults.test-kit.ts';
 
 const adminCount = 10;
 const topicsEach = 34;
 
-async function administer(seed: number, trouble: AnswerTrouble) {
-  const counts: TroubleCounts = { late: 0, lost: 0, doubled: 0 };
+async function administer(seed: number, trouble: ResponseFaults) {
+  const counts: ResponseFaultCounts = { late: 0, lost: 0, doubled: 0 };
   const cluster = new SimulatedCluster(seed);
-  cluster.spoil = (runtime) => withTroubledAnswers(runtime, trouble, counts);
+  cluster.wrapRuntime = (runtime) => withResponseFaults(runtime, trouble, counts);
   await cluster.startAll();
-  const ask: AskInTurn = (turn, api, request) => cluster.request(1 + (turn % cluster.ids.length), api, request);
+  const ask: RoundRobinSend = (turn, api, request) => cluster.request(1 + (turn % cluster.ids.length), api, request);
   const admins = Array.from({ length: adminCount }, (_, index) => new Administrator(ask, `admin-${index}`));
   await cluster.world.settle(Promise.all(admins.map((admin) => admin.work(topicsEach))), 3_600_000);
   const sum = (of: (admin: Administrator) => number): number => admins.reduce((total, each) => total + of(each), 0);

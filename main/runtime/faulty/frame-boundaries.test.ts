@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FrameBorders, requestStartAt } from './frame-borders.ts';
+import { FrameBoundaries, parseRequestHeader } from './frame-boundaries.ts';
 
 const frames = [3, 0, 260, 1].map((size, index) => {
   const frame = Buffer.alloc(4 + size, index + 1);
@@ -10,7 +10,7 @@ const stream = Buffer.concat(frames);
 const starts = frames.map((_, index) => Buffer.concat(frames.slice(0, index)).length);
 
 test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chunks of %i bytes', (chunkBytes) => {
-  const borders = new FrameBorders();
+  const borders = new FrameBoundaries();
   const found: number[] = [];
   for (let at = 0; at < stream.length; at += chunkBytes) {
     borders.pass(stream.subarray(at, at + chunkBytes), (from) => {
@@ -22,7 +22,7 @@ test.each([1, 2, 3, 4, 5, 7, 100, stream.length])('finds frame boundaries in chu
 });
 
 test('stops at the requested frame and resumes from there', () => {
-  const borders = new FrameBorders();
+  const borders = new FrameBoundaries();
   const third = starts[2] ?? 0;
   expect(borders.pass(stream, (from) => from === third)).toBe(third);
   const rest = stream.subarray(third);
@@ -34,10 +34,10 @@ test('stops at the requested frame and resumes from there', () => {
 test('requestStartAt parses a request header once enough bytes have arrived', () => {
   const request = Buffer.from([0, 0, 0, 12, 0, 1, 0, 17, 0, 0, 0, 9, 0, 2, 0x6d, 0x65]);
   for (let length = 0; length < request.length; length++) {
-    expect(requestStartAt(request.subarray(0, length), 0)).toBe('more');
+    expect(parseRequestHeader(request.subarray(0, length), 0)).toBe('more');
   }
-  expect(requestStartAt(request, 0)).toEqual({ apiKey: 1, apiVersion: 17, correlationId: 9, clientId: 'me' });
+  expect(parseRequestHeader(request, 0)).toEqual({ apiKey: 1, apiVersion: 17, correlationId: 9, clientId: 'me' });
   const nameless = Buffer.from([0, 0, 0, 10, 0, 1, 0, 17, 0, 0, 0, 9, 0xff, 0xff]);
-  expect(requestStartAt(nameless, 0)).toMatchObject({ clientId: null });
-  expect(requestStartAt(Buffer.from([0, 0, 0, 2, 0, 1]), 0)).toBeNull();
+  expect(parseRequestHeader(nameless, 0)).toMatchObject({ clientId: null });
+  expect(parseRequestHeader(Buffer.from([0, 0, 0, 2, 0, 1]), 0)).toBeNull();
 });
