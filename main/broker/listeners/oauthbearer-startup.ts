@@ -69,11 +69,7 @@ function signed({ setting, runtime, log }: OauthbearerStartup): Validate {
     try {
       return readSignedToken(token, keys.all, rules, runtime.clock.wallMs());
     } catch (error) {
-<<<<<<< HEAD
-      if (error instanceof UnknownSigningKey) keys.isOutdated();
-=======
-      if (error instanceof UnknownKey) keys.refreshEarly();
->>>>>>> 97dc44db (Rename unclear identifiers in the broker and the runtime)
+      if (error instanceof UnknownSigningKey) keys.refreshEarly();
       throw error;
     }
   };
