@@ -2,21 +2,24 @@
 // directory.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../main/contract/connection-views.ts';
+import type { Bridge } from '../../main/contract/contract.ts';
 import type { RegistrySettings } from '../../main/contract/registry-settings.ts';
-import type { ClusterView } from '../../main/contract/views.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
+import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ExternalCluster } from '../../main/host/external-cluster.ts';
 import type { PrivateSockets } from '../../main/runtime/node/private-sockets.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 import { connectionOptions } from './command-table.ts';
 import { settingsOf } from './commands/doctor.ts';
+import { connectInProcess } from './in-process.ts';
 import { dataDir, text } from './options.ts';
 import type { Parsed } from './parse-options.ts';
-import { askRunning, runningIn } from './running.ts';
+import { viewOfRunning } from './running.ts';
 import { UsageError } from './usage.ts';
 
 export type OpenedCluster = {
-  readonly cluster: ExternalCluster;
+  readonly cluster: Pick<ExternalCluster, 'look' | 'stop'>;
+  readonly client: Bridge;
   readonly bootstrap: string;
   /** Of its schema registry; null: none is known. */
   readonly registryUrl: string | null;
@@ -40,7 +43,7 @@ export async function openCluster(
   }).catch((error: unknown) => {
     throw forTerminal(error, text(parsed, 'bootstrap'));
   });
-  return { cluster, bootstrap: given.settings.bootstrap, registryUrl: url };
+  return { cluster, client: connectInProcess(cluster.api()), bootstrap: given.settings.bootstrap, registryUrl: url };
 }
 
 /** The settings of a connection are the app's. */
@@ -81,10 +84,10 @@ const plain = {
 const noSecrets = { password: null, privateKey: null };
 
 async function localSettings(directory: string): Promise<Given> {
-  const { brokers, schemaRegistryUrl } = (await askRunning(directory, { verb: 'view' })) as ClusterView;
+  const { brokers, schemaRegistryUrl } = await viewOfRunning(directory);
   // Not the view's bootstrap: that is where others find the cluster, who may have to log in.
   const bootstrap = brokers.map(({ host, port }) => `${host}:${port}`).join(',');
-  const sockets = runningIn(directory)?.socketDirectory;
+  const sockets = new ClusterDirectory(directory, nodeRuntime().disk).readRunning()?.socketDirectory;
   return {
     settings: { ...plain, bootstrap },
     secrets: noSecrets,

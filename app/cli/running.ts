@@ -1,18 +1,15 @@
-// Reaches the supervisor that runs a data directory.
+// Reaches the cluster that runs in a data directory, through the contract.
 
-import { ClusterDirectory, type Running } from '../../main/cluster/supervisor/cluster-directory.ts';
-import { errorMessage } from '../../main/core/error-message.ts';
+import { ClusterDirectory } from '../../main/cluster/supervisor/cluster-directory.ts';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
-import { askControl, type ControlRequest } from '../../main/cluster/supervisor/control-server.ts';
+import { connectControl, type ControlConnection } from '../../main/cluster/supervisor/control-client.ts';
+import type { ClusterEndpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
+import type { ClusterView } from '../../main/contract/views.ts';
 import { nodeProcesses } from '../../main/runtime/node/node-processes.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
-/** Null: nobody ever ran it, or who did has ended in order. */
-export function runningIn(dataDir: string): Running | null {
-  return new ClusterDirectory(dataDir, nodeRuntime().disk).readRunning();
-}
-
-export async function askRunning(dataDir: string, request: ControlRequest): Promise<unknown> {
+/** A connection for any number of requests and subscriptions. The caller closes it. Throws ClusterError. */
+export async function connectRunning(dataDir: string): Promise<ControlConnection> {
   const runtime = nodeRuntime();
   const running = new ClusterDirectory(dataDir, runtime.disk).readRunner(nodeProcesses());
   if (running === null) {
@@ -22,11 +19,19 @@ export async function askRunning(dataDir: string, request: ControlRequest): Prom
       'start one with: highwater up --data DIR',
     );
   }
-  try {
-    return await askControl(runtime.network, running.controlPort, running.token, request);
-  } catch (error) {
-    if (error instanceof ClusterError) throw error;
-    const message = `the cluster in ${dataDir} gave no answer: ${errorMessage(error)}`;
-    throw new ClusterError('NO_ANSWER', message, 'it may just be ending: try again', error);
-  }
+  return connectControl(runtime, { ...running, dataDir });
+}
+
+/** Sends one request on a connection of its own. */
+export async function askRunning<Name extends ClusterEndpoint>(
+  dataDir: string,
+  endpoint: Name,
+  input: InputOf<Name>,
+): Promise<OutputOf<Name>> {
+  const connection = await connectRunning(dataDir);
+  return connection.request(endpoint, input).finally(connection.close);
+}
+
+export async function viewOfRunning(dataDir: string): Promise<ClusterView> {
+  return (await askRunning(dataDir, 'cluster.snapshot', {})).view;
 }

@@ -130,7 +130,6 @@ export class Shell {
       event?.preventDefault();
       this.#guard.quitUnattended();
     });
-    this.#workspaces.onShutdownAsked(() => this.#guard.quitUnattended());
     new WorkspaceAlerts(this.#workspaces, (alert) => this.#tellIfAway(alert));
     this.#workspaces.subscribe('cluster.delta', null, (delta) => {
       this.#watch.apply(delta);

@@ -1,5 +1,5 @@
-// The contract between the engine and its clients: every endpoint and push channel. It is used over Electron IPC and
-// over a WebSocket. Each feature declares its endpoints in endpoints/.
+// The contract between the engine and its clients: every endpoint and push channel. The page, the command line
+// and MCP all use it. Each feature declares its endpoints in endpoints/.
 //
 // Client and host types are both derived from these lists, so a mismatch is a compile error. Types do not protect
 // against what arrives at run time, so the host also validates every input against its schema before calling a handler.
@@ -7,7 +7,7 @@
 // The `workspaces.*` endpoints address the app. All others address the cluster of the workspace named in the message,
 // which defaults to the workspace that the app was started with.
 
-import type * as v from 'valibot';
+import * as v from 'valibot';
 import { accessInputs, type AccessOutputs } from './endpoints/access.ts';
 import { brokerInputs, type BrokerOutputs } from './endpoints/brokers.ts';
 import { clusterInputs, type ClusterOutputs } from './endpoints/cluster.ts';
@@ -129,28 +129,20 @@ export type Refusal = { readonly code: string; readonly message: string; readonl
  */
 export const clientMessageBytesMax = 160 * 1024 * 1024;
 
-/**
- * Messages from a client to the host, identical in both shells. `workspace` defaults to the one that the app was
- * started with.
- */
-export type ClientMessage =
-  | {
-      readonly type: 'request';
-      readonly id: number;
-      readonly endpoint: string;
-      readonly input: unknown;
-      readonly workspace?: string;
-    }
-  | { readonly type: 'subscribe'; readonly channel: string; readonly workspace?: string }
-  | { readonly type: 'unsubscribe'; readonly channel: string; readonly workspace?: string };
+const workspace = v.optional(v.string());
+/** Messages from a client to the host. `workspace` defaults to the one that the app was started with. */
+export const clientMessageSchema = v.union([
+  v.object({ type: v.literal('request'), id: v.number(), endpoint: v.string(), input: v.unknown(), workspace }),
+  v.object({ type: v.picklist(['subscribe', 'unsubscribe']), channel: v.picklist(channels), workspace }),
+]);
+export type ClientMessage = v.InferOutput<typeof clientMessageSchema>;
 export type HostMessage =
   | { readonly type: 'answer'; readonly id: number; readonly output: unknown }
   | { readonly type: 'refusal'; readonly id: number; readonly refusal: Refusal }
   | { readonly type: 'push'; readonly channel: string; readonly payload: unknown; readonly workspace?: string };
 
 /**
- * The interface that both the Electron preload script and the WebSocket transport give the renderer. New features add
- * endpoints and channels, never methods here.
+ * The interface of a client, whatever its transport. New features add endpoints and channels, never methods here.
  */
 export type Bridge = {
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>, workspace?: string): Promise<OutputOf<Name>>;
@@ -161,6 +153,3 @@ export type Bridge = {
     workspace?: string,
   ): () => void;
 };
-
-/** Identifies a subscription by workspace and channel. Client and host use the same key. */
-export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;

@@ -5,9 +5,9 @@
 // Closing the session ends all of its subscriptions.
 
 import * as v from 'valibot';
+import { channelKey } from './client.ts';
 import {
-  channelKey,
-  channels,
+  clientMessageSchema,
   inputs,
   type AppEndpoint,
   type Channel,
@@ -53,6 +53,23 @@ export type AppApi = {
   ): () => void;
 };
 
+/** Hosts one cluster without an app around it. Requests to the app, or to a named workspace, are refused. */
+export function singleCluster(api: EngineApi): AppApi {
+  const refuse = (): never => {
+    throw Object.assign(new Error('this connection reaches only one cluster, not the app'), { code: 'NEEDS_APP' });
+  };
+  return {
+    get handlers() {
+      return refuse();
+    },
+    cluster: (workspace) => (workspace === null ? api : refuse()),
+    subscribe: (channel, workspace, receive) =>
+      channel === 'workspaces.changed' || workspace !== null
+        ? () => undefined
+        : api.subscribe<ClusterChannel>(channel, receive as (payload: PushPayloads[ClusterChannel]) => void),
+  };
+}
+
 export type HostSession = { receive(message: unknown): void; close(): void };
 
 /** Requests beyond this limit are rejected. A page normally has only a few in flight. */
@@ -64,21 +81,8 @@ const tooManyRequests: Refusal = {
   advice: 'wait for answers before asking more',
 };
 
-const requestSchema = v.object({
-  type: v.literal('request'),
-  id: v.number(),
-  endpoint: v.string(),
-  input: v.unknown(),
-  workspace: v.optional(v.string()),
-});
-const channelSchema = v.object({
-  type: v.picklist(['subscribe', 'unsubscribe']),
-  channel: v.picklist(channels),
-  workspace: v.optional(v.string()),
-});
 /** Maximum number of subscriptions per session. A page needs few, because it follows one cluster. */
 const subscriptionsMax = 64;
-const messageSchema = v.union([requestSchema, channelSchema]);
 
 /** Opens a session that delivers responses and pushes through `send`. */
 export function openSession(app: AppApi, send: (message: HostMessage) => void): HostSession {
@@ -88,7 +92,7 @@ export function openSession(app: AppApi, send: (message: HostMessage) => void): 
   return {
     receive(message) {
       if (isClosed) return;
-      const parsed = v.safeParse(messageSchema, message);
+      const parsed = v.safeParse(clientMessageSchema, message);
       if (!parsed.success) return;
       const client = parsed.output;
       if (client.type === 'request') {
@@ -129,9 +133,10 @@ async function answer(
   { endpoint, input, workspace }: { endpoint: string; input: unknown; workspace?: string | undefined },
 ): Promise<{ type: 'answer'; output: unknown } | { type: 'refusal'; refusal: Refusal }> {
   if (!isEndpoint(endpoint)) {
+    const advice = 'the cluster may run an older version of Highwater: restart it';
     return {
       type: 'refusal',
-      refusal: { code: 'UNKNOWN_ENDPOINT', message: `there is no endpoint ${endpoint}`, advice: null },
+      refusal: { code: 'UNKNOWN_ENDPOINT', message: `there is no endpoint ${endpoint}`, advice },
     };
   }
   const parsed = v.safeParse<v.GenericSchema>(inputs[endpoint], input);

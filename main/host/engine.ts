@@ -12,7 +12,7 @@ import type { WorkspaceFigures } from '../contract/workspace-views.ts';
 import type { ClusterDirectory } from '../cluster/supervisor/cluster-directory.ts';
 import { BrokerFleet } from '../cluster/supervisor/fleet/broker-fleet.ts';
 import { makeTemporaryDirectory } from '../cluster/supervisor/ephemeral-marker.ts';
-import { serveControl, type ControlRequest } from '../cluster/supervisor/control-server.ts';
+import { serveControl } from '../cluster/supervisor/control-server.ts';
 import { provideScramUsers } from '../cluster/supervisor/scram-users.ts';
 import { prepareCluster, type LaunchOptions } from '../cluster/supervisor/launch.ts';
 import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
@@ -68,7 +68,6 @@ export class Engine implements HostedCluster {
   #control: Listener | null = null;
   #schemaRegistry: SchemaRegistry | null = null;
   #uiUrl: string | null = null;
-  #onShutdownAsked: () => void = () => undefined;
 
   constructor(
     runtime: Runtime,
@@ -185,7 +184,7 @@ export class Engine implements HostedCluster {
 
   /** Starts all brokers; resolves when a client that asks any of them sees all. */
   async start(): Promise<{ readyMs: number }> {
-    this.#control = await serveControl(this.#runtime, this.#token, (request) => this.#serve(request));
+    this.#control = await serveControl(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
     // With the pids of the processes that were just spawned.
     this.#writeRunning();
@@ -232,11 +231,6 @@ export class Engine implements HostedCluster {
   setUiUrl(url: string): void {
     this.#uiUrl = url;
     this.#writeRunning();
-  }
-
-  /** Told when `highwater` asks this supervisor to end. */
-  onShutdownAsked(action: () => void): void {
-    this.#onShutdownAsked = action;
   }
 
   view(): ClusterView {
@@ -299,6 +293,10 @@ export class Engine implements HostedCluster {
         },
         'workload.start': ({ messagesPerSecond }) => done(this.#workload.start(messagesPerSecond)),
         'workload.stop': () => done(this.#workload.stop()),
+        'assistant.record': ({ tool, subject }) => {
+          supervisor.record({ kind: 'assistant.called', tool, subject });
+          return null;
+        },
         ...faultHandlers(supervisor),
         'fault.clearAll': () => this.#clearKnownFaults(),
       },
@@ -317,46 +315,6 @@ export class Engine implements HostedCluster {
 
   onViewChanged(): void {
     this.#shown.changed();
-  }
-
-  async #serve(request: ControlRequest): Promise<unknown> {
-    const { supervisor } = this;
-    switch (request.verb) {
-      case 'start':
-        return this.#started(supervisor.start(request.brokerId));
-      case 'stop':
-        return supervisor.stop(request.brokerId);
-      case 'kill':
-        return supervisor.kill(request.brokerId);
-      case 'pause':
-        return supervisor.pause(request.brokerId);
-      case 'resume':
-        return supervisor.resume(request.brokerId);
-      case 'add':
-        return this.#fleet.add(request.rack, request.takesShare);
-      case 'remove':
-        return this.#fleet.remove(request.brokerId);
-      case 'view':
-        return this.view();
-      case 'fault.add':
-        return supervisor.addFault(request.fault);
-      case 'fault.clear':
-        return supervisor.clearFault(request.faultId);
-      case 'fault.drop':
-        return supervisor.dropMessage(request.faultId);
-      case 'fault.clearAll':
-        return this.#clearKnownFaults();
-      case 'powerLoss':
-        return supervisor.powerLoss(request.brokerId, { torn: request.torn });
-      case 'assistant': {
-        const { tool, subject } = request;
-        supervisor.record({ kind: 'assistant.called', tool, subject });
-        return null;
-      }
-      case 'shutdown':
-        this.#onShutdownAsked();
-        return null;
-    }
   }
 
   /** Those of an incident are not given away, nor ended by a button for all. */

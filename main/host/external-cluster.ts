@@ -174,8 +174,6 @@ export class ExternalCluster implements HostedCluster {
   /** No other program looks for this connection. */
   setUiUrl(): void {}
 
-  onShutdownAsked(): void {}
-
   #ownHandlers(): Partial<EndpointHandlers> {
     const { view } = this.#watch;
     const client = this.#client;

@@ -11,6 +11,8 @@ import { BrokerInspection } from '../cluster/admin/broker-inspection.ts';
 import { ClusterClient } from '../cluster/client/cluster-client.ts';
 import { ClusterSamples } from '../cluster/view/cluster-samples.ts';
 import { GroupAdmin } from '../cluster/groups/group-admin.ts';
+import { ClusterError } from '../cluster/cluster-error.ts';
+import { addController, makeDynamic, removeController } from '../cluster/quorum/quorum-admin.ts';
 import { QuorumReader } from '../cluster/quorum/quorum-reader.ts';
 import { RequestMonitor, type RequestMonitorOptions } from '../cluster/requests/request-monitor.ts';
 import { SegmentInspector } from '../cluster/inspection/segment-inspector.ts';
@@ -79,10 +81,7 @@ export class ScreenServices {
       write: (changes) => directory.writeOffsetChanges(changes),
     });
     this.#access = new AccessAdmin(this.#client, runtime);
-    this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => {
-      const place = brokers.find(({ id }) => id === nodeId);
-      return place === undefined ? null : { host, port: place.controllerPort };
-    });
+    this.#quorum = new QuorumReader(this.#client, runtime, (nodeId) => this.#controllerAddress(nodeId));
     this.#transactions = new TransactionAdmin(this.#client, runtime.clock);
     this.#brokers = new BrokerInspection(this.#client, runtime, (brokerId) =>
       directory.file(`logs/broker-${brokerId}.log`),
@@ -115,6 +114,12 @@ export class ScreenServices {
       ...this.#brokers.handlers(),
       ...this.#measurements.handlers(),
       ...this.#requests.handlers(),
+      'quorum.setVoter': async ({ nodeId, isVoter }) => {
+        if (isVoter) await addController(this.#client, nodeId, this.#controllerAddress(nodeId));
+        else await removeController(this.#client, nodeId);
+        return null;
+      },
+      'quorum.upgrade': () => makeDynamic(this.#client).then(() => null),
       'quorum.events': () => this.#options.supervisor.view.rareEvents('quorum'),
       'groups.events': ({ groupId }) =>
         this.#options.supervisor.view
@@ -147,6 +152,14 @@ export class ScreenServices {
     this.#topics.close();
     this.#client.close();
     this.#readingClient.close();
+  }
+
+  #controllerAddress(nodeId: number): { host: string; port: number } {
+    const { host, brokers } = this.#options.supervisor.topology;
+    const broker = brokers.find(({ id }) => id === nodeId);
+    if (broker !== undefined) return { host, port: broker.controllerPort };
+    const ids = brokers.map(({ id }) => id).join(', ');
+    throw new ClusterError('UNKNOWN_BROKER', `there is no broker ${nodeId}`, `this cluster has ${ids}`);
   }
 
   #sampleNext(): void {

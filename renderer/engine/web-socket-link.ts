@@ -1,17 +1,15 @@
 // The way through a WebSocket: requests with ids and a deadline, channels that survive a reconnect, and a
 // back-off with jitter. It carries messages; what they mean is `snapshot-sync.ts`'s business.
 
+import { ContractClient } from '../../main/contract/client.ts';
 import {
-  channelKey,
   clientMessageBytesMax,
   type Bridge,
-  type Channel,
   type ClientMessage,
   type Endpoint,
   type HostMessage,
   type InputOf,
   type OutputOf,
-  type PushPayloads,
 } from '../../main/contract/contract.ts';
 import { type Connection, type EngineLink, RequestRefused } from './engine-link.ts';
 
@@ -34,17 +32,13 @@ export type WebSocketSurroundings = {
   isHostUp(): Promise<boolean>;
 };
 
-type Pending = { resolve(output: unknown): void; reject(error: Error): void; cancelTimeout(): void };
-type Receiver = (payload: never) => void;
-type Scope = { readonly channel: Channel; readonly workspace?: string };
-
 export function createWebSocketLink(around: WebSocketSurroundings): EngineLink & { close(): void } {
   const link = new WebSocketLink(around);
   link.open();
   return {
     bridge: {
       request: (endpoint, input, workspace) => link.request(endpoint, input, workspace),
-      subscribe: (channel, receive, workspace) => link.subscribe(channel, receive, workspace),
+      subscribe: link.client.subscribe,
     } satisfies Bridge,
     watch: (receive) => link.watch(receive),
     retry: () => link.retry(),
@@ -54,12 +48,14 @@ export function createWebSocketLink(around: WebSocketSurroundings): EngineLink &
 
 class WebSocketLink {
   readonly #around: WebSocketSurroundings;
-  readonly #pending = new Map<number, Pending>();
-  readonly #channels = new Map<string, Scope & { readonly receivers: Set<Receiver> }>();
+  readonly client = new ContractClient(
+    (message) => this.#send(message),
+    (refusal) => new RequestRefused(refusal),
+  );
   readonly #watchers = new Set<(connection: Connection) => void>();
   #socket: Socket | null = null;
   #connection: Connection = { phase: 'connecting' };
-  #nextId = 1;
+  #pendingCount = 0;
   #attempt = 0;
   #lostAtMs = 0;
   /** When the last attempt began, as far as we know. */
@@ -82,12 +78,13 @@ class WebSocketLink {
       opened = true;
       this.#attempt = 0;
       this.#wasHostUp = false;
-      for (const { receivers: _receivers, ...scope } of this.#channels.values())
-        this.#send({ type: 'subscribe', ...scope });
-      this.#become({ phase: 'connected' });
+      // Subscribe before the watchers request their snapshots, or they would miss the changes in between.
+      this.#connection = { phase: 'connected' };
+      this.client.resubscribe();
+      this.#become(this.#connection);
     });
     socket.addEventListener('message', (event) => {
-      if (this.#socket === socket) this.#receive((event as MessageEvent).data);
+      if (this.#socket === socket) this.client.receive(JSON.parse(String((event as MessageEvent).data)) as HostMessage);
     });
     socket.addEventListener('close', (event) => {
       if (this.#socket === socket) this.#lost(opened, event as CloseEvent);
@@ -120,26 +117,14 @@ class WebSocketLink {
         ),
       );
     }
-    if (this.#pending.size >= pendingRequestsMax) {
+    if (this.#pendingCount >= pendingRequestsMax) {
       return Promise.reject(
         refused('BUSY', `${pendingRequestsMax} requests are already waiting for the engine.`, 'Try again in a moment.'),
       );
     }
-    const id = this.#nextId++;
-    const scope = workspace === undefined ? {} : { workspace };
-    const text = JSON.stringify({ type: 'request', id, endpoint, input, ...scope } satisfies ClientMessage);
-    if (text.length > clientMessageBytesMax) {
-      return Promise.reject(
-        refused(
-          'TOO_LARGE',
-          `This takes ${Math.ceil(text.length / 2 ** 20)} MB; the page can send ${clientMessageBytesMax / 2 ** 20} MB.`,
-          'Use a Kafka client for records as large as this.',
-        ),
-      );
-    }
-    return new Promise((resolve, reject) => {
+    this.#pendingCount += 1;
+    return new Promise<OutputOf<Name>>((resolve, reject) => {
       const cancelTimeout = this.#around.after(requestTimeoutMs, () => {
-        this.#pending.delete(id);
         reject(
           refused(
             'TIMED_OUT',
@@ -148,59 +133,19 @@ class WebSocketLink {
           ),
         );
       });
-      this.#pending.set(id, { resolve: resolve as (output: unknown) => void, reject, cancelTimeout });
-      this.#socket?.send(text);
-    });
-  }
-
-  subscribe<Name extends Channel>(
-    channel: Name,
-    receive: (payload: PushPayloads[Name]) => void,
-    workspace?: string,
-  ): () => void {
-    const key = channelKey(channel, workspace);
-    const scope: Scope = { channel, ...(workspace === undefined ? {} : { workspace }) };
-    const receivers = this.#channels.get(key)?.receivers ?? new Set();
-    const first = receivers.size === 0;
-    receivers.add(receive as Receiver);
-    this.#channels.set(key, { ...scope, receivers });
-    if (first && this.#connection.phase === 'connected') this.#send({ type: 'subscribe', ...scope });
-    return () => {
-      receivers.delete(receive as Receiver);
-      if (receivers.size > 0) return;
-      this.#channels.delete(key);
-      if (this.#connection.phase === 'connected') this.#send({ type: 'unsubscribe', ...scope });
-    };
-  }
-
-  #receive(data: unknown): void {
-    const message = JSON.parse(String(data)) as HostMessage;
-    if (message.type === 'push') {
-      const known = this.#channels.get(channelKey(message.channel, message.workspace));
-      for (const receive of known?.receivers ?? []) receive(message.payload as never);
-      return;
-    }
-    const pending = this.#pending.get(message.id);
-    if (!pending) return;
-    this.#pending.delete(message.id);
-    pending.cancelTimeout();
-    if (message.type === 'answer') pending.resolve(message.output);
-    else pending.reject(new RequestRefused(message.refusal));
+      void this.client.request(endpoint, input, workspace).finally(cancelTimeout).then(resolve, reject);
+    }).finally(() => (this.#pendingCount -= 1));
   }
 
   #lost(opened: boolean, event: CloseEvent): void {
     this.#socket = null;
-    for (const pending of this.#pending.values()) {
-      pending.cancelTimeout();
-      pending.reject(
-        refused(
-          'DISCONNECTED',
-          'The connection to the engine was lost before it answered.',
-          'The action may have succeeded. Check before you repeat it.',
-        ),
-      );
-    }
-    this.#pending.clear();
+    this.client.rejectPending(
+      refused(
+        'DISCONNECTED',
+        'The connection to the engine was lost before it answered.',
+        'The action may have succeeded. Check before you repeat it.',
+      ),
+    );
     if (this.#closed) return;
     if (rejectionCodes.has(event.code)) {
       this.#become({ phase: 'rejected', reason: event.reason });
@@ -237,7 +182,15 @@ class WebSocketLink {
   }
 
   #send(message: ClientMessage): void {
-    this.#socket?.send(JSON.stringify(message));
+    const text = JSON.stringify(message);
+    if (text.length > clientMessageBytesMax) {
+      throw refused(
+        'TOO_LARGE',
+        `This takes ${Math.ceil(text.length / 2 ** 20)} MB; the page can send ${clientMessageBytesMax / 2 ** 20} MB.`,
+        'Use a Kafka client for records as large as this.',
+      );
+    }
+    if (this.#connection.phase === 'connected') this.#socket?.send(text);
   }
 
   #become(connection: Connection): void {

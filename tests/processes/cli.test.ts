@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { connectRunning } from '../../app/cli/running.ts';
 import { eventually, highwater, isAlive, type Status, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 
@@ -285,4 +286,16 @@ test.each([
 ])('the usage error of "%s" is two lines', async (args, problem, help) => {
   const stderr = `highwater: ${problem}\n  Run ${help}.\n`;
   expect(await highwater(...args.split(' '))).toEqual({ code: 2, stdout: '', stderr });
+});
+
+test('the control port serves requests and subscriptions, and a subscriber does not delay the shutdown', async () => {
+  const cluster = await up('--ephemeral', '--brokers', '1');
+  const { request, subscribe, closed } = await connectRunning(cluster.ready.dataDir);
+  const created = new Promise((resolve) =>
+    subscribe('cluster.delta', (delta) => delta.topics?.some(({ topic }) => topic === 'orders') && resolve('pushed')),
+  );
+  await request('topic.create', { topic: 'orders', partitions: 1, replicationFactor: 1 });
+  expect(await created).toBe('pushed');
+  expect(await cluster.down()).toBe(0);
+  expect(await closed).toMatchObject({ code: 'NO_ANSWER' });
 });

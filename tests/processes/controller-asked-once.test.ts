@@ -2,7 +2,7 @@
 // told the truth, or that nobody knows.
 
 import { afterEach, expect, test } from 'vitest';
-import { askRunning } from '../../app/cli/running.ts';
+import { askRunning, viewOfRunning } from '../../app/cli/running.ts';
 import { Administrator, type RoundRobinSend } from '../../main/broker/simulated/administrator.test-kit.ts';
 import type { ActiveFault, MessageHold } from '../../main/core/faults.ts';
 import { latestStableVersion } from '../../main/wire/protocol/api-keys.ts';
@@ -34,10 +34,9 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     message: 'answer',
     forMs: 700,
   };
-  const faults = async (): Promise<readonly ActiveFault[]> =>
-    ((await askRunning(dataDir, { verb: 'view' })) as { faults: readonly ActiveFault[] }).faults;
+  const faults = async (): Promise<readonly ActiveFault[]> => (await viewOfRunning(dataDir)).faults;
   while (!isDone()) {
-    const { id } = (await askRunning(dataDir, { verb: 'fault.add', fault })) as ActiveFault;
+    const { id } = await askRunning(dataDir, 'fault.add', { fault });
     let isLost = false;
     await eventually(
       'the answer went on or was lost',
@@ -45,7 +44,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
         const own = (await faults()).find((each) => each.id === id);
         if (own?.held !== undefined && !isLost && (counts.late + counts.lost) % lostOneIn === lostOneIn - 1) {
           isLost = true;
-          await askRunning(dataDir, { verb: 'fault.drop', faultId: id });
+          await askRunning(dataDir, 'fault.drop', { faultId: id });
         }
         return own === undefined || isDone();
       },
@@ -54,7 +53,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
     if (isLost) counts.lost++;
     else counts.late++;
   }
-  await askRunning(dataDir, { verb: 'fault.clearAll' });
+  await askRunning(dataDir, 'fault.clearAll', {});
   return counts;
 }
 

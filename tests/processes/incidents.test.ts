@@ -7,9 +7,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { statusOf } from '../../app/cli/commands/status.ts';
-import { askRunning } from '../../app/cli/running.ts';
+import { viewOfRunning } from '../../app/cli/running.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
-import type { ClusterView } from '../../main/contract/views.ts';
 import { Engine } from '../../main/host/engine.ts';
 import { cliPath, eventually, highwater, temporaryDirectory } from '../support/cluster.ts';
 
@@ -97,7 +96,7 @@ test('on the command line: lines in, and in the end what it was', async () => {
   await eventually('the clients are at work', () => output.includes('at work'), 60_000);
   const dataDir = /--data (\S+)/.exec(output)?.[1] ?? '';
   const gone = async (): Promise<number | undefined> => {
-    const view = (await askRunning(dataDir, { verb: 'view' })) as ClusterView;
+    const view = await viewOfRunning(dataDir);
     return statusOf(view).brokers.find(({ alive }) => !alive)?.id;
   };
   await eventually('a broker is missing', async () => (await gone()) !== undefined, 60_000);

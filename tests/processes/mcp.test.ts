@@ -3,8 +3,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { askRunning } from '../../app/cli/running.ts';
-import type { ClusterView } from '../../main/contract/views.ts';
+import { viewOfRunning } from '../../app/cli/running.ts';
 import { cliPath, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
@@ -57,7 +56,7 @@ test('lists its tools, explains a lag, reads records, runs a drill, and changes 
   });
   expect(await call('run_drill', { name: 'leader-crash' })).toMatchObject({ state: 'passed', measures: { lost: 0 } });
   await expect(call('explain_lag', { group: 'nobody' })).rejects.toThrow('there is no group nobody');
-  const view = (await askRunning(cluster.ready.dataDir, { verb: 'view' })) as ClusterView;
+  const view = await viewOfRunning(cluster.ready.dataDir);
   expect(view.events.map(({ entry }) => entry)).toContainEqual({
     kind: 'assistant.called',
     tool: 'read_messages',

@@ -7,8 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { statusOf } from '../../app/cli/commands/status.ts';
-import { askRunning } from '../../app/cli/running.ts';
-import type { ClusterView } from '../../main/contract/views.ts';
+import { askRunning, viewOfRunning } from '../../app/cli/running.ts';
 import { present } from '../../main/core/assert.ts';
 import { isRunning } from '../../main/runtime/node/process-table.ts';
 import { parsePrometheusText } from './prometheus-text.ts';
@@ -100,11 +99,11 @@ export class TestCluster {
   }
 
   async broker(verb: 'start' | 'stop' | 'kill' | 'pause' | 'resume', brokerId: number): Promise<void> {
-    await askRunning(this.ready.dataDir, { verb, brokerId });
+    await askRunning(this.ready.dataDir, `broker.${verb}`, { brokerId });
   }
 
   async status(): Promise<Status> {
-    return statusOf((await askRunning(this.ready.dataDir, { verb: 'view' })) as ClusterView);
+    return statusOf(await viewOfRunning(this.ready.dataDir));
   }
 
   /** Asks for the status until it satisfies the condition. */

@@ -33,7 +33,6 @@ async function runApp(parsed: Parsed): Promise<number> {
   const { port: _uiPort, ...values } = parsed.values;
   const given = { ...parsed, values: { ...values, port: parsed.values['cluster-port'] } };
   const { engine, workspaces } = await prepareClusters(given, '--cluster-port');
-  workspaces.onShutdownAsked(() => end.now());
   const ui = await serveUi(workspaces, { port, rendererDir }).catch(async (error: unknown) => {
     await workspaces.close();
     const message = `the page can't be served on port ${port}: ${errorMessage(error)}`;

@@ -30,7 +30,8 @@ export async function run(args: string[]): Promise<number> {
     throw new UsageError(`broker ${verb} needs the id of one broker`);
   }
   const brokerId = Number(idText);
-  await askRunning(dataDir(parsed), { verb, brokerId });
+  if (verb === 'remove') await askRunning(dataDir(parsed), 'broker.remove', { brokerId, waitsForMoves: true });
+  else await askRunning(dataDir(parsed), `broker.${verb}`, { brokerId });
   console.log(
     parsed.values['json'] === true
       ? JSON.stringify({ broker: brokerId, done: verb })
@@ -41,10 +42,9 @@ export async function run(args: string[]): Promise<number> {
 
 async function add(parsed: Parsed): Promise<number> {
   const takesShare = parsed.values['empty'] !== true;
-  const brokerId = await askRunning(dataDir(parsed), { verb: 'add', rack: text(parsed, 'rack') ?? null, takesShare });
+  const input = { rack: text(parsed, 'rack') ?? null, takesShare, waitsForMoves: true };
+  const { brokerId } = await askRunning(dataDir(parsed), 'broker.add', input);
   const share = takesShare ? 'was added; replicas were moved to it' : 'was added without replicas';
-  console.log(
-    parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${Number(brokerId)} ${share}`,
-  );
+  console.log(parsed.values['json'] === true ? JSON.stringify({ broker: brokerId }) : `broker ${brokerId} ${share}`);
   return 0;
 }

@@ -1,8 +1,7 @@
 // `highwater generate`: fills a topic with made-up messages, as the app's dialog does, by the same plan and at the same pace.
 
 import { readFileSync } from 'node:fs';
-import type { InputOf } from '../../../main/contract/contract.ts';
-import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { savedKindOf } from '../../../main/serde/decoders/schema-decoders.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
@@ -30,9 +29,8 @@ export async function run(args: string[]): Promise<number> {
   const end = endSignal();
   const opened = await openCluster(parsed, { readOnly: false, registryUrl: text(parsed, 'registry') });
   try {
-    const { handlers } = opened.cluster.api();
     const value = fromFile ?? (await registryPart(parsed, topic, opened));
-    const result = await write(handlers, { topic, plan: { ...rest, value } }, pace, end.whenAsked);
+    const result = await write(opened.client, { topic, plan: { ...rest, value } }, pace, end.whenAsked);
     console.log(parsed.values['json'] === true ? JSON.stringify({ topic, ...result }) : wordsOf(topic, result));
     return result.failed > 0 ? 1 : 0;
   } finally {
@@ -90,9 +88,8 @@ function contentOf(parsed: Parsed, name: string): string | null {
 async function registryPart(
   parsed: Parsed,
   topic: string,
-  { cluster, registryUrl }: OpenedCluster,
+  { client, registryUrl }: OpenedCluster,
 ): Promise<Plan['value']> {
-  const { handlers } = cluster.api();
   const named = text(parsed, 'subject');
   if (registryUrl === null) {
     if (named !== undefined)
@@ -100,16 +97,16 @@ async function registryPart(
     return { kind: 'template', template: templateExample };
   }
   const subject = named ?? `${topic}-value`;
-  const { subjects } = await handlers['schemas.list']({});
+  const { subjects } = await client.request('schemas.list', {});
   if (named === undefined && !subjects.some((each) => each.subject === subject)) {
     return { kind: 'template', template: templateExample };
   }
-  const { id, kind, text: schema } = await handlers['schemas.forWriting']({ subject });
+  const { id, kind, text: schema } = await client.request('schemas.forWriting', { subject });
   return { kind: 'schema', schema: { id, kind, text: schema }, message: text(parsed, 'message') ?? null };
 }
 
 async function write(
-  handlers: EndpointHandlers,
+  client: Bridge,
   what: Pick<InputOf<'messages.generate'>, 'topic' | 'plan'>,
   pace: { readonly perSecond: number; readonly total: number | null },
   whenEnded: Promise<unknown>,
@@ -124,7 +121,7 @@ async function write(
       pause: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
       isRunning: () => isRunning,
       ask: async (portion) => {
-        const { written, failed, problem } = await handlers['messages.generate']({ ...what, ...portion });
+        const { written, failed, problem } = await client.request('messages.generate', { ...what, ...portion });
         result.written += written;
         result.failed += failed;
         result.problem = problem ?? result.problem;

@@ -41,14 +41,14 @@ export async function run(args: string[]): Promise<number> {
 async function open(parsed: Parsed, readOnly: boolean): Promise<OpenCluster> {
   const isExternal = text(parsed, 'bootstrap') !== undefined;
   const directory = dataDir(parsed);
-  const { cluster, bootstrap } = await openCluster(parsed, { readOnly });
+  const { cluster, client, bootstrap } = await openCluster(parsed, { readOnly });
   return {
     bootstrap,
-    handlers: cluster.api().handlers,
+    request: client.request,
     look: () => cluster.look(),
     note: isExternal
       ? () => Promise.resolve()
-      : (tool, subject) => askRunning(directory, { verb: 'assistant', tool, subject }).then(() => undefined),
+      : (tool, subject) => askRunning(directory, 'assistant.record', { tool, subject }).then(() => undefined),
     stop: () => cluster.stop(),
   };
 }

@@ -1,23 +1,13 @@
-// `highwater quorum status|add-controller ID|remove-controller ID|upgrade`: the voters of the metadata quorum, shown
-// and changed over the wire (KIP-853), as kafka-metadata-quorum does it.
+// `highwater quorum status|add-controller ID|remove-controller ID|upgrade`: shows and changes the voters of the
+// metadata quorum (KIP-853).
 
 import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
-import type { ClusterView } from '../../../main/contract/views.ts';
-import { ClusterClient } from '../../../main/cluster/client/cluster-client.ts';
-import { ClusterError } from '../../../main/cluster/cluster-error.ts';
-import {
-  addController,
-  describeQuorum,
-  isDynamic,
-  makeDynamic,
-  removeController,
-} from '../../../main/cluster/quorum/quorum-admin.ts';
-import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
+import { isDynamic } from '../../../main/cluster/quorum/quorum-admin.ts';
 import { commands } from '../command-table.ts';
 import { dataDir } from '../options.ts';
 import { parse } from '../parse-options.ts';
 import { table } from '../output/table.ts';
-import { askRunning, runningIn } from '../running.ts';
+import { askRunning } from '../running.ts';
 import { unknownSubcommand, UsageError } from '../usage.ts';
 
 const verbs = ['status', 'add-controller', 'remove-controller', 'upgrade'];
@@ -31,43 +21,19 @@ export async function run(args: string[]): Promise<number> {
   if (takesId && (rest.length > 0 || !/^\d+$/.test(idText ?? ''))) {
     throw new UsageError(`quorum ${verb} needs the id of one node`);
   }
-  const view = (await askRunning(dataDir(parsed), { verb: 'view' })) as ClusterView;
-  const client = clientOf(view, runningIn(dataDir(parsed))?.socketDirectory);
-  try {
-    const isJson = parsed.values['json'] === true;
-    if (verb === 'status') {
-      const quorum = await describeQuorum(client);
-      console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, nodeRuntime().clock.wallMs()));
-      return 0;
-    }
-    const id = Number(idText);
-    if (verb === 'add-controller') await addController(client, id, addressOf(view, id));
-    else if (verb === 'remove-controller') await removeController(client, id);
-    else await makeDynamic(client);
-    if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
-    else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
-    else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);
+  const isJson = parsed.values['json'] === true;
+  if (verb === 'status') {
+    const quorum = await askRunning(dataDir(parsed), 'quorum.describe', {});
+    console.log(isJson ? JSON.stringify(statusOf(quorum)) : statusText(quorum, Date.now()));
     return 0;
-  } finally {
-    // A refusal lets the process end by itself: no connection may hold it.
-    client.close();
   }
-}
-
-function clientOf(view: ClusterView, directory: string | undefined): ClusterClient {
-  const bootstrap = view.brokers
-    .filter(({ process }) => process === 'running')
-    .map(({ host, port }) => ({ host, port }));
-  const runtime = nodeRuntime({ privateSockets: directory === undefined ? undefined : { directory, ports: [] } });
-  return new ClusterClient({ runtime, bootstrap, clientId: 'highwater-quorum' });
-}
-
-/** Of the node's controller listener. */
-function addressOf(view: ClusterView, id: number): { host: string; port: number } {
-  const node = view.brokers.find((each) => each.id === id);
-  if (node !== undefined && node.controllerPort !== null) return { host: node.host, port: node.controllerPort };
-  const ids = view.brokers.map((each) => each.id).join(', ');
-  throw new ClusterError('UNKNOWN_BROKER', `there is no broker ${id}`, `this cluster has ${ids}`);
+  const id = Number(idText);
+  if (takesId) await askRunning(dataDir(parsed), 'quorum.setVoter', { nodeId: id, isVoter: verb === 'add-controller' });
+  else await askRunning(dataDir(parsed), 'quorum.upgrade', {});
+  if (isJson) console.log(JSON.stringify({ done: verb, ...(takesId ? { controller: id } : {}) }));
+  else if (verb === 'upgrade') console.log('kraft.version is 1: voters can be added and removed');
+  else console.log(verb === 'add-controller' ? `node ${id} is a voter` : `node ${id} is no longer a voter`);
+  return 0;
 }
 
 /** The form of `quorum status --json`. Times are by the leader's wall clock. */

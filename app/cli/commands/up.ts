@@ -51,7 +51,6 @@ async function runCluster(parsed: Parsed): Promise<number> {
   const asJson = parsed.values['json'] === true;
   const end = shutdownSignal(parsed);
   const { engine, workspaces } = await prepareClusters(parsed);
-  workspaces.onShutdownAsked(() => end.now());
   let ui: UiServer | null = null;
   try {
     releaseMemoryWhenIdle(supervisorFloorBytes);

@@ -2,6 +2,7 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { InMemoryTransport } from '@modelcontextprotocol/sdk/inMemory.js';
 import { expect, test } from 'vitest';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import { connectInProcess } from '../in-process.ts';
 import { assistantServer, type AssistantOptions } from './assistant-server.ts';
 
 const group = {
@@ -29,7 +30,7 @@ async function assistant(change: Partial<AssistantOptions> = {}) {
     cluster: () =>
       Promise.resolve({
         bootstrap: 'localhost:9092',
-        handlers,
+        request: connectInProcess({ handlers, subscribe: () => () => undefined }).request,
         look: () => Promise.resolve(true),
         note: (tool, subject) => Promise.resolve(void noted.push(`${tool} ${subject}`)),
         stop: () => Promise.resolve(),
@@ -78,4 +79,10 @@ test('records are marked as data', async () => {
       { offset: 7, at: '1767225600123456789', key: '42' },
     ],
   });
+});
+
+test('the input of a tool is validated by the contract', async () => {
+  const { call } = await assistant();
+  const result = await call('read_messages', { topic: 'x'.repeat(250) });
+  expect(result).toEqual({ isError: true, text: 'topic must be <=249, but is 250 (messages.positions)' });
 });

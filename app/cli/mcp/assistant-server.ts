@@ -3,7 +3,7 @@
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import type { Bridge } from '../../../main/contract/contract.ts';
 import { deliveryGuarantees } from '../../../main/contract/probe-views.ts';
 import type { ClusterView } from '../../../main/contract/views.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
@@ -21,8 +21,8 @@ import { findRecords } from './find-records.ts';
 
 export type OpenCluster = {
   readonly bootstrap: string;
-  readonly handlers: EndpointHandlers;
-  /** Has what the handlers tell be of this moment. False: nobody answers, or a different cluster does. */
+  readonly request: Bridge['request'];
+  /** Refreshes the view of the cluster. False if no broker responds, or if a different cluster does. */
   look(): Promise<boolean>;
   /** Puts a call into the cluster's journal, where there is one. */
   note(tool: string, subject: string): Promise<void>;
@@ -69,8 +69,8 @@ async function clusterFor({ cluster, log }: AssistantOptions, tool: string, subj
   return opened;
 }
 
-async function viewOf({ handlers }: OpenCluster): Promise<ClusterView> {
-  return (await handlers['cluster.snapshot']({})).view;
+async function viewOf({ request }: OpenCluster): Promise<ClusterView> {
+  return (await request('cluster.snapshot', {})).view;
 }
 
 function addReading(server: McpServer, options: AssistantOptions): void {
@@ -164,8 +164,8 @@ function addReading(server: McpServer, options: AssistantOptions): void {
       annotations: reads,
     },
     async ({ topic, count, expression }) => {
-      const { handlers } = await clusterFor(options, 'read_messages', topic);
-      const found = await findRecords(handlers, { topic, count, expression }, valueBytesMax);
+      const { request } = await clusterFor(options, 'read_messages', topic);
+      const found = await findRecords(request, { topic, count, expression }, valueBytesMax);
       const read = (text: string | null): string | null => {
         if (text === null) return null;
         const bytes = Buffer.from(text, 'base64');
@@ -234,10 +234,10 @@ function addChanges(server: McpServer, options: AssistantOptions): void {
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
     async ({ topic, key, value }) => {
-      const { handlers } = await clusterFor(options, 'send_message', topic);
+      const { request } = await clusterFor(options, 'send_message', topic);
       const bytes = (text: string): string => Buffer.from(text).toString('base64');
       return answer(
-        await handlers['messages.produce']({
+        await request('messages.produce', {
           topic,
           partition: null,
           key: key === null ? null : bytes(key),

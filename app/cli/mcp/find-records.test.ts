@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import { connectInProcess } from '../in-process.ts';
 import { findRecords } from './find-records.ts';
 
 /** Answers a thousand offsets at a time; every 2,500th record is one that is looked for. */
-function topicOf(endOffset: number): EndpointHandlers {
-  return {
+function topicOf(endOffset: number) {
+  const handlers = {
     'messages.positions': () => ({ positions: [{ partition: 0, offset: 0 }] }),
     'messages.read': ({ positions }: { positions: readonly { offset: number }[] }) => {
       const start = positions[0]?.offset ?? 0;
@@ -21,6 +22,7 @@ function topicOf(endOffset: number): EndpointHandlers {
       };
     },
   } as unknown as EndpointHandlers;
+  return connectInProcess({ handlers, subscribe: () => () => undefined }).request;
 }
 
 const search = { topic: 'orders', count: 2, expression: 'value.amount > 100' };

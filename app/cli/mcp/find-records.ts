@@ -2,7 +2,7 @@
 // how far it came; nobody looks on here, so the search goes on.
 
 import { messagesLimitMax, type MessageView, type Position } from '../../../main/contract/endpoints/messages.ts';
-import type { EndpointHandlers } from '../../../main/contract/host.ts';
+import type { Bridge } from '../../../main/contract/contract.ts';
 
 export type FoundRecords = {
   readonly messages: readonly MessageView[];
@@ -16,7 +16,7 @@ const searchMsMax = 15_000;
 
 /** The newest ones, or with an expression the first ones that it holds for. */
 export async function findRecords(
-  handlers: Pick<EndpointHandlers, 'messages.positions' | 'messages.read'>,
+  request: Bridge['request'],
   { topic, count, expression }: { readonly topic: string; readonly count: number; readonly expression: string },
   previewBytes: number,
   nowMs: () => number = () => performance.now(),
@@ -24,13 +24,13 @@ export async function findRecords(
   const isolation = 'read_committed';
   const isSearch = expression !== '';
   const from = isSearch ? ({ kind: 'oldest' } as const) : ({ kind: 'last', count } as const);
-  const begin = await handlers['messages.positions']({ topic, partitions: null, isolation, from });
+  const begin = await request('messages.positions', { topic, partitions: null, isolation, from });
   let positions: readonly Position[] = begin.positions;
   const messages: MessageView[] = [];
   let scanned = 0;
   const endMs = nowMs() + searchMsMax;
   for (;;) {
-    const found = await handlers['messages.read']({
+    const found = await request('messages.read', {
       topic,
       isolation,
       positions: [...positions],

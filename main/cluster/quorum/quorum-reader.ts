@@ -29,7 +29,7 @@ type Position = { offset: number; epoch: number };
 export class QuorumReader {
   readonly #client: ClusterClient;
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>;
-  readonly #controllerOf: (nodeId: number) => NodeEndpoint | null;
+  readonly #controllerOf: (nodeId: number) => NodeEndpoint;
   readonly #decoder = new MetadataLogEntries();
   #entries: MetadataLogEntry[] = [];
   #nextOffset: number | null = null;
@@ -41,7 +41,7 @@ export class QuorumReader {
   constructor(
     client: ClusterClient,
     runtime: Pick<Runtime, 'clock' | 'network'>,
-    controllerOf: (nodeId: number) => NodeEndpoint | null,
+    controllerOf: (nodeId: number) => NodeEndpoint,
   ) {
     this.#client = client;
     this.#runtime = runtime;
@@ -128,12 +128,9 @@ export class QuorumReader {
     const known = this.#connection;
     if (known?.nodeId === nodeId && known.client.isOpen) return known.client;
     this.close();
-    const endpoint = this.#controllerOf(nodeId);
-    if (endpoint === null)
-      throw new ClusterError('BROKER_NOT_AVAILABLE', `nobody knows where controller ${nodeId} listens`);
     const client = await RpcClient.connect({
       ...this.#runtime,
-      ...endpoint,
+      ...this.#controllerOf(nodeId),
       clientId: 'highwater-quorum-reader',
       connectTimeoutMs: requestTimeoutMs,
       requestTimeoutMs,

@@ -1,68 +1,111 @@
 import { expect, test } from 'vitest';
-import type { Connection, Listener, Runtime } from '../../runtime/runtime.ts';
+import type { EndpointHandlers } from '../../contract/host.ts';
+import { Pushes } from '../../contract/pushes.ts';
+import type { ClusterSample } from '../../contract/sample-views.ts';
+import type { Connection } from '../../runtime/runtime.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { askControl, serveControl, type ControlRequest } from './control-server.ts';
+import { connectControl } from './control-client.ts';
+import { readLines, writeLine } from './control-protocol.ts';
+import { serveControl } from './control-server.ts';
 
 const token = 'a-token-of-the-owner';
 
-type Served = { readonly world: SimulatedWorld; readonly runtime: Runtime; readonly listener: Listener };
-
-async function served(asked: ControlRequest[]): Promise<Served> {
+async function served() {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
-  const listener = await serveControl(runtime, token, (request) => {
-    asked.push(request);
-    return Promise.resolve({ brokers: 3 });
+  const pushes = new Pushes();
+  const killed: number[] = [];
+  const handlers: Partial<EndpointHandlers> = {
+    'broker.kill': ({ brokerId }) => (killed.push(brokerId), null),
+    'broker.stop': () => new Promise(() => undefined),
+    'messages.checkExpression': ({ expression }) => ({ problem: expression }),
+  };
+  const listener = await serveControl(runtime, token, {
+    handlers: handlers as EndpointHandlers,
+    subscribe: (channel, receive) => pushes.subscribe(channel, receive),
   });
-  return { world, runtime, listener };
+  const connect = (controlPort = listener.port) =>
+    world.settle(connectControl(runtime, { controlPort, token, dataDir: 'DIR' }));
+  /** A raw connection, with everything that it received. */
+  const connectRaw = async (): Promise<{ connection: Connection; heard: unknown[] }> => {
+    const address = { host: '127.0.0.1', port: listener.port, timeoutMs: 1000 };
+    const connection = await world.settle(runtime.network.connect(address));
+    const heard: unknown[] = [];
+    readLines(connection, {
+      bytesMax: () => 1000,
+      onValue: (value) => heard.push(value),
+      onClose: () => heard.push('closed'),
+    });
+    return { connection, heard };
+  };
+  return { world, runtime, listener, pushes, killed, connect, connectRaw };
 }
 
-/** A stranger's connection: what it was answered, and whether it still stands. */
-async function stranger({ world, runtime, listener }: Served): Promise<{ connection: Connection; heard: string[] }> {
-  const connection = await world.settle(
-    runtime.network.connect({ host: '127.0.0.1', port: listener.port, timeoutMs: 1000 }),
-  );
-  const heard: string[] = [];
-  connection.handle({
-    onData: (chunk) => heard.push(chunk.toString()),
-    onClose: () => heard.push('closed'),
-    onDrain: () => undefined,
-  });
-  return { connection, heard };
-}
+test('requests are validated by the contract and reach only this cluster', async () => {
+  const { world, killed, connect } = await served();
+  const { request } = await connect();
+  const expression = 'é\n'.repeat(100_000);
+  expect(await world.settle(request('messages.checkExpression', { expression }))).toEqual({ problem: expression });
+  await expect(world.settle(request('broker.kill', { brokerId: -1 }))).rejects.toMatchObject({ code: 'BAD_INPUT' });
+  await expect(world.settle(request('broker.kill', { brokerId: 1 }, 'other'))).rejects.toThrow('only one cluster');
+  await expect(world.settle(request('workspaces.list', {}))).rejects.toThrow('only one cluster');
+  await world.settle(request('broker.kill', { brokerId: 2 }));
+  expect(killed).toEqual([2]);
+});
 
-test('the owner is served', async () => {
-  const asked: ControlRequest[] = [];
-  const { world, runtime, listener } = await served(asked);
-  const answer = await world.settle(askControl(runtime.network, listener.port, token, { verb: 'view' }));
-  expect(answer).toEqual({ brokers: 3 });
-  expect(asked).toEqual([{ verb: 'view' }]);
+test('a subscription delivers pushes, and closing the server ends it and fails requests', async () => {
+  const { world, listener, pushes, connect } = await served();
+  const { request, subscribe, closed } = await connect();
+  const samples: unknown[] = [];
+  subscribe('cluster.sample', (sample) => samples.push(sample));
+  await world.runUntil(() => pushes.hasReceivers('cluster.sample'));
+  for (const wallMs of [1, 2]) pushes.push('cluster.sample', { wallMs } as ClusterSample);
+  await world.runUntil(() => samples.length === 2);
+  expect(samples).toEqual([{ wallMs: 1 }, { wallMs: 2 }]);
+  const pending = request('broker.stop', { brokerId: 1 }).catch((error: unknown) => error);
+  await listener.close();
+  expect(await world.settle(pending)).toMatchObject({ code: 'NO_ANSWER' });
+  await expect(request('broker.kill', { brokerId: 1 })).rejects.toBe(await closed);
+  expect(pushes.hasReceivers('cluster.sample')).toBe(false);
 });
 
 test.each([
-  ['another token', JSON.stringify({ token: 'a-token-of-the-Owner', request: { verb: 'view' } })],
-  ['the beginning of the token', JSON.stringify({ token: 'a-token', request: { verb: 'view' } })],
-  ['a token that is a number', JSON.stringify({ token: 7, request: { verb: 'view' } })],
-  ['no token', JSON.stringify({ request: { verb: 'view' } })],
-  ['nothing', 'null'],
-])('who sends %s is refused, and nothing is done', async (_name, line) => {
-  const asked: ControlRequest[] = [];
-  const there = await served(asked);
-  const { connection, heard } = await stranger(there);
-  connection.write([Buffer.from(`${line}\n`)]);
-  await there.world.runUntil(() => heard.length > 0);
-  expect(JSON.parse(heard[0] ?? '')).toMatchObject({ ok: false, code: 'REFUSED', message: 'wrong control token' });
-  expect(asked).toEqual([]);
+  ['another token', { token: 'a-token-of-the-Owner', protocol: 2 }, 'REFUSED'],
+  ['a prefix of the token', { token: 'a-token', protocol: 2 }, 'REFUSED'],
+  ['a numeric token', { token: 7, protocol: 2 }, 'REFUSED'],
+  ['no token', { protocol: 2 }, 'REFUSED'],
+  ['null', null, 'REFUSED'],
+  ['a request of protocol 1', { token, request: { verb: 'kill', brokerId: 1 } }, 'VERSION_MISMATCH'],
+])('a client that sends %s is refused, and its later lines are ignored', async (_name, hello, code) => {
+  const { world, killed, connectRaw } = await served();
+  const { connection, heard } = await connectRaw();
+  const kill = { type: 'request', id: 1, endpoint: 'broker.kill', input: { brokerId: 1 } };
+  for (const line of [hello, { token, protocol: 2 }, kill]) writeLine(connection, line);
+  await world.runUntil(() => heard.includes('closed'));
+  expect(heard).toMatchObject([{ ok: false, code }, 'closed']);
+  expect(killed).toEqual([]);
 });
 
-test('who says nothing, or too much, is not waited for', async () => {
-  const there = await served([]);
-  const silent = await stranger(there);
-  const endless = await stranger(there);
+test('a client without the token is disconnected if it is silent or sends too much', async () => {
+  const { world, runtime, connectRaw } = await served();
+  const silent = await connectRaw();
+  const endless = await connectRaw();
   endless.connection.write([Buffer.alloc(65 * 1024, 'x')]);
-  await there.world.runUntil(() => endless.heard.includes('closed'));
+  await world.runUntil(() => endless.heard.includes('closed'));
   expect(silent.heard).toEqual([]);
-  await there.world.runUntil(() => silent.heard.length > 0);
+  await world.runUntil(() => silent.heard.length > 0);
   expect(silent.heard).toEqual(['closed']);
-  expect(Math.round(there.runtime.clock.monotonicMs() / 1000)).toBe(5);
+  expect(Math.round(runtime.clock.monotonicMs() / 1000)).toBe(5);
+});
+
+test.each([
+  ['of protocol 1', [{ ok: false, code: 'REFUSED', message: 'wrong control token' }], 'started by an older version'],
+  ['that never replies', [], 'gave no answer: no reply within 15 s'],
+])('connecting to a supervisor %s fails with the reason', async (_name, replies, message) => {
+  const { runtime, connect } = await served();
+  const { port } = await runtime.network.listen({ host: '127.0.0.1', port: 0 }, (connection) => {
+    const onValue = () => replies.forEach((reply) => writeLine(connection, reply));
+    readLines(connection, { bytesMax: () => 1000, onValue, onClose() {} });
+  });
+  await expect(connect(port)).rejects.toThrow(message);
 });

@@ -4,6 +4,8 @@ import * as v from 'valibot';
 import type { ClusterView } from '../views.ts';
 
 const brokerInput = v.object({ brokerId: v.pipe(v.number(), v.integer(), v.minValue(0)) });
+/** Delays the response until the replicas have moved. Otherwise the view reports progress and failure. */
+const waitsForMoves = v.optional(v.boolean());
 const nothing = v.object({});
 /** Maximum number of topics in one delete request. */
 export const topicsDeletedMax = 1000;
@@ -22,12 +24,16 @@ export const clusterInputs = {
   /** Performs a controlled shutdown and starts the broker again. */
   'broker.restart': brokerInput,
   /** Adds a broker on this machine. Unless `takesShare` is false, a share of the replicas is moved to it. */
-  'broker.add': v.object({ rack: v.optional(v.nullable(v.string())), takesShare: v.optional(v.boolean()) }),
+  'broker.add': v.object({
+    rack: v.optional(v.nullable(v.string())),
+    takesShare: v.optional(v.boolean()),
+    waitsForMoves,
+  }),
   /**
    * Starts moving a broker's replicas away, after which the broker and its files are deleted. Only added brokers can be
    * removed.
    */
-  'broker.remove': brokerInput,
+  'broker.remove': v.object({ ...brokerInput.entries, waitsForMoves }),
   /** Cancels the reassignments that were started for adding or removing a broker. */
   'broker.cancelMoves': nothing,
   'topic.create': v.object({
@@ -47,6 +53,8 @@ export const clusterInputs = {
     messagesPerSecond: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(100_000)),
   }),
   'workload.stop': nothing,
+  /** Adds the call of an MCP tool to the journal. */
+  'assistant.record': v.object({ tool: v.string(), subject: v.pipe(v.string(), v.maxLength(65_536)) }),
 } as const;
 
 export type ClusterOutputs = {
@@ -68,4 +76,5 @@ export type ClusterOutputs = {
   'partition.electPreferred': null;
   'workload.start': null;
   'workload.stop': null;
+  'assistant.record': null;
 };

@@ -46,8 +46,6 @@ const registeredSchema = v.object({
   guid: v.optional(v.nullable(v.string())),
 });
 
-/** Maximum length of a message template, in characters. */
-const templateMax = 100_000;
 const partPlan = [
   v.object({
     kind: v.literal('schema'),
@@ -55,12 +53,12 @@ const partPlan = [
       /** The registry's schema id. Null for a schema from a file, whose messages carry no id. */
       id: v.nullable(v.number()),
       kind: v.picklist(['AVRO', 'PROTOBUF', 'JSON']),
-      text: v.pipe(v.string(), v.maxLength(1_000_000)),
+      text: v.string(),
       isMainFirst: v.exactOptional(v.boolean()),
     }),
     message: v.nullable(v.string()),
   }),
-  v.object({ kind: v.literal('template'), template: v.pipe(v.string(), v.maxLength(templateMax)) }),
+  v.object({ kind: v.literal('template'), template: v.string() }),
 ] as const;
 /** See main/serde/generator/message-generator.ts. */
 const messagePlan = v.object({
@@ -70,9 +68,9 @@ const messagePlan = v.object({
     v.object({ kind: v.literal('field'), field: v.string() }),
     v.object({ kind: v.picklist(['number', 'none']) }),
   ]),
-  keyCount: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_000_000)),
+  keyCount: v.pipe(v.number(), v.integer(), v.minValue(1)),
   skew: v.picklist(keySkews),
-  seed: v.pipe(v.string(), v.maxLength(100)),
+  seed: v.string(),
 });
 
 export const messagesLimitMax = 1000;

@@ -10,10 +10,15 @@ export const quorumInputs = {
   'quorum.events': v.object({}),
   /** Returns the entries after offset `after`, or the newest entries if it is null. */
   'quorum.log': v.object({ after: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(-1))) }),
+  /** Adds a node to the voters or removes it (KIP-853). Needs kraft.version 1, which `quorum.upgrade` sets. */
+  'quorum.setVoter': v.object({ nodeId: v.pipe(v.number(), v.integer(), v.minValue(0)), isVoter: v.boolean() }),
+  'quorum.upgrade': v.object({}),
 } as const;
 
 export type QuorumOutputs = {
   'quorum.describe': QuorumDescription;
   'quorum.events': readonly JournalEvent[];
   'quorum.log': MetadataLogPage;
+  'quorum.setVoter': null;
+  'quorum.upgrade': null;
 };

@@ -12,6 +12,4 @@ export type HostedCluster = {
   figures(): WorkspaceFigures;
   /** Where `highwater status` finds the page. */
   setUiUrl(url: string): void;
-  /** Told when another program asks this cluster to end. */
-  onShutdownAsked(action: () => void): void;
 };

@@ -8,7 +8,6 @@ function host() {
   const workspace = new HostedWorkspace({
     uiUrl: () => null,
     onChange: () => undefined,
-    onShutdownAsked: () => undefined,
   });
   const cluster = (name: string, start = () => Promise.resolve({ readyMs: 1 })): HostedCluster => ({
     start,
@@ -25,7 +24,6 @@ function host() {
     }),
     figures: () => ({}) as ReturnType<HostedCluster['figures']>,
     setUiUrl: () => undefined,
-    onShutdownAsked: () => undefined,
   });
   return { workspace, cluster, log };
 }

@@ -11,8 +11,6 @@ export type HostedWorkspaceOptions = {
   /** The page's address, once there is one. */
   readonly uiUrl: () => string | null;
   readonly onChange: () => void;
-  /** Another program asks its cluster to end. */
-  readonly onShutdownAsked: () => void;
 };
 
 /** Subscribes at the cluster; returns the end of that. */
@@ -77,12 +75,11 @@ export class HostedWorkspace {
   }
 
   attach(cluster: HostedCluster, state: 'starting' | 'stopped'): void {
-    const { uiUrl, onChange, onShutdownAsked } = this.#options;
+    const { uiUrl, onChange } = this.#options;
     this.#cluster = cluster;
     this.#run += 1;
     const url = uiUrl();
     if (url !== null) cluster.setUiUrl(url);
-    cluster.onShutdownAsked(onShutdownAsked);
     cluster.api().subscribe('drill.progress', ({ isOver }) => {
       if (this.#isDrilling === !isOver || this.#cluster !== cluster) return;
       this.#isDrilling = !isOver;

@@ -37,7 +37,6 @@ function open(opening: () => Promise<HostedCluster> | null = () => null) {
   const processes = { pid: 1, isAlive: () => false, lockHolder: () => null } as unknown as Processes;
   const cluster = {
     api: () => ({ handlers: {}, subscribe: () => () => undefined }),
-    onShutdownAsked: () => undefined,
     figures: () => null,
     start: () => Promise.resolve({ readyMs: 1 }),
     stop: () => Promise.resolve(),

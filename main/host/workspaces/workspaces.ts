@@ -64,7 +64,6 @@ export class Workspaces implements AppApi {
   #timer: Timer | null = null;
   #soon: Timer | null = null;
   #isClosed = false;
-  #onHomeShutdownAsked: () => void = () => undefined;
 
   constructor(options: WorkspacesOptions) {
     this.#options = options;
@@ -90,11 +89,6 @@ export class Workspaces implements AppApi {
   setUiUrl(url: string): void {
     this.#uiUrl = url;
     for (const { cluster } of this.#hosted.values()) cluster?.setUiUrl(url);
-  }
-
-  /** Told when another program asks the app's first cluster to end, and so the app. */
-  onShutdownAsked(action: () => void): void {
-    this.#onHomeShutdownAsked = action;
   }
 
   /** Stops all that runs. */
@@ -272,10 +266,6 @@ export class Workspaces implements AppApi {
     const hosted = new HostedWorkspace({
       uiUrl: () => this.#uiUrl,
       onChange: () => this.#changed(),
-      onShutdownAsked: () => {
-        if (id === this.homeId) this.#onHomeShutdownAsked();
-        else void hosted.stop();
-      },
     });
     // Pages may ask for what does not exist: only real workspaces are kept.
     if (id === this.homeId || this.#store.list().workspaces.some((each) => each.id === id))

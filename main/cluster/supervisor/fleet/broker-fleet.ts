@@ -71,15 +71,17 @@ export class BrokerFleet {
   handlers(): Pick<EndpointHandlers, FleetEndpoint> {
     return {
       // Replicas may move for minutes: how far they are stands in the view, and what became of them, too.
-      'broker.add': async ({ rack = null, takesShare = true }) => {
+      'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
         const brokerId = await this.#join(rack);
-        if (takesShare) this.#takeShare(brokerId).catch(() => undefined);
+        if (takesShare && waitsForMoves) await this.#takeShare(brokerId);
+        else if (takesShare) this.#takeShare(brokerId).catch(() => undefined);
         return { brokerId };
       },
-      'broker.remove': async ({ brokerId }) => {
+      'broker.remove': async ({ brokerId, waitsForMoves = false }) => {
+        if (waitsForMoves) return this.#remove(brokerId).then(() => null);
         this.#requireRemovable(brokerId);
         await this.#requireNoVote(brokerId);
-        this.remove(brokerId).catch(() => undefined);
+        this.#remove(brokerId).catch(() => undefined);
         return null;
       },
       'broker.cancelMoves': () => {
@@ -88,13 +90,6 @@ export class BrokerFleet {
         return null;
       },
     };
-  }
-
-  /** Resolves with its id when it serves, with `takesShare` once it has its part of the replicas. Throws ClusterError. */
-  async add(rack: string | null, takesShare: boolean): Promise<number> {
-    const brokerId = await this.#join(rack);
-    if (takesShare) await this.#takeShare(brokerId);
-    return brokerId;
   }
 
   /** One that can't start is not kept. */
@@ -135,7 +130,7 @@ export class BrokerFleet {
   }
 
   /** Resolves when it has handed over everything and is gone, its files, too. Throws ClusterError; then it stays. */
-  async remove(brokerId: number): Promise<void> {
+  async #remove(brokerId: number): Promise<void> {
     this.#requireRemovable(brokerId);
     await this.#moving({ brokerId, isLeaving: true, isCancelled: false }, async (move) => {
       await this.#requireNoVote(brokerId);

@@ -1,0 +1,12 @@
+// A client of a cluster that this process hosts. It goes through a session, so inputs are validated as the page's are.
+
+import { errorOfRefusal } from '../../main/cluster/cluster-error.ts';
+import { ContractClient } from '../../main/contract/client.ts';
+import type { Bridge } from '../../main/contract/contract.ts';
+import { openSession, singleCluster, type EngineApi } from '../../main/contract/host.ts';
+
+export function connectInProcess(api: EngineApi): Bridge {
+  const client = new ContractClient((message) => session.receive(message), errorOfRefusal);
+  const session = openSession(singleCluster(api), (message) => client.receive(message));
+  return client;
+}

@@ -1,0 +1,72 @@
+// Connects to the control port of a running cluster.
+
+import { ContractClient } from '../../contract/client.ts';
+import type { Bridge, HostMessage } from '../../contract/contract.ts';
+import { errorMessage } from '../../core/error-message.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
+import { ClusterError, errorOfRefusal } from '../cluster-error.ts';
+import { controlProtocol, readLines, writeLine, type Hello, type HelloReply } from './control-protocol.ts';
+
+/** Requests have no deadline, because a replica move may take minutes. They fail when the connection closes. */
+export type ControlConnection = Bridge & {
+  /** Resolves when the connection has closed, which ends all subscriptions. */
+  readonly closed: Promise<ClusterError>;
+  close(): void;
+};
+
+/** A suspended supervisor still accepts connections, but never replies. */
+const helloTimeoutMs = 15_000;
+
+/** Throws ClusterError, as do the requests. `dataDir` names the cluster in error messages. */
+export async function connectControl(
+  { network, clock }: Runtime,
+  { controlPort, token, dataDir }: { readonly controlPort: number; readonly token: string; readonly dataDir: string },
+): Promise<ControlConnection> {
+  const noAnswer = (cause: unknown, advice = 'it may just be ending: try again'): ClusterError =>
+    new ClusterError('NO_ANSWER', `the cluster in ${dataDir} gave no answer: ${errorMessage(cause)}`, advice, cause);
+  const connection = await network
+    .connect({ host: '127.0.0.1', port: controlPort, timeoutMs: 2000 })
+    .catch((error: unknown) => Promise.reject(noAnswer(error)));
+  let failure: ClusterError | null = null;
+  const fail = (error: ClusterError): void => {
+    failure ??= error;
+    connection.destroy();
+  };
+  const client = new ContractClient((message) => {
+    if (failure === null) writeLine(connection, message);
+    else if (message.type === 'request') throw failure;
+  }, errorOfRefusal);
+  const deadline = clock.at(clock.monotonicMs() + helloTimeoutMs, () =>
+    fail(noAnswer(`no reply within ${helloTimeoutMs / 1000} s`, 'check whether its process is suspended')),
+  );
+  return new Promise((resolve, reject) => {
+    let isOpen = false;
+    const closed = new Promise<ClusterError>((onClosed) =>
+      readLines(connection, {
+        bytesMax: () => Number.POSITIVE_INFINITY,
+        onValue(value) {
+          if (isOpen) return client.receive(value as HostMessage);
+          deadline.cancel();
+          const reply = value as HelloReply | null;
+          if (reply?.protocol === undefined) return fail(olderVersion(dataDir));
+          if (!reply.ok) return fail(errorOfRefusal(reply));
+          isOpen = true;
+          resolve({ request: client.request, subscribe: client.subscribe, closed, close: () => connection.destroy() });
+        },
+        onClose(reason) {
+          deadline.cancel();
+          failure ??= noAnswer(reason ?? 'the supervisor closed the connection');
+          client.rejectPending(failure);
+          reject(failure);
+          onClosed(failure);
+        },
+      }),
+    );
+    writeLine(connection, { token, protocol: controlProtocol } satisfies Hello);
+  });
+}
+
+function olderVersion(dataDir: string): ClusterError {
+  const message = `the cluster in ${dataDir} was started by an older version of Highwater`;
+  return new ClusterError('VERSION_MISMATCH', message, 'restart it with this version, or use the older command line');
+}

@@ -1,0 +1,44 @@
+// The framing of the control port: one JSON value per line. The client sends a Hello and the server a HelloReply. Every
+// later line is a message of the contract.
+
+import type { Refusal } from '../../contract/contract.ts';
+import type { Connection } from '../../runtime/runtime.ts';
+
+/** Version 1 had no handshake and sends no `protocol`. Its clients can still read a failed HelloReply. */
+export const controlProtocol = 2;
+
+export type Hello = { readonly token: string; readonly protocol: number };
+export type HelloReply = { readonly protocol?: number } & ({ readonly ok: true } | ({ readonly ok: false } & Refusal));
+
+export function writeLine(connection: Connection, value: unknown): void {
+  connection.write([Buffer.from(`${JSON.stringify(value)}\n`)]);
+}
+
+/** Closes the connection at a line that is not JSON or grows beyond `bytesMax`. */
+export function readLines(
+  connection: Connection,
+  receiver: { bytesMax(): number; onValue(value: unknown): void; onClose(reason: Error | null): void },
+): void {
+  let chunks: Buffer[] = [];
+  let size = 0;
+  connection.handle({
+    onData(chunk) {
+      let start = 0;
+      for (let end = chunk.indexOf(10); end >= 0; start = end + 1, end = chunk.indexOf(10, start)) {
+        let value: unknown;
+        try {
+          value = JSON.parse(Buffer.concat([...chunks, chunk.subarray(start, end)]).toString('utf8'));
+        } catch {
+          return connection.destroy();
+        }
+        [chunks, size] = [[], 0];
+        receiver.onValue(value);
+      }
+      chunks.push(Buffer.from(chunk.subarray(start)));
+      size += chunk.length - start;
+      if (size > receiver.bytesMax()) connection.destroy();
+    },
+    onClose: receiver.onClose,
+    onDrain() {},
+  });
+}

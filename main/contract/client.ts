@@ -1,0 +1,72 @@
+// The client side of the contract, shared by the page, the command line and MCP. It matches responses to requests and
+// pushes to subscribers. Pure: the transport passes messages in and out.
+
+import type { Bridge, Channel, ClientMessage, HostMessage, Refusal } from './contract.ts';
+
+/** Identifies a channel of one workspace, on both sides. */
+export const channelKey = (channel: string, workspace: string | undefined): string => `${workspace ?? ''} ${channel}`;
+
+type Pending = { resolve(output: unknown): void; reject(error: unknown): void };
+type Subscription = {
+  readonly scope: { readonly channel: Channel; readonly workspace?: string };
+  readonly receivers: Set<(payload: never) => void>;
+};
+
+export class ContractClient implements Bridge {
+  readonly #send: (message: ClientMessage) => void;
+  readonly #toError: (refusal: Refusal) => unknown;
+  readonly #pending = new Map<number, Pending>();
+  readonly #subscriptions = new Map<string, Subscription>();
+  #lastId = 0;
+
+  /** `send` may throw to reject a request. `toError` makes the value that a refused request is rejected with. */
+  constructor(send: (message: ClientMessage) => void, toError: (refusal: Refusal) => unknown) {
+    this.#send = send;
+    this.#toError = toError;
+  }
+
+  readonly request: Bridge['request'] = async (endpoint, input, workspace) => {
+    const id = ++this.#lastId;
+    try {
+      return await new Promise((resolve, reject) => {
+        this.#pending.set(id, { resolve, reject });
+        this.#send({ type: 'request', id, endpoint, input, ...(workspace === undefined ? {} : { workspace }) });
+      });
+    } finally {
+      this.#pending.delete(id);
+    }
+  };
+
+  readonly subscribe: Bridge['subscribe'] = (channel, receive, workspace) => {
+    const key = channelKey(channel, workspace);
+    const scope = workspace === undefined ? { channel } : { channel, workspace };
+    const receivers = this.#subscriptions.get(key)?.receivers ?? new Set();
+    this.#subscriptions.set(key, { scope, receivers });
+    const isFirst = receivers.size === 0;
+    receivers.add(receive);
+    if (isFirst) this.#send({ type: 'subscribe', ...scope });
+    return () => {
+      if (!receivers.delete(receive) || receivers.size > 0) return;
+      this.#subscriptions.delete(key);
+      this.#send({ type: 'unsubscribe', ...scope });
+    };
+  };
+
+  receive(message: HostMessage): void {
+    if (message.type === 'push') {
+      const subscription = this.#subscriptions.get(channelKey(message.channel, message.workspace));
+      for (const receive of subscription?.receivers ?? []) receive(message.payload as never);
+    } else if (message.type === 'answer') this.#pending.get(message.id)?.resolve(message.output);
+    else this.#pending.get(message.id)?.reject(this.#toError(message.refusal));
+  }
+
+  /** Call this when the connection is lost. */
+  rejectPending(error: Error): void {
+    for (const { reject } of this.#pending.values()) reject(error);
+  }
+
+  /** Call this after a reconnect: the host's new session has no subscriptions. */
+  resubscribe(): void {
+    for (const { scope } of this.#subscriptions.values()) this.#send({ type: 'subscribe', ...scope });
+  }
+}
