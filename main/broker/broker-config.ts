@@ -185,7 +185,7 @@ function checkGroups(settings: BrokerSettings): void {
   const unknown = shareAssignors.find((name) => name !== 'simple' && name !== simpleAssignorClass);
   if (unknown === undefined) return;
   throw new InvalidSettingsError(
-    `group.share.assignors: Class ${unknown} cannot be found. Java classes can't be loaded here, only simple is known.`,
+    `group.share.assignors: Class ${unknown} cannot be found. Java classes can't be loaded here; use simple.`,
   );
 }
 

@@ -247,7 +247,7 @@ class BrokerNode implements RunningBroker {
     this.#logs.close(this.#lifecycle.brokerEpoch ?? -1);
     this.#requestWatch.stop();
     this.#telemetry.stop();
-    this.#log('stopped in order');
+    this.#log('shut down cleanly');
   }
 
   quorumGone(): void {
@@ -425,7 +425,7 @@ class BrokerNode implements RunningBroker {
     clock.at(clock.monotonicMs() + this.#settings.number('log.dir.failure.timeout.ms'), () => {
       const known = this.#loader.image.cluster.brokers.get(this.#nodeId)?.directories;
       if (known?.includes(directoryId) !== true) return;
-      this.#fail(`no controller could be told that log directory ${directory.path} failed`, error);
+      this.#fail(`could not report the failure of log directory ${directory.path} to a controller`, error);
     });
   }
 

@@ -95,7 +95,7 @@ function openOne(options: LogDirectoriesOptions, path: string, environment: LogE
   } catch (error) {
     if (error instanceof LogDirectoryError) throw refusal(error);
     if (!(error instanceof DiskError)) throw error;
-    const advice = 'give a directory that you can write with --data';
+    const advice = 'pass a writable directory to --data';
     throw new StartupError(`log directory ${path}: ${error.message}`, advice, error);
   }
 }
@@ -109,7 +109,7 @@ function cleanerSettings(settings: BrokerSettings, image: MetadataImage): Cleane
 }
 
 function refusal(error: LogDirectoryError): StartupError {
-  const advice = 'give the directory that belongs to this cluster with --data, or a new one';
+  const advice = 'pass this cluster’s directory, or a new one, to --data';
   return new StartupError(error.message, advice, error);
 }
 
@@ -140,7 +140,7 @@ function bootstrapCheckpoint(wallMs: number): Buffer {
     {
       encode: encodeMetadataRecord,
       decode: () => {
-        throw new Error('a checkpoint is only written here');
+        throw new Error('the bootstrap checkpoint is never decoded here');
       },
     },
   );

@@ -59,7 +59,7 @@ function reportFailure(error: unknown): void {
       ? error
       : {
           message: errorMessage(error),
-          advice: adviceFor(error) ?? 'this is a defect in highwater: its log file holds the trace',
+          advice: adviceFor(error) ?? 'this is a bug in Highwater: the broker’s log file has the stack trace',
         };
   log(`failed: ${message}\n${error instanceof Error ? (error.stack ?? '') : ''}`);
   if (!hasReportedFailure) channel.send({ type: 'failed', message, advice });

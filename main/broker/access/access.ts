@@ -151,6 +151,6 @@ export function superUsersOf(settings: BrokerSettings): ReadonlySet<string> {
 export class UnknownAuthorizerError extends Error {
   override readonly name = 'UnknownAuthorizerError';
   constructor(className: string) {
-    super(`authorizer.class.name is ${className}; only ${standardAuthorizer} is known`);
+    super(`authorizer.class.name is ${className}; only ${standardAuthorizer} is supported`);
   }
 }

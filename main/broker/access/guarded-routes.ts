@@ -77,7 +77,7 @@ export function guardedRoutes(routes: readonly Route[], access: Access | null, l
 }
 
 function guardedRoute(route: Route, access: Access, listener: ListenerKind): Route {
-  assert(accessRule(listener, route.api) !== null, `nothing decides who may use ${route.api.name} (${listener})`);
+  assert(accessRule(listener, route.api) !== null, `no access rule for ${route.api.name} (${listener})`);
   const { handler } = route;
   return {
     ...route,

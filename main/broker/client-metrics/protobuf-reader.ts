@@ -43,7 +43,7 @@ export function* protobufFields(message: Buffer): Generator<ProtobufField> {
 function varint(message: Buffer, cursor: { at: number }): bigint {
   const value = readBase128(() => {
     const byte = message[cursor.at++];
-    if (byte === undefined) throw new MalformedProtobuf('ended within a number');
+    if (byte === undefined) throw new MalformedProtobuf('the message ends inside a varint');
     return byte;
   });
   if (value === null) throw new MalformedProtobuf('a number is longer than ten bytes');

@@ -29,7 +29,7 @@ export function createInitProducerIdHandler({
       return { ...answer, errorCode: fencedErrorForVersion(answer.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
-    // This error is retriable. By the next attempt, the controller may have allocated a block.
+    // Clients retry this error, and the controller may have allocated a block by then.
     if (freshId === null) return { errorCode: ErrorCode.COORDINATOR_LOAD_IN_PROGRESS };
     return { errorCode: ErrorCode.NONE, producerId: freshId, producerEpoch: 0 };
   };

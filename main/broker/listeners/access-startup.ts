@@ -23,7 +23,7 @@ export function openAccess({ settings, image, whenReady, nodePrincipals, log }: 
     access = createAccess({ settings, image, whenReady, log });
   } catch (error) {
     if (!(error instanceof UnknownAuthorizerError)) throw error;
-    throw new StartupError(error.message, 'leave it out, or set it to the one that is known', error);
+    throw new StartupError(error.message, 'remove the setting, or use the supported authorizer', error);
   }
   if (access === null) return null;
   const superUsers = superUsersOf(settings);
@@ -32,14 +32,14 @@ export function openAccess({ settings, image, whenReady, nodePrincipals, log }: 
   // therefore has to be a super user.
   if (!superUsers.has(toControllers)) {
     throw new StartupError(
-      `super.users does not name ${toControllers}, as whom the nodes of this cluster reach each other`,
+      `super.users does not name ${toControllers}, the principal that the nodes use to connect to each other`,
       `add it: super.users=${toControllers};User:admin`,
     );
   }
   if (!superUsers.has(toBrokers)) {
     log.log(
       'WARN',
-      `super.users does not name ${toBrokers}, as whom brokers fetch from each other: an ACL must let it act on the cluster`,
+      `super.users does not name ${toBrokers}, the inter-broker principal: an ACL must grant it CLUSTER_ACTION`,
     );
   }
   return access;

@@ -57,7 +57,7 @@ describe('listenersOf', () => {
   });
 
   it.each([
-    [{ 'inter.broker.listener.name': 'NOWHERE' }, /reach each other over NOWHERE/],
+    [{ 'inter.broker.listener.name': 'NOWHERE' }, /inter-broker listener NOWHERE/],
     [{ 'security.inter.broker.protocol': 'PLAINTEXT' }, /Only one of inter.broker.listener.name and security/],
     [{ listeners: 'CONTROLLER://127.0.0.1:2' }, /must name one listener for clients/],
     [{ 'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT' }, /No security protocol/],

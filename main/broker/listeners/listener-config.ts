@@ -48,7 +48,7 @@ export function listenersOf(settings: BrokerSettings): Listeners {
   if (betweenBrokers === undefined) {
     const names = ofClients.map(({ name }) => name).join(',');
     throw new StartupError(
-      `brokers are to reach each other over ${between}, and the listeners for clients are ${names}`,
+      `the inter-broker listener ${between} is not one of the client listeners: ${names}`,
       'see inter.broker.listener.name, or security.inter.broker.protocol',
     );
   }
@@ -77,7 +77,7 @@ function nameBetweenBrokers(settings: BrokerSettings): string {
   if (!settings.fixed.has('security.inter.broker.protocol')) return name.toUpperCase();
   throw new StartupError(
     'Only one of inter.broker.listener.name and security.inter.broker.protocol should be set.',
-    'leave out security.inter.broker.protocol: the listener has one',
+    'remove security.inter.broker.protocol: the listener determines the protocol',
   );
 }
 

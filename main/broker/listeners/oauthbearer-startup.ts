@@ -32,7 +32,7 @@ export function createOauthbearerMechanism(startup: OauthbearerStartup): SaslMec
   const handler = startup.setting('sasl.server.callback.handler.class') ?? '';
   if (handler !== '' && handler !== validatorClass) {
     const advice = `leave it out for unsecured tokens, or set it to ${validatorClass}`;
-    throw new StartupError(`sasl.server.callback.handler.class: ${handler} is not known here`, advice);
+    throw new StartupError(`sasl.server.callback.handler.class: ${handler} is not supported`, advice);
   }
   const validate = handler === '' ? unsecured(startup) : signed(startup);
   return oauthbearerMechanism({ validate, sessionMsMax, log });
@@ -84,8 +84,8 @@ function webKeys(
   const text = setting(name) ?? '';
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || !['file:', 'http:', 'https:'].includes(url.protocol)) {
-    const advice = 'say where the issuer publishes its keys: https://… or file:///…';
-    throw new StartupError(`${name}: ${text === '' ? 'is missing' : `${text} is no address of a key set`}`, advice);
+    const advice = 'set it to the URL of the issuer’s key set: https://… or file:///…';
+    throw new StartupError(`${name}: ${text === '' ? 'is missing' : `${text} is not a file or HTTP URL`}`, advice);
   }
   const number = (last: string): number => Number(setting(`sasl.oauthbearer.jwks.endpoint.${last}`));
   try {
@@ -99,6 +99,6 @@ function webKeys(
     });
   } catch (error) {
     if (!(error instanceof DiskError) && !(error instanceof TokenRefused)) throw error;
-    throw new StartupError(`${name}: ${error.message}`, 'name a file with a JSON Web Key Set', error);
+    throw new StartupError(`${name}: ${error.message}`, 'set it to a file that contains a JSON Web Key Set', error);
   }
 }

@@ -59,7 +59,7 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
   const sessionMsMax = Number(ofMechanism ?? listenerSetting(settings, listener, 'connections.max.reauth.ms'));
   if (name === 'PLAIN') return plainMechanism({ users: plainUsers(settings, listener), sessionMsMax });
   if (name === 'OAUTHBEARER') {
-    const advice = `say that tokens are taken: ${bearerLoginModule} required;`;
+    const advice = `set it to: ${bearerLoginModule} required;`;
     const options = new Map(
       loginOptions(settings, listener, { mechanism: name, className: bearerLoginModule, advice }),
     );
@@ -70,8 +70,8 @@ function mechanismNamed(name: string, startup: SaslStartup): SaslMechanism {
   const mechanism = findScramMechanism(name);
   if (mechanism === null) {
     throw new StartupError(
-      `SASL mechanism ${name} is not served`,
-      'set sasl.enabled.mechanisms to some of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER',
+      `SASL mechanism ${name} is not supported`,
+      'set sasl.enabled.mechanisms to one or more of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER',
     );
   }
   return scramMechanism({
@@ -102,7 +102,7 @@ function plainUsers(settings: BrokerSettings, listener: ListenerAddress): Readon
   const options = loginOptions(settings, listener, {
     mechanism: 'PLAIN',
     className: plainLoginModule,
-    advice: `give its users: ${plainLoginModule} required user_alice="password";`,
+    advice: `list the users in it: ${plainLoginModule} required user_alice="password";`,
   });
   return new Map(
     options
@@ -126,7 +126,7 @@ export function peerCredentials(
   const mechanism = settings.text(setting) ?? '';
   if (!isClientMechanism(mechanism)) {
     const advice = `set ${setting} to PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512`;
-    throw new StartupError(`nodes don't log in to each other with ${mechanism}`, advice);
+    throw new StartupError(`${mechanism} is not supported between nodes`, advice);
   }
   if (!enabledMechanisms(startup).includes(mechanism)) {
     const whose = setting === 'sasl.mechanism.controller.protocol' ? 'controller' : 'inter-broker';
@@ -136,7 +136,7 @@ export function peerCredentials(
     );
   }
   const className = mechanism === 'PLAIN' ? plainLoginModule : scramLoginModule;
-  const advice = `say as whom nodes log in: ${className} required username="broker" password="…";`;
+  const advice = `set the credentials of the nodes: ${className} required username="broker" password="…";`;
   const options = new Map(loginOptions(settings, listener, { mechanism, className, advice }));
   const [user, password] = [options.get('username'), options.get('password')];
   if (user === undefined || password === undefined) {

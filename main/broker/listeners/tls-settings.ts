@@ -38,13 +38,13 @@ export function tlsStartupError(
     ],
     certificate: [
       isFile ? 'ssl.keystore.location' : 'ssl.keystore.certificate.chain',
-      'the certificate of the key comes first, then those that signed it',
+      'put the key’s certificate first, followed by its issuers',
     ],
     trusted: [
       reader.text('ssl.truststore.location') === null ? 'ssl.truststore.certificates' : 'ssl.truststore.location',
-      'give the certificates of the authorities as PEM',
+      'provide the CA certificates as PEM',
     ],
-    ciphers: ['ssl.cipher.suites', 'leave it out, or name suites of TLS 1.2 and 1.3 as Java does'],
+    ciphers: ['ssl.cipher.suites', 'remove it, or list TLS 1.2 and 1.3 suites by their Java names'],
   }[error.part] as [string, string];
   return new StartupError(`${reader.nameOf(setting)}: ${error.message}`, advice, error);
 }
@@ -57,7 +57,7 @@ function identityOf(reader: SettingReader): TlsIdentity {
   const location = reader.text('ssl.keystore.location');
   const password = reader.text('ssl.keystore.password');
   if (key === null && chain === null && location === null) {
-    reader.fail('ssl.keystore.location', 'is missing: the listener has no key', 'name a key store');
+    reader.fail('ssl.keystore.location', 'is missing: the listener has no key', 'set it to a key store');
   }
   const type = storeType(reader, 'ssl.keystore');
   if (type !== 'PEM' && (key !== null || chain !== null)) {
@@ -92,7 +92,11 @@ function identityOf(reader: SettingReader): TlsIdentity {
 function storedIdentity(reader: SettingReader, storePassword: string): TlsIdentity {
   const [key] = keyStore(reader, 'ssl.keystore').keys;
   if (key === undefined) {
-    reader.fail('ssl.keystore.location', 'holds no private key', 'a trust store is no key store: see keytool -list');
+    reader.fail(
+      'ssl.keystore.location',
+      'holds no private key',
+      'check with keytool -list that it is not a trust store',
+    );
   }
   const certificateChain = key.chain.map((each) => pemOf('CERTIFICATE', each)).join('');
   try {
@@ -119,7 +123,7 @@ function pemIdentity(reader: SettingReader, setting: string, keyText: string, ce
   const keys = [...keyText.matchAll(privateKeyText)];
   const [found] = keys;
   if (found === undefined) reader.fail(setting, 'No matching PRIVATE KEY entries in PEM', 'give a key in PKCS #8');
-  if (keys.length > 1) reader.fail(setting, `Expected one private key, but found ${keys.length}`, 'leave one');
+  if (keys.length > 1) reader.fail(setting, `Expected one private key, but found ${keys.length}`, 'keep only one key');
   const [privateKey, label = ''] = found;
   const isEncrypted = label === 'ENCRYPTED ';
   if (label !== '' && !isEncrypted) {
@@ -130,7 +134,7 @@ function pemIdentity(reader: SettingReader, setting: string, keyText: string, ce
     reader.fail('ssl.key.password', 'is missing, and the private key is encrypted', 'set it');
   }
   if (!isEncrypted && keyPassword !== null) {
-    reader.fail('ssl.key.password', 'is set, and the private key is not encrypted', 'leave it out, as Kafka asks');
+    reader.fail('ssl.key.password', 'is set, and the private key is not encrypted', 'remove it, as Kafka requires');
   }
   return { certificateChain, privateKey, keyPassword };
 }
@@ -153,8 +157,8 @@ function trustedOf(reader: SettingReader): string | null {
     }
     const trusted = trustedCertificates(keyStore(reader, 'ssl.truststore'));
     if (trusted.length > 0) return trusted.map((each) => pemOf('CERTIFICATE', each)).join('');
-    const advice = 'Java trusts what keytool -importcert put there; a PKCS12 store needs ssl.truststore.password';
-    reader.fail('ssl.truststore.location', 'holds no certificate that is trusted', advice);
+    const advice = 'add one with keytool -importcert; a PKCS12 store needs ssl.truststore.password';
+    reader.fail('ssl.truststore.location', 'holds no trusted certificate', advice);
   }
   if (password !== null) {
     const message = 'SSL trust store password cannot be specified for PEM format.';
@@ -175,7 +179,7 @@ function storeType(reader: SettingReader, store: 'ssl.keystore' | 'ssl.truststor
   const named = type.toUpperCase();
   if (named === 'PKCS12' || named === 'JKS') return named;
   const advice = 'convert it: keytool -importkeystore -srckeystore old -destkeystore new.p12 -deststoretype PKCS12';
-  return reader.fail(setting, `${type} is not read, only PEM, PKCS12 and JKS`, advice);
+  return reader.fail(setting, `${type} is not supported, only PEM, PKCS12 and JKS`, advice);
 }
 
 const versions: readonly TlsVersion[] = ['TLSv1.2', 'TLSv1.3'];
@@ -195,8 +199,7 @@ function versionsOf(reader: SettingReader): Pick<TlsSettings, 'oldestVersion' | 
   if (unknown !== undefined) reader.fail(setting, `Unsupported protocol ${unknown}`, 'use TLSv1.2 and TLSv1.3');
   const served = enabled.length === 0 ? versions : versions.filter((version) => enabled.includes(version));
   const [oldestVersion] = served;
-  if (oldestVersion === undefined)
-    reader.fail(setting, 'names no version that is still safe', 'add TLSv1.2 or TLSv1.3');
+  if (oldestVersion === undefined) reader.fail(setting, 'lists only obsolete versions', 'add TLSv1.2 or TLSv1.3');
   return { oldestVersion, newestVersion: served.at(-1) ?? oldestVersion };
 }
 
@@ -254,7 +257,7 @@ export class SettingReader {
       if (!(error instanceof DiskError)) throw error;
       throw new StartupError(
         `${this.nameOf(setting)}: ${error.message}`,
-        'name a file that the broker may read',
+        'set it to a file that the broker can read',
         error,
       );
     }

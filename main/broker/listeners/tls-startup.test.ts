@@ -84,9 +84,9 @@ describe('a TLS listener starts', () => {
   });
 
   it.each([
-    ['JKS, which nobody needs to name', { 'ssl.keystore.location': store('broker.jks'), 'ssl.key.password': 'other1' }],
+    ['JKS, the default type', { 'ssl.keystore.location': store('broker.jks'), 'ssl.key.password': 'other1' }],
     ['PKCS12', { 'ssl.keystore.location': store('broker.p12'), 'ssl.keystore.type': 'PKCS12' }],
-    ['PKCS12 that is called JKS', { 'ssl.keystore.location': store('broker.p12') }],
+    ['PKCS12 under the type JKS', { 'ssl.keystore.location': store('broker.p12') }],
   ])('with a key store: %s', (_kind, settings) => {
     const { context } = start({
       ...settings,
@@ -122,9 +122,9 @@ describe('a TLS listener fails to start', () => {
   it.each<[string, () => Record<string, string>, RegExp]>([
     ['without a key', () => ({}), /^ssl.keystore.location: is missing/],
     [
-      'with a store of a kind that is not read',
+      'with an unsupported store type',
       () => ({ 'ssl.keystore.type': 'BCFKS', 'ssl.keystore.location': 'a', 'ssl.keystore.password': 'x' }),
-      /^ssl.keystore.type: BCFKS is not read, only PEM, PKCS12 and JKS; convert it: keytool -importkeystore/,
+      /^ssl.keystore.type: BCFKS is not supported, only PEM, PKCS12 and JKS; convert it: keytool -importkeystore/,
     ],
     [
       'with a store and no password',
@@ -142,19 +142,19 @@ describe('a TLS listener fails to start', () => {
       /^ssl.keystore.location: Cannot recover key; see ssl.key.password/,
     ],
     [
-      'with a trust store for a key store',
+      'with a trust store as the key store',
       () => ({ 'ssl.keystore.location': store('trust.jks'), 'ssl.keystore.password': 'secret' }),
       /^ssl.keystore.location: holds no private key/,
     ],
     [
-      'with a trust store that vouches for nobody',
+      'with a trust store that has no trusted certificate',
       () => ({ ...pem, 'ssl.truststore.location': store('trust.p12') }),
-      /^ssl.truststore.location: holds no certificate that is trusted; .* needs ssl.truststore.password/,
+      /^ssl.truststore.location: holds no trusted certificate; .* needs ssl.truststore.password/,
     ],
     [
-      'with a file that is not there',
+      'with a missing file',
       () => ({ 'ssl.keystore.type': 'PEM', 'ssl.keystore.location': join(directory, 'none.pem') }),
-      /^ssl.keystore.location: .*none.pem.*; name a file that the broker may read/,
+      /^ssl.keystore.location: .*none.pem.*; set it to a file that the broker can read/,
     ],
     [
       'with a file without a key',
@@ -195,7 +195,7 @@ describe('a TLS listener fails to start', () => {
       /^ssl.keystore.key: EC PRIVATE KEY is not PKCS #8.*; convert it: openssl pkcs8/,
     ],
     [
-      'with trusted certificates that are none',
+      'with malformed trusted certificates',
       () => ({ ...pem, 'ssl.truststore.type': 'PEM', 'ssl.truststore.certificates': 'hello' }),
       /^ssl.truststore.certificates: At least one certificate expected, but none found/,
     ],
@@ -205,9 +205,9 @@ describe('a TLS listener fails to start', () => {
       /^ssl.cipher.suites: no cipher match/,
     ],
     [
-      'with ciphers of a version that is off',
+      'with ciphers of a disabled version',
       () => ({ ...pem, 'ssl.cipher.suites': 'TLS_AES_128_GCM_SHA256', 'ssl.enabled.protocols': 'TLSv1.2' }),
-      /^ssl.cipher.suites: none of them belongs to a version that is enabled/,
+      /^ssl.cipher.suites: none of the suites belongs to an enabled TLS version/,
     ],
     [
       'with a version that is unknown',
@@ -217,7 +217,7 @@ describe('a TLS listener fails to start', () => {
     [
       'with old versions only',
       () => ({ ...pem, 'ssl.enabled.protocols': 'TLSv1,TLSv1.1' }),
-      /^ssl.enabled.protocols: names no version that is still safe/,
+      /^ssl.enabled.protocols: lists only obsolete versions/,
     ],
     [
       'with an unknown protocol',
@@ -225,12 +225,12 @@ describe('a TLS listener fails to start', () => {
       /^ssl.protocol: TLSv9 SSLContext not available/,
     ],
     [
-      'with a rule that is none',
+      'with an invalid principal mapping rule',
       () => ({ ...pem, 'ssl.principal.mapping.rules': 'LOWER' }),
       /^ssl.principal.mapping.rules: Invalid rule: `LOWER`/,
     ],
     [
-      'with a wrong setting of its own, named as its own',
+      'with an invalid listener-specific setting, named with its prefix',
       () => ({ ...pem, 'listener.name.outside.ssl.client.auth': 'maybe' }),
       /^listener.name.outside.ssl.client.auth: Invalid value maybe/,
     ],

@@ -1,4 +1,4 @@
-// Scrapes `/metrics` from simulated brokers and compares the values with what clients did.
+// Scrapes `/metrics` from simulated brokers and compares the values with client activity.
 
 import { describe, expect, it } from 'vitest';
 import { parsePrometheusText, type ParsedFamily } from '../../../tests/support/prometheus-text.ts';

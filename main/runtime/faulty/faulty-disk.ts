@@ -240,7 +240,7 @@ export class FaultyDisk implements Disk {
     if (!this.#hasFaults) return;
     for (const { operations, path: part } of this.#faults.errors) {
       if (operations.includes(operation) && (part === null || path.includes(part))) {
-        throw new DiskError('io', path, `${path}: I/O error at ${operation} (a fault of this broker's disk)`);
+        throw new DiskError('io', path, `${path}: I/O error at ${operation} (injected disk fault)`);
       }
     }
     if (operation === 'write') this.#block(this.#faults.writeDelayMs);
@@ -297,5 +297,5 @@ export class FaultyDisk implements Disk {
 }
 
 export function diskFullError(path: string): DiskError {
-  return new DiskError('no-space', path, `${path}: no space left on the disk (a fault of this broker's disk)`);
+  return new DiskError('no-space', path, `${path}: no space left on the disk (injected disk fault)`);
 }

@@ -117,7 +117,7 @@ export class FaultyFile implements File {
     throw new DiskError(
       'no-space',
       this.path,
-      `${this.path}: no space left on the disk for all of ${length} bytes (a fault of this broker's disk)`,
+      `${this.path}: no space left on the disk for all of ${length} bytes (injected disk fault)`,
     );
   }
 

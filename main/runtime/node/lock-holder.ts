@@ -1,5 +1,5 @@
-// The content of a lock file, and whether the process that it names still holds it. A pid alone does not tell, because
-// the system gives it to other programs.
+// The content of a lock file, and whether the process that it names still holds it. A pid alone is not enough, because
+// the system reuses pids.
 //
 // The content is `PID START [guard=ID] [boot=ID]`. Earlier versions write and read only the first two fields. START is
 // the kernel's start time of the process on Linux, `@` and wall-clock milliseconds elsewhere, or `-` in the oldest locks.
@@ -35,7 +35,7 @@ export function guardPathIn(content: string, lockPath: string): string | null {
   return guardId === null ? null : guardPath(lockPath, guardId);
 }
 
-/** The pid of the living holder, or null if the lock is stale. In doubt the holder counts as alive. */
+/** The pid of the living holder, or null if the lock is stale. An uncertain holder is treated as alive. */
 export function livingHolder(content: string, path: string, checks: HolderChecks): number | null {
   const [pidText, start = '-'] = content.trim().split(' ');
   const pid = Number(pidText);

@@ -44,7 +44,7 @@ export class NodeConnection implements Connection {
   /** Delivers bytes from the socket. The chunk is valid only during the call. */
   receive(chunk: Buffer): void {
     if (this.#receivers === null) {
-      this.#error = new NetworkError('closed', 'bytes arrived before anyone took charge of the connection');
+      this.#error = new NetworkError('closed', 'bytes arrived before the connection had a receiver');
       this.#socket.destroy();
       return;
     }

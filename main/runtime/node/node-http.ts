@@ -114,7 +114,7 @@ async function textOf(answer: IncomingMessage, bytesMax: number): Promise<string
   let size = 0;
   for await (const chunk of answer as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > bytesMax) throw new NetworkError('overloaded', `it answers with more than ${bytesMax} bytes`);
+    if (size > bytesMax) throw new NetworkError('overloaded', `the response is larger than ${bytesMax} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');
@@ -130,7 +130,7 @@ const checkedLookup: LookupFunction = (host, options, callback) => {
 };
 
 function metadataRefused(host: string): NetworkError {
-  return new NetworkError('refused', `${host} is the metadata service of a cloud machine, which is never asked`);
+  return new NetworkError('refused', `${host} is a cloud metadata service, which Highwater never contacts`);
 }
 
 function networkErrorOf(error: Error, { host }: URL, timeoutMs: number): NetworkError {

@@ -93,7 +93,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
       if (tls === undefined || tls === null) {
         return connect(where, { buffers, onReceive }, connectSocketPath(privateSockets?.directory, where.port));
       }
-      if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('a TLS context of another network');
+      if (!(tls instanceof NodeClientTlsContext)) throw new TypeError('the TLS context belongs to another network');
       return connectOverTls(where, tls);
     },
     tlsContext: (tls) => new NodeTlsContext(tls),
@@ -103,7 +103,7 @@ export function nodeNetwork(options: NodeNetworkOptions = {}): Network {
 
 function ours(context: TlsContext): NodeTlsContext {
   if (context instanceof NodeTlsContext) return context;
-  throw new TypeError('a TLS context of another network');
+  throw new TypeError('the TLS context belongs to another network');
 }
 
 async function listen(

@@ -40,7 +40,7 @@ function listen(child: ChildProcess): { readonly said: unknown[]; next(): Promis
 
 describe.each([
   ['by signals', true],
-  ['by itself, as on Windows', false],
+  ['cooperatively, as on Windows', false],
 ])('a process that is frozen %s', (_how, stopsBySignal) => {
   it('does not respond until it is resumed, and can be killed while frozen', async () => {
     const processes = nodeProcesses({ stopsBySignal });

@@ -79,7 +79,7 @@ describe('an outgoing TLS connection', () => {
     const port = await echo({ identity: identityOf(stranger) });
     await expect(open(port)).rejects.toMatchObject({
       code: 'handshake',
-      message: expect.stringMatching(/nobody who is trusted here has signed it/) as string,
+      message: expect.stringMatching(/it is not signed by a trusted authority/) as string,
     });
   });
 

@@ -19,7 +19,7 @@ export async function connectOverTls(where: ConnectOptions, { options }: NodeCli
   socket.destroy();
   throw new NetworkError(
     'handshake',
-    `${where.host}:${where.port} shows a certificate that is refused here: ${refusalOf(socket)}`,
+    `${where.host}:${where.port} presented a certificate that was rejected: ${refusalOf(socket)}`,
   );
 }
 
@@ -106,7 +106,7 @@ class EncryptedConnection extends NodeConnection {
 
 function unheard(): NetworkError {
   const message =
-    'closed right after the TLS handshake: the other side may not take our certificate, its log says more';
+    'closed right after the TLS handshake: the server may have rejected the client certificate; see its log';
   return new NetworkError('handshake', message);
 }
 
@@ -114,19 +114,19 @@ function unheard(): NetworkError {
 function lossOf(error: Error): NetworkError {
   const { code } = error as { code?: unknown };
   if (typeof code !== 'string' || !code.startsWith('ERR_SSL_')) return connectionLostError(error);
-  return new NetworkError('handshake', `refused by the other side: ${tlsErrorMessage(error)}`, error);
+  return new NetworkError('handshake', `rejected by the server: ${tlsErrorMessage(error)}`, error);
 }
 
 const refusals: Readonly<Record<string, string>> = {
   CERT_HAS_EXPIRED: 'it has expired',
   CERT_NOT_YET_VALID: 'it is not valid yet',
   ERR_TLS_CERT_ALTNAME_INVALID: 'it is not for this host',
-  INVALID_PURPOSE: 'it is a client’s',
+  INVALID_PURPOSE: 'it is a client certificate',
 };
 
 function refusalOf({ authorizationError }: TLSSocket): string {
   const code = String((authorizationError as { code?: unknown } | null)?.code ?? authorizationError);
-  return refusals[code] ?? `nobody who is trusted here has signed it (${code})`;
+  return refusals[code] ?? `it is not signed by a trusted authority (${code})`;
 }
 
 function codeOf(error: Error): NetworkError['code'] {

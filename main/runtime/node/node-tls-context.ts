@@ -142,7 +142,7 @@ function versionsAndCiphers({ oldestVersion, newestVersion, ciphers }: TlsSettin
   const isNew = (name: string): boolean => name.startsWith('TLS_');
   const minVersion = ciphers.every(isNew) ? 'TLSv1.3' : oldestVersion;
   const maxVersion = ciphers.some(isNew) ? newestVersion : 'TLSv1.2';
-  if (minVersion > maxVersion) throw new TlsError('ciphers', 'none of them belongs to a version that is enabled');
+  if (minVersion > maxVersion) throw new TlsError('ciphers', 'none of the suites belongs to an enabled TLS version');
   return { minVersion, maxVersion, ciphers: ciphers.join(':') };
 }
 

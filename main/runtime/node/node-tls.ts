@@ -56,7 +56,7 @@ export class TlsAcceptor {
   #begin(raw: Socket, connection: NodeTlsConnection): void {
     if (this.#handshakes.size >= handshakesMax) {
       const [oldest] = this.#handshakes.values();
-      oldest?.failed('too many handshakes at once, and this one was the slowest');
+      oldest?.failed('too many concurrent handshakes, and this one was the oldest');
     }
     this.#handshakes.set(raw, connection);
     this.#server.emit('connection', raw);

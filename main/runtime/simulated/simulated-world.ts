@@ -223,7 +223,7 @@ export class SimulatedWorld {
   }
 
   async #repeat(untilMs: number, isDone: () => boolean): Promise<void> {
-    if (this.#isRunning) throw new Error('the simulated world runs already: one run at a time');
+    if (this.#isRunning) throw new Error('the simulated world is already running');
     this.#isRunning = true;
     let isFirst = true;
     try {
