@@ -124,7 +124,7 @@ function readLines(disk: Disk, path: string): string[] | null {
   const [first, count, ...lines] = text.slice(0, -1).split('\n');
   if (first !== version) throw new DamagedCheckpoint(`${path} has version ${first ?? ''}, not ${version}`);
   if (wholeNumber(count, path, count) !== lines.length) {
-    throw new DamagedCheckpoint(`${path} announces ${count ?? ''} lines and has ${lines.length}`);
+    throw new DamagedCheckpoint(`${path} declares ${count ?? ''} lines and has ${lines.length}`);
   }
   return lines;
 }

@@ -24,7 +24,7 @@ export function formatLogDirectory(options: FormatOptions): void {
   const existing = readMetaProperties(disk, path);
   if (existing !== null) {
     throw new LogDirectoryError(
-      `${path} is formatted already, for node ${existing.nodeId} of cluster ${existing.clusterId}. Use it as it is, or another directory.`,
+      `${path} is already formatted for node ${existing.nodeId} of cluster ${existing.clusterId}. Use it as it is, or another directory.`,
     );
   }
   if (options.bootstrapCheckpoint !== undefined) {

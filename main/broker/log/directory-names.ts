@@ -60,7 +60,7 @@ export function liveDirectoryName(disk: Disk, parent: string, topic: string, par
     digits += 1;
     name = `${topic}-${String(partition).padStart(digits, '0')}`;
     if (digits > partitionDigitsMax || name.length > fileNameCharactersMax) {
-      const reason = 'too many topics have this name in other letters, which this file system takes for the same';
+      const reason = 'too many topic names differ from this one only in case, which this file system ignores';
       throw new DiskError('exists', joinPath(parent, plain), `${joinPath(parent, plain)}: ${reason}`);
     }
   }

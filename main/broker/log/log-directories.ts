@@ -269,7 +269,7 @@ export class LogDirectories {
         const other = known.get(name);
         if (other?.topicId === topicId) {
           throw new LogDirectoryError(
-            `${name} is in ${other.path} and in ${path}: one of them had failed while the replica was moved. Delete the one in the directory that failed.`,
+            `${name} is in ${other.path} and in ${path}: one of the directories failed while the replica was being moved. Delete the copy in the failed directory.`,
           );
         }
         known.set(name, { path, topicId });

@@ -44,7 +44,7 @@ test("meta.properties is written and read in Kafka's format", () => {
     '#\n#Sun Nov 22 14:52:44 UTC 2026\ncluster.id=a-cluster-of-tests-xyz\ndirectory.id=DDDDDDDDDDDDDDDDDDDDDD\nnode.id=3\nversion=1\n',
   );
   expect(readMetaProperties(disk, '/node-3')).toEqual(identity);
-  expect(() => format(disk)).toThrow(/formatted already, for node 3 of cluster a-cluster-of-tests-xyz/);
+  expect(() => format(disk)).toThrow(/already formatted for node 3 of cluster a-cluster-of-tests-xyz/);
 });
 
 test('open rejects a directory that is missing, unformatted, or belongs to another node or cluster', () => {

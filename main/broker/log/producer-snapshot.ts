@@ -44,7 +44,7 @@ export function decodeProducerSnapshot(buffer: Buffer): ProducerEntry[] {
   if (crc !== computed) throw new DamagedSnapshot(`a producer snapshot has crc ${crc}, computed ${computed}`);
   const count = buffer.readInt32BE(countAt);
   if (count < 0 || buffer.length < entriesAt + count * entryBytes) {
-    throw new DamagedSnapshot(`a producer snapshot of ${buffer.length} bytes announces ${count} producers`);
+    throw new DamagedSnapshot(`a producer snapshot of ${buffer.length} bytes declares ${count} producers`);
   }
   return Array.from({ length: count }, (_, index) => decodeEntry(buffer, entriesAt + index * entryBytes));
 }

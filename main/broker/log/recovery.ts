@@ -219,7 +219,7 @@ class Recovery {
     for (const name of swaps) {
       environment.pool.disk.rename(this.#path(name), this.#path(name.slice(0, -swapSuffix.length)));
     }
-    this.#findings.push(`took over the compacted segments from ${from} on`);
+    this.#findings.push(`completed an interrupted compaction from offset ${from}`);
   }
 
   #loadSegments(listed: readonly string[]): void {
@@ -275,7 +275,7 @@ class Recovery {
       const isCut = this.#recoverSegment(segment) > 0;
       if (!isCut && !this.#hasLostEnd(segment, this.#segments[index + 1])) continue;
       this.#findings.push(
-        `log segment ${offsetName(segment.baseOffset)} ended early: cut to its last whole batch, end ${segment.nextOffset()}`,
+        `log segment ${offsetName(segment.baseOffset)} ended early: truncated after its last valid batch, at offset ${segment.nextOffset()}`,
       );
       this.#deleteSegments(this.#segments.splice(index + 1));
       return;
@@ -320,7 +320,7 @@ class Recovery {
     this.#recoverSegment(last);
     this.#wasDamaged = true;
     this.#findings.push(
-      `log segment ${offsetName(last.baseOffset)} was damaged after a clean stop: cut to its last whole batch, end ${last.nextOffset()}`,
+      `log segment ${offsetName(last.baseOffset)} was damaged after a clean shutdown: truncated after its last valid batch, at offset ${last.nextOffset()}`,
     );
   }
 
@@ -342,7 +342,7 @@ class Recovery {
         const epoch = batch.partitionLeaderEpoch;
         const latest = this.#found.epochs.latestEpoch;
         if (!hadCleanShutdown && epoch >= 0 && epoch < (latest ?? -1) && batch.baseOffset >= recoveryPoint) {
-          throw corruptRecord(`a batch of epoch ${epoch} stands where epoch ${latest ?? -1} has begun`);
+          throw corruptRecord(`a batch of epoch ${epoch} follows the start of epoch ${latest ?? -1}`);
         }
         if (epoch >= 0 && (latest === null || epoch > latest)) {
           this.#found.epochs.assign(epoch, batch.baseOffset);
@@ -363,7 +363,7 @@ class Recovery {
   #deleteSegments(segments: readonly Segment[]): void {
     for (const segment of segments) {
       this.#truncatedBytes += segment.sizeBytes;
-      this.#findings.push(`dropped segment ${offsetName(segment.baseOffset)} behind it`);
+      this.#findings.push(`deleted segment ${offsetName(segment.baseOffset)}`);
       this.#deletedPaths.push(...segment.markDeleted());
     }
   }

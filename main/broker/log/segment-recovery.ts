@@ -44,7 +44,7 @@ export function recoverSegment(segment: Segment, recovery: SegmentRecoveryOption
   const visit = (batch: RecordBatch, position: number): void => {
     const lastOffset = batch.lastOffset;
     if (lastOffset < nextOffset || !segment.canHold(lastOffset)) {
-      throw corruptRecord(`a batch ends at offset ${lastOffset} where ${nextOffset} or more is due`);
+      throw corruptRecord(`a batch ends at offset ${lastOffset}, expected ${nextOffset} or higher`);
     }
     // A power loss can restore truncated batches after the ones that replaced them. Their lower epoch identifies them.
     const epoch = batch.partitionLeaderEpoch;

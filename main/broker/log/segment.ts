@@ -296,8 +296,8 @@ export class Segment {
     if (position === this.#sizeBytes) return;
     throw new LogError(
       ErrorCode.CORRUPT_MESSAGE,
-      `${this.log.path} is damaged: no batch stands at position ${position}, where offset ${offset} or more is due. ` +
-        `Stop the broker and remove the partition's directory: it is copied from the other replicas.`,
+      `${this.log.path} is damaged: expected a batch with offset ${offset} or higher at position ${position}. ` +
+        `Stop the broker and remove the partition's directory. It is then copied from the other replicas.`,
     );
   }
 

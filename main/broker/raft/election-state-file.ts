@@ -22,7 +22,9 @@ export function readElectionFile(disk: Disk, directory: string): ElectionState |
     return parseElection(Buffer.from(disk.readFile(path)).toString('utf8'));
   } catch (error) {
     const reason = errorMessage(error);
-    throw new Error(`${path} can't be read (${reason}): this node no longer knows whom it voted for`, { cause: error });
+    throw new Error(`${path} can't be read (${reason}): this node cannot start without knowing its last vote`, {
+      cause: error,
+    });
   }
 }
 

@@ -43,7 +43,8 @@ export class Elections {
   onVote(token: ReplyToken, request: QuorumVoteRequest): void {
     const error = this.#voterRequestError(request.epoch, request.candidate, request);
     if (error !== null) {
-      const reason = error === 'FENCED_LEADER_EPOCH' ? 'its epoch is outdated' : `the request is invalid: ${error}`;
+      const reason =
+        error === 'FENCED_LEADER_EPOCH' ? 'the candidate’s epoch is outdated' : `the request is invalid: ${error}`;
       return this.#replyVote(token, request, error, reason);
     }
     if (request.epoch > this.#core.epoch) this.#core.becomeUnattached(request.epoch, null);
@@ -61,7 +62,9 @@ export class Elections {
   #otherDiskRefusal({ candidate, candidateDirectory, preVote }: QuorumVoteRequest): string | null {
     const { role, votedDirectory } = this.#core;
     if (preVote || role.votedFor !== candidate || candidateDirectory === null || votedDirectory === null) return null;
-    return candidateDirectory === votedDirectory ? null : `voted for ${candidate} with another disk in this epoch`;
+    return candidateDirectory === votedDirectory
+      ? null
+      : `it already voted for ${candidate} with a different directory id in this epoch`;
   }
 
   #noteVote({ candidate, candidateDirectory }: QuorumVoteRequest): void {

@@ -145,7 +145,7 @@ export class FollowerReplication {
     if (others.some((id) => this.#core.peers.readyAtMs(id) === Infinity)) return;
     const ready = others.filter((id) => this.#core.peers.readyAtMs(id) <= this.#core.nowMs);
     if (ready.length > 0) {
-      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a voter to request'), this.#fetchRequest());
+      this.#core.send(present(ready[this.#core.randomBelow(ready.length)], 'a node to query'), this.#fetchRequest());
       return;
     }
     for (const id of others) this.#core.wakeAt(this.#core.peers.readyAtMs(id));

@@ -227,7 +227,7 @@ export class MetadataLog implements LogView {
     const what = snapshotEnd === 0 ? 'there is no snapshot' : `the newest snapshot ends at ${snapshotEnd}`;
     throw new LogDirectoryError(
       `${directory}: the metadata log begins at offset ${this.startOffset} and ${what}: files are missing. ` +
-        `Bring them back, or, with other controllers running, delete the directory: it is fetched anew.`,
+        `Restore them. If other controllers are running, you can instead delete the directory, and the node will fetch the log again.`,
     );
   }
 
@@ -252,7 +252,7 @@ export class MetadataLog implements LogView {
         topic: metadataTopicName,
         partition: 0,
         truncatedBytes: sizeBytes - this.sizeBytes,
-        detail: `nothing stands at offset ${offset}: cut there, the log ended at ${endOffset}`,
+        detail: `truncated at a gap at offset ${offset}; the log ended at ${endOffset}`,
       });
       return;
     }
@@ -262,7 +262,7 @@ export class MetadataLog implements LogView {
     this.#log.truncateFullyAndStartAt(id.offset);
     this.#log.updateHighWatermark(id.offset);
     this.snapshots.removeBefore(id);
-    assert(this.endOffset === id.offset, `the log must go on at ${id.offset}, not at ${this.endOffset}`);
+    assert(this.endOffset === id.offset, `the log must continue at ${id.offset}, not at ${this.endOffset}`);
   }
 }
 
@@ -300,7 +300,7 @@ function removeTornTopicId(disk: Disk, directory: string): void {
   if (id === metadataTopicId) return;
   if (id === undefined) return disk.remove(path);
   throw new LogDirectoryError(
-    `${path} names topic id ${id}, the metadata's is ${metadataTopicId}: it is damaged, or another topic's. ` +
-      `If nobody has put it there, delete this file.`,
+    `${path} names topic id ${id} instead of ${metadataTopicId}: the file is damaged or belongs to another topic. ` +
+      `Delete it, unless another topic's files were copied into this directory.`,
   );
 }

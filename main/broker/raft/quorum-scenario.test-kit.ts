@@ -95,7 +95,7 @@ export class Scenario {
         this.#log.epochs.push(this.#node.epoch);
         return this.#step({ type: 'appended' });
       case 'flushed': {
-        const flush = present(this.#pendingFlush, 'a flush under way');
+        const flush = present(this.#pendingFlush, 'a flush in progress');
         this.#pendingFlush = null;
         return this.#step({ type: 'flushed', ...flush });
       }
@@ -110,7 +110,7 @@ export class Scenario {
       case 'response':
         return this.#response(Number(words[0]), words[1] ?? '', args);
       default:
-        throw new Error(`the scenario says "${line}", which is no command`);
+        throw new Error(`unknown scenario command: "${line}"`);
     }
   }
 
@@ -201,7 +201,7 @@ export class Scenario {
         return `reply records from ${effect.fetchOffset}: [${records.join(' ')}] hw=${effect.highWatermark}`;
       }
       case 'replySnapshot':
-        return `reply piece of snapshot ${text(effect.snapshotId)} from ${effect.position}`;
+        return `reply chunk of snapshot ${text(effect.snapshotId)} from ${effect.position}`;
       case 'commit':
         return `commit up to ${effect.offset}`;
       case 'leaderChanged':
@@ -258,7 +258,7 @@ export class Scenario {
         };
       }
       default:
-        throw new Error(`the scenario asks "${api}"`);
+        throw new Error(`unknown request in scenario: "${api}"`);
     }
   }
 
@@ -292,7 +292,7 @@ export class Scenario {
           return { api, ...head, snapshotId, sizeBytes: num(args, 'of'), position: num(args, 'position'), chunk };
         }
         default:
-          throw new Error(`the scenario answers "${api}"`);
+          throw new Error(`unknown response in scenario: "${api}"`);
       }
     };
     return this.#step({ type: 'response', from, correlation: this.#correlationOf(from, api), response: build() });

@@ -119,7 +119,7 @@ export class Quorum {
         return;
       case 'shutdown':
         core.isShuttingDown = true;
-        if (core.role.name === 'leader') core.becomeResigned('this node shuts down');
+        if (core.role.name === 'leader') core.becomeResigned('the node is shutting down');
         return;
       default:
         unreachable(input);
@@ -140,7 +140,7 @@ export class Quorum {
         if (core.nowMs >= role.electionDeadlineMs) this.#abandonPreVote(role);
         return;
       case 'candidate':
-        if (core.nowMs >= role.deadlineMs) this.#startElection(`the election of epoch ${role.epoch} gave no leader`);
+        if (core.nowMs >= role.deadlineMs) this.#startElection(`no leader was elected in epoch ${role.epoch}`);
         return;
       case 'follower':
         if (core.nowMs < role.fetchDeadlineMs || core.isFlushing) return;
@@ -149,7 +149,7 @@ export class Quorum {
         return this.#startElection(
           role.hasLeaderResigned
             ? `leader ${role.leader} ended its epoch`
-            : `leader ${role.leader} answered no fetch for ${core.timeouts.fetchTimeoutMs} ms`,
+            : `leader ${role.leader} did not respond for ${core.timeouts.fetchTimeoutMs} ms`,
         );
       case 'leader':
         if (core.nowMs >= role.checkQuorumDeadlineMs && core.isFlushing) role.allowForSync(core.nowMs);

@@ -191,7 +191,7 @@ export class RaftNode<R> {
     const batch = buildBatch({ baseOffset: this.#log.endOffset, partitionLeaderEpoch: epoch }, rows);
     if (batch.length > config.batchBytesMax) {
       throw new BatchTooLargeError(
-        `${records.length} metadata records take ${batch.length} bytes, one batch holds ${config.batchBytesMax}`,
+        `${records.length} metadata records take ${batch.length} bytes, but the batch limit is ${config.batchBytesMax}`,
       );
     }
     const lastOffset = this.#guard(() => this.#log.appendAsLeader(batch, epoch));

@@ -217,7 +217,7 @@ export function snapshotTimestampMs(bytes: Buffer): number {
 /** Throws unless every checksum matches, the first batch is the header and the file ends exactly after the footer. */
 function validateSnapshot(bytes: Buffer, path: string): void {
   const advice =
-    'With other controllers running, delete this node\u2019s log directory of the metadata: it is fetched anew.';
+    'If other controllers are running, delete this node\u2019s metadata log directory, and the node will fetch the log again.';
   let footerEnd = 0;
   let isFirst = true;
   try {
@@ -227,8 +227,8 @@ function validateSnapshot(bytes: Buffer, path: string): void {
       isFirst = false;
       if (holds(batch, ControlRecordType.SNAPSHOT_FOOTER)) footerEnd = batch.endPosition;
     }
-    if (footerEnd === 0) throw new Error(`its end is missing, it stops at ${bytes.length} bytes`);
-    if (footerEnd !== bytes.length) throw new Error(`it goes on behind its end at ${footerEnd} bytes`);
+    if (footerEnd === 0) throw new Error(`it ends at byte ${bytes.length} without a footer`);
+    if (footerEnd !== bytes.length) throw new Error(`it has data after the footer, which ends at byte ${footerEnd}`);
   } catch (error) {
     const reason = errorMessage(error);
     throw new LogDirectoryError(`the metadata snapshot ${path} is damaged: ${reason}. ${advice}`, { cause: error });

@@ -21,7 +21,7 @@ export class VoterSet {
   constructor(voters: readonly Voter[]) {
     this.voters = [...voters].sort((a, b) => a.id - b.id);
     this.#byId = new Map(this.voters.map((voter) => [voter.id, voter]));
-    assert(this.#byId.size === voters.length, 'a voter id stands twice in the voter set');
+    assert(this.#byId.size === voters.length, 'a voter id appears twice in the voter set');
   }
 
   get ids(): readonly number[] {

@@ -28,12 +28,12 @@ it('there are no descriptions for undefined settings', () => {
 
 it('broker setting descriptions are derived from topic, group and base settings', () => {
   expect(settingText(texts, BROKER, 'log.retention.ms')).toMatch(
-    /^Topics without a retention.ms of their own have this\. How long/,
+    /^Topics use this value unless they set retention.ms\. How long/,
   );
   expect(settingText(texts, BROKER, 'group.share.max.session.timeout.ms')).toBe(
-    'The most that a group may have as share.session.timeout.ms.',
+    'The maximum value of share.session.timeout.ms that a group may set.',
   );
   expect(settingText(texts, BROKER, 'listener.name.ssl.ssl.keystore.type')).toBe(texts.broker['ssl.keystore.type']);
-  expect(settingText(texts, BROKER, 'num.io.threads')).toMatch(/Highwater has no use for it\.$/);
+  expect(settingText(texts, BROKER, 'num.io.threads')).toMatch(/Highwater ignores this setting\.$/);
   expect(settingText(texts, BROKER, 'my.own')).toBeNull();
 });

@@ -9,7 +9,7 @@ import { parseListenerSetting } from './listener-settings.ts';
 /** Returns the setting's description, or null if it is unknown. */
 export function settingText(texts: SettingTexts, resourceType: number, name: string): string | null {
   const text = textOf(texts, resourceType, name);
-  return text !== null && texts.unused.test(name) ? `${text} Highwater has no use for it.` : text;
+  return text !== null && texts.unused.test(name) ? `${text} Highwater ignores this setting.` : text;
 }
 
 function textOf(texts: SettingTexts, resourceType: number, name: string): string | null {
@@ -33,7 +33,7 @@ function brokerText(texts: SettingTexts, name: string): string | null {
   const [, family = '', bound, rest = ''] = /^group\.(consumer|share|streams)\.(min|max)\.(.+)$/.exec(name) ?? [];
   const bounded = `${family}.${rest}`;
   if (bound !== undefined && groupConfigs.has(bounded)) {
-    return `The ${bound === 'min' ? 'least' : 'most'} that a group may have as ${bounded}.`;
+    return `The ${bound === 'min' ? 'minimum' : 'maximum'} value of ${bounded} that a group may set.`;
   }
   for (const [whose, definitions, theirs] of [
     ['Topics', topicConfigs, texts.topic],
@@ -42,7 +42,7 @@ function brokerText(texts: SettingTexts, name: string): string | null {
     const heir = [...definitions.values()].find((each) => brokerSynonymOf(each) === name);
     const text = heir === undefined ? undefined : theirs[heir.name];
     if (heir !== undefined && text !== undefined)
-      return `${whose} without a ${heir.name} of their own have this. ${text}`;
+      return `${whose} use this value unless they set ${heir.name}. ${text}`;
   }
   return null;
 }

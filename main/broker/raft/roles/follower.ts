@@ -79,7 +79,7 @@ export class Follower {
     if (!request.preVote) {
       return this.votedFor === request.candidate ? null : `leader ${this.leader} was elected in this epoch`;
     }
-    if (this.hasFetchedFromLeader) return `still hears leader ${this.leader}`;
-    return isLogUpToDate ? null : 'its log is behind';
+    if (this.hasFetchedFromLeader) return `it is still fetching from leader ${this.leader}`;
+    return isLogUpToDate ? null : 'the candidate’s log is behind';
   }
 }

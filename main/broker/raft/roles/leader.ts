@@ -145,7 +145,7 @@ export class Leader {
   }
 
   refusal(_request: QuorumVoteRequest, _isLogUpToDate: boolean): string | null {
-    return 'leads this epoch itself';
+    return 'it is the leader in this epoch';
   }
 
   /**

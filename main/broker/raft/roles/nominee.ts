@@ -64,10 +64,10 @@ export class Prospective {
 
   refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!request.preVote && this.votedFor !== null) {
-      return this.votedFor === request.candidate ? null : `voted for ${this.votedFor} in this epoch`;
+      return this.votedFor === request.candidate ? null : `it already voted for ${this.votedFor} in this epoch`;
     }
     if (!request.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
-    return isLogUpToDate ? null : 'its log is behind';
+    return isLogUpToDate ? null : 'the candidate’s log is behind';
   }
 }
 
@@ -93,7 +93,7 @@ export class Candidate {
   }
 
   refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!request.preVote) return 'stands for election itself in this epoch';
-    return isLogUpToDate ? null : 'its log is behind';
+    if (!request.preVote) return 'it is a candidate in this epoch';
+    return isLogUpToDate ? null : 'the candidate’s log is behind';
   }
 }

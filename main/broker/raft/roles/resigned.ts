@@ -33,7 +33,7 @@ export class Resigned {
   }
 
   refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
-    if (!request.preVote) return 'led this epoch itself';
-    return isLogUpToDate ? null : 'its log is behind';
+    if (!request.preVote) return 'it was the leader in this epoch';
+    return isLogUpToDate ? null : 'the candidate’s log is behind';
   }
 }

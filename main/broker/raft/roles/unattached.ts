@@ -28,9 +28,9 @@ export class Unattached {
    */
   refusal(request: QuorumVoteRequest, isLogUpToDate: boolean): string | null {
     if (!request.preVote && this.votedFor !== null) {
-      return this.votedFor === request.candidate ? null : `voted for ${this.votedFor} in this epoch`;
+      return this.votedFor === request.candidate ? null : `it already voted for ${this.votedFor} in this epoch`;
     }
     if (!request.preVote && this.leader !== null) return `leader ${this.leader} was elected in this epoch`;
-    return isLogUpToDate ? null : 'its log is behind';
+    return isLogUpToDate ? null : 'the candidate’s log is behind';
   }
 }
