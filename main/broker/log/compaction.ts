@@ -7,7 +7,7 @@ import { BatchBuilder } from '../../wire/records/batch-builder.ts';
 import { attributeBits, RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record-batch.ts';
 import { RecordCursor } from '../../wire/records/record.ts';
 
-/** What happens to a batch as a whole: it is deleted, deleted if no record is kept, or kept even without records. */
+/** The action for a whole batch: delete it, delete it if no record is kept, or keep it even without records. */
 export type BatchRetention = 'delete' | 'delete-empty' | 'retain-empty';
 
 export type BatchDecision = {

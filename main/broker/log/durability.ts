@@ -55,6 +55,7 @@ export class Durability {
     return this.#failure;
   }
 
+  /** Syncs all segments and the directory, blocking, and then advances the recovery point to the log end. */
   flush(logEndOffset: Offset): void {
     const { segments, directory, marks } = this.#options;
     const { unsynced, active } = segments;

@@ -10,7 +10,7 @@
 // update all three. Stale producer state, for example, would acknowledge a retry as the duplicate of a batch that no
 // longer exists.
 //
-// An append is not synced by default. As in Kafka, replication provides durability. After a disk error the log rejects
+// An append is not synced by default. As in Kafka, replication provides durability. After a failed write the log rejects
 // all appends, because its files and its memory may disagree until recovery runs.
 
 import { assert, present } from '../../core/assert.ts';
@@ -180,6 +180,10 @@ export class PartitionLog implements FailureListener {
     return this.#highWatermark;
   }
 
+  /**
+   * The limit of read_committed reads: the start of the first open or unreplicated transaction, or else the high
+   * watermark.
+   */
   get lastStableOffset(): Offset {
     const firstUnstable = this.#producers.state.firstUnstableOffset;
     if (firstUnstable === null || firstUnstable >= this.#highWatermark) return this.#highWatermark;
@@ -617,6 +621,10 @@ export class PartitionLog implements FailureListener {
     if (this.#epochs.assign(epoch, batch.baseOffset)) this.#noteEpochs();
   }
 
+  /**
+   * Writes validated batches to the active segment, and only then updates the tail cache, the log end offset and the
+   * producer state. If the segment write fails, none of them describes the missing batches.
+   */
   #write(validated: ValidatedAppend, changes: ProducerChanges, isFollowing: boolean): void {
     const { records, lastOffset } = validated;
     const segment = this.#segments.active;

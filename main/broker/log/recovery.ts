@@ -261,6 +261,10 @@ class Recovery {
     if (!hadCleanShutdown) epochs.truncateFromEnd(recoveryPoint);
   }
 
+  /**
+   * Recovers the segments from the recovery point on, oldest first. At the first segment that is truncated or has lost
+   * its end, all later segments are deleted, because keeping them would leave a hole in the log.
+   */
   #recoverUnflushed(checkpointed: readonly EpochEntry[]): void {
     const { recoveryPoint } = this.#options;
     this.#forgetUncertainEpochs();

@@ -87,7 +87,7 @@ function scanHeaders(segment: Segment, end: number, visit: (batch: RecordBatch, 
   const { log, sizeBytes } = segment;
   return forEachHeader(log, 0, sizeBytes, (header, position) => {
     if (position >= end) return false;
-    // Read a control batch in full, because its record says whether the transaction committed or aborted.
+    // Read a control batch in full, because its record holds the outcome of the transaction.
     visit(header.isControl ? new RecordBatch(readRange(log.get(), position, header.sizeInBytes)) : header, position);
     return true;
   });

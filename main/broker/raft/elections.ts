@@ -40,6 +40,13 @@ export class Elections {
     this.#core = core;
   }
 
+  /**
+   * Handles a Vote request. A higher epoch is adopted first, even if the vote is then rejected, which deposes an
+   * outdated leader. The current role then decides whether to grant the vote.
+   *
+   * The log comparison ranks the last epoch above the length. A longer log from an older epoch may consist of records
+   * that were never committed, and electing its owner would overwrite committed ones.
+   */
   onVote(token: ReplyToken, request: QuorumVoteRequest): void {
     const error = this.#voterRequestError(request.epoch, request.candidate, request);
     if (error !== null) {
@@ -101,6 +108,10 @@ export class Elections {
     return true;
   }
 
+  /**
+   * Handles a leader's announcement of its epoch. A prospective node that hears from its previous leader abandons the
+   * pre-vote and follows that leader again.
+   */
   onBeginEpoch(token: ReplyToken, request: BeginEpochRequest): void {
     const error = this.#voterRequestError(request.epoch, request.leader, request);
     if (error === null) {
@@ -114,6 +125,7 @@ export class Elections {
     this.#replyEpoch(token, 'beginQuorumEpoch', error ?? 'NONE');
   }
 
+  /** Handles a leader's resignation by shortening the fetch timeout, so that an election starts early. */
   onEndEpoch(token: ReplyToken, request: EndEpochRequest): void {
     const error = this.#voterRequestError(request.epoch, request.leader, { voter: -1, voterDirectory: null });
     if (error === null) {
@@ -164,6 +176,11 @@ export class Elections {
     return null;
   }
 
+  /**
+   * Counts a vote or pre-vote. A response counts only if its request was made in the current epoch and is of the kind
+   * that the current role collects. Counting a pre-vote as a vote could elect two leaders, because a voter may grant
+   * any number of pre-votes.
+   */
   onVoteResponse(from: number, request: QuorumRequest, response: QuorumVoteResponse): void {
     const role = this.#core.role;
     if (request.api !== 'vote' || request.epoch !== role.epoch) return;
@@ -180,6 +197,10 @@ export class Elections {
     }
   }
 
+  /**
+   * Sends a Vote request to each voter that has not granted one. A rejected pre-vote is retried after a delay, but a
+   * rejected vote is final for the epoch.
+   */
   requestVotes(role: Prospective | Candidate): void {
     // Wait for the flush: the request advertises the log end offset, and the records before it must survive a crash.
     if (this.#core.isFlushing) return;

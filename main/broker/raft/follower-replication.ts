@@ -28,6 +28,13 @@ export class FollowerReplication {
     this.#changes = changes;
   }
 
+  /**
+   * Applies a Fetch response from the current leader: truncates, starts a snapshot download, or appends records.
+   *
+   * The leader's high watermark is adopted only from a response that confirms that the logs match. After a diverging
+   * response, the local records below that offset may differ from the leader's, and committing them would deliver
+   * records that were never committed.
+   */
   onFetchResponse(from: number, response: QuorumFetchResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;
@@ -71,6 +78,10 @@ export class FollowerReplication {
     this.#core.restartFlush(endOffset);
   }
 
+  /**
+   * Stores one snapshot chunk. The log is replaced only after the last chunk, so a failed download leaves it unchanged.
+   * A snapshot holds only committed records, so installing it also advances the high watermark.
+   */
   onFetchSnapshotResponse(from: number, response: QuorumSnapshotResponse): void {
     const role = this.#core.role;
     if (role.name !== 'follower' || from !== role.leader || response.epoch !== role.epoch) return;

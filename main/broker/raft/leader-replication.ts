@@ -3,8 +3,7 @@
 //
 // A fetch carries the replica's end offset and the epoch of its last record. Only one leader writes in an epoch, so if
 // that pair matches the leader's log, the two logs are identical up to that offset. Only a matching fetch counts
-// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica is
-// told where to truncate, or which snapshot to download.
+// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica gets a diverging epoch or a snapshot id instead of records.
 //
 // A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
 
@@ -36,6 +35,13 @@ export class LeaderReplication {
     return null;
   }
 
+  /**
+   * Handles a Fetch. The replica's progress is recorded before the response is chosen, so the fetch that completes a
+   * majority also receives the new high watermark.
+   *
+   * Records are served as soon as they are written, before the leader has synced them, so that the leader and its
+   * followers sync in parallel. That is safe, because each node counts towards the majority only after its own sync.
+   */
   onFetch(token: ReplyToken, request: QuorumFetchRequest): void {
     const role = this.#core.role;
     let error = this.#leaderRequestError(request.epoch, request.replica);
@@ -78,6 +84,7 @@ export class LeaderReplication {
     return end.epoch !== epoch || end.offset < offset ? { diverging: end } : 'valid';
   }
 
+  /** Commits as far as a majority allows, then notifies the parked fetches and any pending voter change. */
   advanceCommitOffset(role: Leader): void {
     if (!role.advanceHighWatermark()) return;
     this.#core.commit(present(role.highWatermark, 'high watermark'));
@@ -95,6 +102,10 @@ export class LeaderReplication {
       this.#replyRecords(role, fetch);
   }
 
+  /**
+   * Serves a snapshot chunk. The request counts for check quorum, because a voter sends no Fetch while it downloads a
+   * snapshot.
+   */
   onFetchSnapshot(token: ReplyToken, request: QuorumSnapshotRequest): void {
     const error = this.#leaderRequestError(request.epoch, request.replica);
     const { epoch, leader } = this.#core;

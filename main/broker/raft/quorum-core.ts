@@ -146,6 +146,10 @@ export class QuorumCore {
     return id !== null && id !== this.self && (this.voterSet.has(id) || this.options.isReachable(id));
   }
 
+  /**
+   * Chooses the role after a start, from the stored election state. The stored vote is kept unless the log is already
+   * in a later epoch, so a restart never allows a second vote in the same epoch.
+   */
   initialRole(election: ElectionState | null): Role {
     const logEpoch = this.log.lastEpoch;
     if (election === null && logEpoch === 0) return new Unattached(0, null, null, this.firstElectionDeadline());
@@ -181,6 +185,10 @@ export class QuorumCore {
     if (tally.isWon) this.becomeCandidate();
   }
 
+  /**
+   * Starts an election: increments the epoch and votes for this node. Both are persisted before any Vote request is
+   * sent.
+   */
   becomeCandidate(): void {
     const epoch = this.role.epoch + 1;
     const tally = this.newTally();
@@ -193,6 +201,10 @@ export class QuorumCore {
     return new Tally(this.voters.length, this.isVoter ? this.self : null);
   }
 
+  /**
+   * Becomes the leader and appends a leader-change record. Records of earlier epochs can commit only together with a
+   * record of this epoch, so without it the high watermark would stall until the next append.
+   */
   becomeLeader(tally: Tally): void {
     const epoch = this.role.epoch;
     const grantingVoters = [...tally.granted].sort((a, b) => a - b);
@@ -224,6 +236,10 @@ export class QuorumCore {
     this.record({ kind: 'quorum.resigned', epoch, reason });
   }
 
+  /**
+   * Switches to a new role and abandons the old role's outbound requests. A former leader also fails its parked fetches
+   * and its pending voter change, so that their senders look for the new leader instead of waiting for a timeout.
+   */
   enter(role: Role): void {
     const before = this.role;
     assert(role.epoch >= before.epoch, `the epoch went back from ${before.epoch} to ${role.epoch}`);
@@ -299,6 +315,10 @@ export class QuorumCore {
     return true;
   }
 
+  /**
+   * Advances the high watermark. A lower offset is ignored: a new leader may briefly know a lower high watermark than
+   * this node does, but committed records stay committed.
+   */
   commit(offset: number): void {
     if (offset <= (this.highWatermark ?? -1)) return;
     this.highWatermark = offset;
@@ -312,8 +332,7 @@ export class QuorumCore {
   }
 
   /**
-   * Sends the request and returns true, unless the node has a request in flight or is backing off. After a backoff, a
-   * tick is scheduled so that the caller can try again.
+   * Sends the request and returns true, unless the node has a request in flight or is backing off. During a backoff, a tick is scheduled so that the caller can try again.
    */
   send(to: number, request: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
@@ -332,6 +351,7 @@ export class QuorumCore {
     this.wakeMs = Math.min(this.wakeMs, ms);
   }
 
+  /** Queues a `persist` effect if the epoch, leader or vote differs from the stored state. */
   persist(): void {
     const role = this.role;
     // A resigned leader is still stored as the leader of its epoch, so that it restarts as resigned and grants no vote

@@ -82,6 +82,13 @@ export class Quorum {
     return role.name === 'resigned' ? role.unconfirmed.size === 0 : role.name !== 'leader';
   }
 
+  /**
+   * Processes one input and returns the effects to perform, in order. The caller must perform all of them before the
+   * next step, because the quorum reads the log and the voters as those effects leave them.
+   *
+   * Every step also handles expired deadlines and sends the requests that are due, so any input can serve as a tick.
+   * Time never moves backwards within the quorum, even if `nowMs` does.
+   */
   step(input: QuorumInput, nowMs: number): readonly Effect[] {
     const core = this.#core;
     core.nowMs = Math.max(nowMs, core.nowMs);
@@ -215,6 +222,11 @@ export class Quorum {
     if (core.role.name === 'leader') this.#leading.completeReadyFetches(core.role);
   }
 
+  /**
+   * Handles a completed flush. This is the only point at which appended records start to count: a leader adds them to
+   * its own progress, and a follower may commit them and fetch again. The result of a superseded flush is ignored,
+   * because a truncation may have replaced the records that it covered.
+   */
   #onFlushed(flush: number, endOffset: number): void {
     const core = this.#core;
     if (flush !== core.flush) return;

@@ -34,6 +34,10 @@ export class VoterChanges {
     this.#core = core;
   }
 
+  /**
+   * Starts adding a voter. The change stays pending, and blocks other changes, while the leader queries the new voter's
+   * versions and until the voters record is committed or the request times out.
+   */
   onAddVoter(token: ReplyToken, request: AddVoterRequest): void {
     const ready = this.#readyToChange('adding');
     if ('error' in ready) return this.#refuse(token, 'addVoter', ready);
@@ -109,6 +113,10 @@ export class VoterChanges {
     pending.token = null;
   }
 
+  /**
+   * Appends a voters record without the voter and responds once it is committed. A leader that removes itself keeps
+   * leading until then, because it must replicate that record.
+   */
   onRemoveVoter(token: ReplyToken, request: RemoveVoterRequest): void {
     const ready = this.#readyToChange('removing');
     if ('error' in ready) return this.#refuse(token, 'removeVoter', ready);
@@ -199,6 +207,10 @@ export class VoterChanges {
     return { api: 'addVoter', voter: ownVoter, ackWhenCommitted: false };
   }
 
+  /**
+   * Checks the preconditions that keep majorities overlapping: no pending change, a committed record in this epoch, and
+   * a committed latest voters record. The last check also covers a change whose request has timed out.
+   */
   #readyToChange(what: 'adding' | 'removing'): { role: Leader; voters: VoterSet } | Refusal {
     const { role } = this.#core;
     if (role.name !== 'leader') return { error: 'NOT_LEADER_OR_FOLLOWER', message: null };

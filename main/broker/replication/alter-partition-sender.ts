@@ -44,7 +44,7 @@ export type AlterPartitionOutcome = {
   readonly partitionEpoch: number;
 };
 
-/** Limits a request to what the controller can process in a few milliseconds. The rest follows in the next request. */
+/** Limits a request to a few milliseconds of controller time. Further proposals follow in the next request. */
 const perRequestMax = 1000;
 /** The same retry backoff as Kafka's. */
 const retryBackoffMs = 50;

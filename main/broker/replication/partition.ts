@@ -398,6 +398,11 @@ export class Partition {
     else if (proposal.kind === 'shrinking') this.context.isrCounters.shrinks++;
   }
 
+  /**
+   * Handles a rejected proposal and returns false if it must be retried. The proposal is reverted only if the
+   * controller certainly did not apply it. Reverting an expansion that was applied would let the high watermark pass an
+   * ISR member.
+   */
   private alterPartitionFailed(role: LeaderRole, errorCode: number): boolean {
     this.context.isrCounters.failedUpdates++;
     switch (errorCode) {
@@ -420,6 +425,11 @@ export class Partition {
     }
   }
 
+  /**
+   * Proposes adding the follower to the ISR if it has every record that may be committed. Reaching the high watermark
+   * is not enough: a new leader's high watermark can lag its predecessor's, so any record before the start of this
+   * epoch may already have been acknowledged.
+   */
   private maybeExpand(role: LeaderRole, follower: FollowerProgress): void {
     if (isInFlight(role.inSync) || role.inSync.inSync.includes(follower.brokerId)) return;
     // Leave the poll of an ineligible (for example, fenced) follower unevaluated, so that it counts once the follower

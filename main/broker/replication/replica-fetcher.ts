@@ -416,6 +416,10 @@ export class ReplicaFetcher {
     });
   }
 
+  /**
+   * Truncates at the leader's diverging epoch. If that changes neither the log end nor the last epoch, the partition
+   * backs off, because the same fetch would get the same response.
+   */
   private truncate(entry: Followed, row: FetchedRow): void {
     const { partition } = entry;
     const { log } = partition;

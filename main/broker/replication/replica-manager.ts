@@ -88,7 +88,7 @@ export class ReplicaManager implements PartitionHost {
     replicationBytesOut: 0,
   };
   readonly isrCounters: IsrCounters = { expands: 0, shrinks: 0, failedUpdates: 0 };
-  /** The counters of the hosted topics. Those of topics no longer hosted are summed in `formerTopics`. */
+  /** The counters of the hosted topics. `formerTopics` sums the counters of topics that are no longer hosted. */
   readonly topicCounters = new Map<string, TopicCounters>();
   private readonly formerTopics = newTopicCounters();
   readonly metadata: ClusterMetadata;

@@ -45,7 +45,7 @@ const typeNumbers: Readonly<Record<ConfigType, number>> = {
 const configTypes = Object.keys(typeNumbers) as ConfigType[];
 
 /**
- * Normalizes the value as Kafka's DescribeConfigs does. Of the synonyms, only the topic's or group's own override is
+ * Normalizes the value as Kafka's DescribeConfigs does. Among the synonyms, only the topic's or group's own override is
  * normalized. The others keep their configured spelling.
  */
 export function normalizeDescribedConfig(described: DescribedConfig): DescribedConfig {
