@@ -152,7 +152,9 @@ export class Durability {
     return failure;
   }
 
-  /** False, and `onSynced` is not called, when batches went meanwhile: what was synced is not what is in the log now. */
+  /**
+   * False, and `onSynced` is not called, when batches went meanwhile: what was synced is not what is in the log now.
+   */
   async #syncSegments(segments: readonly Segment[], onSynced: () => void): Promise<boolean> {
     const removals = this.#removalCount;
     const isStale = (): boolean => this.#isClosed || removals !== this.#removalCount;

@@ -3,7 +3,8 @@
 //
 // A fetch carries the replica's end offset and the epoch of its last record. Only one leader writes in an epoch, so if
 // that pair matches the leader's log, the two logs are identical up to that offset. Only a matching fetch counts
-// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica gets a diverging epoch or a snapshot id instead of records.
+// towards the high watermark. Counting a diverged replica would commit records that it does not have. Such a replica
+// gets a diverging epoch or a snapshot id instead of records.
 //
 // A fetch with nothing to return is parked until records are appended, the high watermark advances or its wait expires.
 

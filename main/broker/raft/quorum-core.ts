@@ -332,7 +332,8 @@ export class QuorumCore {
   }
 
   /**
-   * Sends the request and returns true, unless the node has a request in flight or is backing off. During a backoff, a tick is scheduled so that the caller can try again.
+   * Sends the request and returns true, unless the node has a request in flight or is backing off. During a backoff, a
+   * tick is scheduled so that the caller can try again.
    */
   send(to: number, request: QuorumRequest): boolean {
     if (!this.isDue(this.peers.readyAtMs(to))) return false;
