@@ -174,7 +174,7 @@ export class Services {
       connections: new NodeLeaderConnections(fetches, offsets, settings.number('replica.socket.timeout.ms')),
       journal,
       brokerEpoch,
-      answerBytesMax: () => this.answers.recordBudgetBytes,
+      responseBytesMax: () => this.answers.recordBudgetBytes,
       throttles: {
         leader: new SharedReplicationThrottle('leader', ofThrottles),
         follower: new SharedReplicationThrottle('follower', ofThrottles),
@@ -188,7 +188,7 @@ export class Services {
   #createShares(autoTopicCreation: AutoTopicCreation): ShareServices {
     return new ShareServices({
       ...this.#coordinatorOptions('groups', '__share_group_state'),
-      answerBytesMax: () => this.answers.recordBudgetBytes,
+      responseBytesMax: () => this.answers.recordBudgetBytes,
       settings: this.#options.settings,
       replicas: this.#replicas,
       connections: this.#connections.shares,

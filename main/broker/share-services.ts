@@ -26,7 +26,7 @@ export type ShareServicesOptions = {
   readonly connections: NodeConnections;
   readonly ensureInternalTopic: (name: string) => void;
   /** The current limit on record bytes in one response. */
-  readonly answerBytesMax: () => number;
+  readonly responseBytesMax: () => number;
   readonly isLeadershipCertain: () => boolean;
   readonly onLoadFailed: (partition: number, error: unknown) => void;
 };
@@ -71,7 +71,7 @@ export class ShareServices {
       clock,
       image,
       leader: this.leader,
-      fetchBytesMax: () => Math.min(settings.number('fetch.max.bytes', image()), options.answerBytesMax()),
+      fetchBytesMax: () => Math.min(settings.number('fetch.max.bytes', image()), options.responseBytesMax()),
     });
   }
 

@@ -17,8 +17,8 @@ const waitMs = 20_000;
 type Committed = ReadonlyMap<number, string>;
 type Made = { readonly files: ReadonlyMap<string, Buffer>; readonly committed: Committed };
 
-function snapshot({ node, witness }: Member): void {
-  node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+function snapshot({ node, listener }: Member): void {
+  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
 /**
@@ -35,16 +35,16 @@ async function make(random: Random, config: Readonly<Record<string, number>>): P
       () => `r${random.below(1e9)}${'x'.repeat(random.below(60))}`,
     );
     const last = group.append(leader, ...records);
-    await group.world.runUntil(() => leader.witness.nextOffset > last, waitMs);
+    await group.world.runUntil(() => leader.listener.nextOffset > last, waitMs);
     if (random.below(6) === 0) snapshot(leader);
     if (random.below(10) === 0) {
       group.kill(nodeId);
       group.start(nodeId);
     }
   }
-  const { witness, node } = await group.waitForLeader();
-  await group.world.runUntil(() => witness.nextOffset === node.logEndOffset, waitMs);
-  const committed = new Map(witness.records);
+  const { listener, node } = await group.waitForLeader();
+  await group.world.runUntil(() => listener.nextOffset === node.logEndOffset, waitMs);
+  const committed = new Map(listener.records);
   if (random.below(2) === 0) await node.shutdown(0);
   group.kill(nodeId);
   const { disk } = group.world.runtimeFor(nodeId);
@@ -101,26 +101,26 @@ async function startAndExamine(group: RaftGroup, committed: Committed, errors: r
   } catch (error) {
     return refusal(error);
   }
-  const { node, witness } = group.member(nodeId);
-  const isReady = (): boolean => node.isLeader && witness.leader?.leaderId === nodeId;
+  const { node, listener } = group.member(nodeId);
+  const isReady = (): boolean => node.isLeader && listener.leader?.leaderId === nodeId;
   await group.world.runUntil(() => errors.length > 0 || isReady(), waitMs);
   const [error] = errors;
   if (error !== undefined) return refusal(error);
-  const end = witness.nextOffset;
-  for (const [offset, record] of witness.records) {
+  const end = listener.nextOffset;
+  for (const [offset, record] of listener.records) {
     if (committed.get(offset) === record) continue;
     throw new Finding(`offset ${offset} is served as ${record}, was ${committed.get(offset) ?? 'nothing'}`);
   }
   // Exclude the last offset, which holds the leader-change record written by this start.
   for (const [offset, record] of committed) {
-    if (offset < end - 1 && !witness.records.has(offset)) {
+    if (offset < end - 1 && !listener.records.has(offset)) {
       throw new Finding(`${record} at offset ${offset} is missing below ${end}`);
     }
   }
   const last = group.append(group.member(nodeId), 'after');
-  await group.world.runUntil(() => errors.length > 0 || witness.nextOffset > last, waitMs);
+  await group.world.runUntil(() => errors.length > 0 || listener.nextOffset > last, waitMs);
   if (errors.length > 0) throw errors[0];
-  if (witness.records.get(last) !== 'after') throw new Finding(`what was appended at ${last} is not there`);
+  if (listener.records.get(last) !== 'after') throw new Finding(`what was appended at ${last} is not there`);
 }
 
 export const metadataRecovery: FuzzTarget = { name: 'recovery:metadata', run: runOnce };

@@ -12,11 +12,11 @@ async function written(config: { readonly retentionBytes?: number } = {}): Promi
   const group = new RaftGroup({ seed: 1, voterCount: 1, config: { segmentBytes: 300, ...config } });
   group.startAll();
   for (const record of ['one', 'two']) await group.appendAndCommit(record.repeat(30));
-  const { node, witness } = group.member(1);
-  node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+  const { node, listener } = group.member(1);
+  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
   for (const record of ['three', 'four', 'five']) await group.appendAndCommit(record.repeat(30));
   if (config.retentionBytes !== undefined) {
-    node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+    node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
   }
   group.kill(1);
   const { disk } = group.world.runtimeFor(1);
@@ -41,8 +41,10 @@ function snapshotOf(files: ReadonlyMap<string, Buffer>): [string, Buffer] {
 
 test('a node recovers every record from undamaged files', async () => {
   const group = startOn(await written());
-  const { witness } = await group.waitForLeader();
-  expect([...witness.records.values()]).toEqual(['one', 'two', 'three', 'four', 'five'].map((each) => each.repeat(30)));
+  const { listener } = await group.waitForLeader();
+  expect([...listener.records.values()]).toEqual(
+    ['one', 'two', 'three', 'four', 'five'].map((each) => each.repeat(30)),
+  );
 });
 
 test('a truncated snapshot is rejected with its file name', async () => {
@@ -65,9 +67,9 @@ test('a flipped bit in a snapshot is either rejected with the file name or harml
     let error: unknown = null;
     try {
       const group = startOn(new Map(files).set(name, corrupted));
-      const { witness } = await group.waitForLeader();
+      const { listener } = await group.waitForLeader();
       // Kafka's batch checksum does not cover the base offset or the leader epoch, but a snapshot reader ignores both.
-      expect([...witness.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
+      expect([...listener.records.values()].slice(0, 2)).toEqual(['one'.repeat(30), 'two'.repeat(30)]);
     } catch (caught) {
       error = caught;
     }
@@ -90,8 +92,8 @@ test('the log is truncated at a missing segment instead of skipping it', async (
   const left = new Map(files);
   left.delete(segments.at(-2) ?? '');
   const group = startOn(left);
-  const { witness } = await group.waitForLeader();
-  const known = [...witness.records.values()];
+  const { listener } = await group.waitForLeader();
+  const known = [...listener.records.values()];
   expect(known.length).toBeLessThan(5);
   expect(known).toEqual(['one', 'two', 'three', 'four', 'five'].slice(0, known.length).map((each) => each.repeat(30)));
 });

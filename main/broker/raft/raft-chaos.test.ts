@@ -88,9 +88,9 @@ function act(group: RaftGroup, id: number, random: RaftGroup['world']['random'])
 }
 
 function snapshot(member: Member): void {
-  const { node, witness } = member;
-  if (witness.nextOffset === 0) return;
-  node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+  const { node, listener } = member;
+  if (listener.nextOffset === 0) return;
+  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
 const seeds = Array.from({ length: seedCount }, (_, index) => firstSeed + index);

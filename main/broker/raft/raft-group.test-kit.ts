@@ -142,7 +142,7 @@ export class RecordingListener implements RaftListener<string> {
   }
 }
 
-export type Member = { readonly node: RaftNode<string>; readonly witness: RecordingListener };
+export type Member = { readonly node: RaftNode<string>; readonly listener: RecordingListener };
 
 export class RaftGroup {
   readonly world: SimulatedWorld;
@@ -204,7 +204,7 @@ export class RaftGroup {
     const { dynamic } = this.#options;
     const isFormatted = dynamic !== undefined && dynamic.startsStatic !== true;
     if (isFormatted) this.#format(runtime.disk, nodeId);
-    const witness = new RecordingListener(this, nodeId);
+    const listener = new RecordingListener(this, nodeId);
     const node = RaftNode.open<string>({
       runtime,
       logEnvironment: {
@@ -240,8 +240,8 @@ export class RaftGroup {
         },
       },
     });
-    node.register(witness);
-    const member = { node, witness };
+    node.register(listener);
+    const member = { node, listener };
     this.members.set(nodeId, member);
     return member;
   }
@@ -342,7 +342,7 @@ export class RaftGroup {
   async appendAndCommit(record: string, timeoutMs = 30_000): Promise<number> {
     const leader = await this.waitForLeader(timeoutMs);
     const offset = this.append(leader, record);
-    await this.world.runUntil(() => leader.witness.nextOffset > offset, timeoutMs);
+    await this.world.runUntil(() => leader.listener.nextOffset > offset, timeoutMs);
     return offset;
   }
 
@@ -354,9 +354,9 @@ export class RaftGroup {
     await this.world.runUntil(() => {
       // Look up the leader on every check, because it may change during the wait.
       const end = this.#settledLeader()?.node.logEndOffset;
-      return end !== undefined && [...this.members.values()].every(({ witness }) => witness.nextOffset === end);
+      return end !== undefined && [...this.members.values()].every(({ listener }) => listener.nextOffset === end);
     }, timeoutMs);
-    for (const [nodeId, { witness }] of this.members) this.checkState(nodeId, witness);
+    for (const [nodeId, { listener }] of this.members) this.checkState(nodeId, listener);
   }
 
   checkCommitted(nodeId: number, batch: CommittedBatch<string>): void {
@@ -371,14 +371,14 @@ export class RaftGroup {
   }
 
   /** Asserts that the listener holds every committed record before its position. */
-  checkState(nodeId: number, witness: RecordingListener): void {
+  checkState(nodeId: number, listener: RecordingListener): void {
     for (const [baseOffset, text] of this.committed) {
-      if (baseOffset >= witness.nextOffset) continue;
-      if (this.#options.isContinued === true && baseOffset < witness.startOffset) continue;
+      if (baseOffset >= listener.nextOffset) continue;
+      if (this.#options.isContinued === true && baseOffset < listener.startOffset) continue;
       const records = text.slice(text.indexOf(':') + 1).split(separator);
       records.forEach((record, index) => {
         if (record === '') return;
-        const own = witness.records.get(baseOffset + index);
+        const own = listener.records.get(baseOffset + index);
         assert(
           own === record,
           `seed ${this.world.seed}: node ${nodeId} lost ${record} at ${baseOffset + index}: ${own}`,
@@ -391,7 +391,7 @@ export class RaftGroup {
     const { leader } = this;
     if (leader === null) return null;
     const { leaderId, epoch } = leader.node.leaderAndEpoch();
-    const isListenerNotified = leader.witness.leader?.leaderId === leaderId && leader.witness.leader.epoch === epoch;
+    const isListenerNotified = leader.listener.leader?.leaderId === leaderId && leader.listener.leader.epoch === epoch;
     const isFollowed = [...this.members.values()].every(({ node }) => {
       const known = node.leaderAndEpoch();
       return known.leaderId === leaderId && known.epoch === epoch;

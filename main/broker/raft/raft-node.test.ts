@@ -14,8 +14,8 @@ describe('a quorum of one', () => {
     const leader = await group.waitForLeader(100);
     const offset = group.append(leader, 'a', 'b');
     expect(offset).toBe(2);
-    await group.world.runUntil(() => leader.witness.nextOffset === 3, 100);
-    expect([...leader.witness.records.values()]).toEqual(['a', 'b']);
+    await group.world.runUntil(() => leader.listener.nextOffset === 3, 100);
+    expect([...leader.listener.records.values()]).toEqual(['a', 'b']);
   });
 
   it('moves to a higher epoch after a restart and keeps all records', async () => {
@@ -28,7 +28,7 @@ describe('a quorum of one', () => {
     await group.appendAndCommit('b');
     expect(group.member(1).node.report().epoch).toBeGreaterThan(epoch);
     await group.converge();
-    expect([...group.member(1).witness.records.values()]).toEqual(['a', 'b']);
+    expect([...group.member(1).listener.records.values()]).toEqual(['a', 'b']);
   });
 });
 
@@ -90,7 +90,7 @@ describe('a quorum of three', () => {
     expect(second).not.toBe(first);
     group.start(first);
     await group.converge();
-    for (const { witness } of group.members.values()) expect([...witness.records.values()]).toEqual(['a', 'b']);
+    for (const { listener } of group.members.values()) expect([...listener.records.values()]).toEqual(['a', 'b']);
   });
 
   it('rejects appends on a follower and on a deposed leader', async () => {
@@ -119,7 +119,7 @@ describe('a quorum of three', () => {
     expect(old.node.isLeader).toBe(false);
     group.heal();
     await group.converge();
-    for (const { witness } of group.members.values()) expect([...witness.records.values()]).toEqual(['a', 'b']);
+    for (const { listener } of group.members.values()) expect([...listener.records.values()]).toEqual(['a', 'b']);
   });
 
   it('keeps its leader and epoch when an isolated follower rejoins', async () => {
@@ -144,7 +144,7 @@ describe('a quorum of three', () => {
     const leader = await group.waitForLeader();
     const startMs = group.world.nowMs;
     await group.world.settle(leader.node.shutdown(5000));
-    expect(leader.witness.isShutDown).toBe(true);
+    expect(leader.listener.isShutDown).toBe(true);
     group.kill(leader.node.nodeId);
     await group.waitForLeader();
     expect(group.world.nowMs - startMs).toBeLessThan(100);
@@ -169,7 +169,7 @@ describe('a quorum of three', () => {
     const old = await group.waitForLeader();
     group.crash(old.node.nodeId);
     const leader = await group.waitForLeader();
-    expect(leader.witness.leaderKnewUpTo).toBeGreaterThanOrEqual(21);
+    expect(leader.listener.leaderKnewUpTo).toBeGreaterThanOrEqual(21);
   });
 });
 
@@ -183,7 +183,7 @@ describe('observers', () => {
     group.crash((await group.waitForLeader()).node.nodeId);
     await group.appendAndCommit('b');
     await group.converge();
-    expect([...group.member(5).witness.records.values()]).toEqual(['a', 'b']);
+    expect([...group.member(5).listener.records.values()]).toEqual(['a', 'b']);
   });
 });
 
@@ -197,32 +197,32 @@ describe('snapshots', () => {
       await group.appendAndCommit(`record number ${index}`);
       if (index % 10 !== 9) continue;
       await group.converge();
-      for (const { node, witness } of group.members.values()) {
-        node.createSnapshot({ offset: witness.nextOffset, epoch: node.report().epoch }, 1, witness.snapshotRecords());
+      for (const { node, listener } of group.members.values()) {
+        node.createSnapshot({ offset: listener.nextOffset, epoch: node.report().epoch }, 1, listener.snapshotRecords());
       }
     }
     group.start(4);
     await group.converge();
-    expect(group.member(4).witness.snapshotsSeen).toBe(1);
-    expect(group.member(4).witness.records.size).toBe(30);
+    expect(group.member(4).listener.snapshotsSeen).toBe(1);
+    expect(group.member(4).listener.records.size).toBe(30);
     group.crash(4);
     group.start(4);
     await group.converge();
-    expect(group.member(4).witness.records.size).toBe(30);
+    expect(group.member(4).listener.records.size).toBe(30);
   });
 
   it('are loaded first when a node restarts', async () => {
     const group = new RaftGroup({ seed: 15, voterCount: 1 });
     group.startAll();
     for (const record of ['a', 'b', 'c']) await group.appendAndCommit(record);
-    const { node, witness } = group.member(1);
-    node.createSnapshot({ offset: witness.nextOffset, epoch: node.report().epoch }, 1, witness.snapshotRecords());
+    const { node, listener } = group.member(1);
+    node.createSnapshot({ offset: listener.nextOffset, epoch: node.report().epoch }, 1, listener.snapshotRecords());
     await group.appendAndCommit('d');
     group.kill(1);
     group.start(1);
     await group.converge();
-    expect(group.member(1).witness.snapshotsSeen).toBe(1);
-    expect([...group.member(1).witness.records.values()]).toEqual(['a', 'b', 'c', 'd']);
+    expect(group.member(1).listener.snapshotsSeen).toBe(1);
+    expect([...group.member(1).listener.records.values()]).toEqual(['a', 'b', 'c', 'd']);
   });
 });
 
@@ -293,10 +293,10 @@ describe('a directory at kraft.version 1', () => {
     });
     group.start(1);
     await group.appendAndCommit('a');
-    const { node, witness } = group.member(1);
+    const { node, listener } = group.member(1);
     expect(node.kraftVersion).toBe(1);
     expect(node.voters).toEqual([group.voterOf(1)]);
-    node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+    node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
     const { disk } = group.world.runtimeFor(1);
     const stored = Buffer.from(disk.readFile(`${directory}/quorum-state`)).toString();
     expect(stored).toContain('"data_version":1');

@@ -92,7 +92,7 @@ describe('a quorum at kraft.version 1', () => {
     group.kill(others[1] ?? 0);
     const offset = group.append(await group.waitForLeader(), 'd');
     await group.world.runFor(1000);
-    for (const { witness } of group.members.values()) expect(witness.nextOffset).toBeLessThanOrEqual(offset);
+    for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThanOrEqual(offset);
   });
 
   it('removes a follower that is down', async () => {
@@ -106,7 +106,7 @@ describe('a quorum at kraft.version 1', () => {
     group.kill(second);
     const offset = group.append(leader, 'c');
     await group.world.runFor(1000);
-    expect(leader.witness.nextOffset).toBeLessThanOrEqual(offset);
+    expect(leader.listener.nextOffset).toBeLessThanOrEqual(offset);
   });
 
   it('removes its leader, which resigns once the removal is committed', async () => {
@@ -118,7 +118,7 @@ describe('a quorum at kraft.version 1', () => {
     await group.converge();
     expect(group.leader?.node.nodeId).not.toBe(nodeId);
     expect(leader.node.report().role).toBe('observer');
-    expect([...leader.witness.records.values()]).toEqual(['a', 'b']);
+    expect([...leader.listener.records.values()]).toEqual(['a', 'b']);
   });
 
   it('does not count a leader that is being removed towards the majority', async () => {
@@ -130,7 +130,7 @@ describe('a quorum at kraft.version 1', () => {
     const offset = group.append(leader, 'b');
     // The leader and one of the two remaining voters have both records, but a majority of two voters needs both.
     await group.world.runFor(1000);
-    for (const { witness } of group.members.values()) expect(witness.nextOffset).toBeLessThan(offset);
+    for (const { listener } of group.members.values()) expect(listener.nextOffset).toBeLessThan(offset);
     group.start(away);
     expect(await awaitResponse(group, removal)).toMatchObject(done);
     await group.appendAndCommit('c');
@@ -174,9 +174,9 @@ describe('a quorum at kraft.version 1', () => {
     const { group, leader } = await settled({ seed: 6 });
     expect(await awaitResponse(group, add(group, leader, 4))).toMatchObject(done);
     await group.converge();
-    for (const { node, witness } of group.members.values()) {
-      const id = { offset: witness.nextOffset, epoch: witness.lastEpoch };
-      node.createSnapshot(id, 1, witness.snapshotRecords());
+    for (const { node, listener } of group.members.values()) {
+      const id = { offset: listener.nextOffset, epoch: listener.lastEpoch };
+      node.createSnapshot(id, 1, listener.snapshotRecords());
     }
     for (const id of group.nodeIds) group.crash(id);
     group.startAll();
@@ -453,9 +453,9 @@ function act(group: RaftGroup, id: number): void {
   }
 }
 
-function snapshot({ node, witness }: Member): void {
-  if (witness.nextOffset === 0) return;
-  node.createSnapshot({ offset: witness.nextOffset, epoch: witness.lastEpoch }, 1, witness.snapshotRecords());
+function snapshot({ node, listener }: Member): void {
+  if (listener.nextOffset === 0) return;
+  node.createSnapshot({ offset: listener.nextOffset, epoch: listener.lastEpoch }, 1, listener.snapshotRecords());
 }
 
 describe('committed records survive voter changes under random faults', () => {

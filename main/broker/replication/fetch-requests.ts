@@ -53,7 +53,7 @@ export class FetchRequests {
   private readonly metadata: ClusterMetadata;
   private readonly lookup: PartitionLookup;
   private readonly throttle: ReplicationThrottle | null;
-  private readonly answerBytesMax: () => number;
+  private readonly responseBytesMax: () => number;
   private readonly onBytesOut: (bytes: number, isFollower: boolean) => void;
   private readonly onStorageError: (partition: Partition, error: DiskError) => void;
   private readonly deadlines: DeadlineQueue;
@@ -69,7 +69,7 @@ export class FetchRequests {
     readonly lookup: PartitionLookup;
     readonly throttle?: ReplicationThrottle | null;
     /** The current limit on the record bytes of one response. */
-    readonly answerBytesMax: () => number;
+    readonly responseBytesMax: () => number;
     readonly onBytesOut: (bytes: number, isFollower: boolean) => void;
     readonly onStorageError: (partition: Partition, error: DiskError) => void;
   }) {
@@ -79,7 +79,7 @@ export class FetchRequests {
     this.deadlines = options.deadlines;
     this.lookup = options.lookup;
     this.throttle = options.throttle ?? null;
-    this.answerBytesMax = options.answerBytesMax;
+    this.responseBytesMax = options.responseBytesMax;
     this.onBytesOut = options.onBytesOut;
     this.onStorageError = options.onStorageError;
     this.sessions = new FetchSessionCache(options.config.fetchSessionSlotsMax, options.random);
@@ -127,7 +127,7 @@ export class FetchRequests {
   private parameters(request: FetchRequest, version: number, refuses: FetchParameters['refuses']): FetchParameters {
     const replicaId = version >= 15 ? request.replicaState.replicaId : request.replicaId;
     const isFollower = replicaId >= 0;
-    const maxBytes = Math.min(request.maxBytes, this.config.fetchMaxBytes, this.answerBytesMax());
+    const maxBytes = Math.min(request.maxBytes, this.config.fetchMaxBytes, this.responseBytesMax());
     return {
       version,
       replicaId,
@@ -213,7 +213,7 @@ export class FetchRequests {
     let isUrgent = false;
     const isWhole = mode !== 'incremental';
     // Read the limit again, because other responses may have lowered it while this fetch was parked.
-    const bytesMax = Math.min(fetch.maxBytes, this.answerBytesMax());
+    const bytesMax = Math.min(fetch.maxBytes, this.responseBytesMax());
     // In a full fetch every entry is ready, in request order, so earlier partitions get the byte budget first.
     let entry = session.readyHead;
     while (entry !== null) {

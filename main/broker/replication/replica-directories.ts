@@ -137,12 +137,12 @@ export class ReplicaDirectories {
       const isElsewhere = partition === ErrorCode.NOT_LEADER_OR_FOLLOWER;
       return isElsewhere ? ErrorCode.REPLICA_NOT_AVAILABLE : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
-    const underway = this.#futureDirectory(partition);
-    if (underway !== null && underway !== directory) {
+    const currentTarget = this.#futureDirectory(partition);
+    if (currentTarget !== null && currentTarget !== directory) {
       this.moves.cancel(partition);
-      underway.deleteFuture(topic, index);
+      currentTarget.deleteFuture(topic, index);
     }
-    if (directory.logs.has(partitionName(topic, index)) || underway === directory) return ErrorCode.NONE;
+    if (directory.logs.has(partitionName(topic, index)) || currentTarget === directory) return ErrorCode.NONE;
     // An offline directory may already hold a future log for this partition.
     if (this.logs.offlinePaths.length > 0) return ErrorCode.KAFKA_STORAGE_ERROR;
     const future = directory.createFuture(topic, index, partition.topicId, this.#options.logConfig(topic));

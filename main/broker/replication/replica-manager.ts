@@ -70,7 +70,7 @@ export type ReplicaManagerOptions = {
   /** This broker's registration epoch, or -1 before it has registered. */
   readonly brokerEpoch: () => number;
   /** The current limit on the record bytes of one Fetch response. Unlimited if absent. */
-  readonly answerBytesMax?: () => number;
+  readonly responseBytesMax?: () => number;
   /** If absent, replication is never throttled. */
   readonly throttles?: ReplicationThrottles;
   /** Called when a log directory has failed and the broker continues with the others. */
@@ -168,7 +168,7 @@ export class ReplicaManager implements PartitionHost {
       deadlines: this.deadlines,
       lookup: (topicId, topic, index) => this.find(topicId, topic, index),
       throttle: options.throttles?.leader ?? null,
-      answerBytesMax: options.answerBytesMax ?? (() => Infinity),
+      responseBytesMax: options.responseBytesMax ?? (() => Infinity),
       onBytesOut: (bytes, isFollower) => {
         if (isFollower) this.counters.replicationBytesOut += bytes;
         else this.counters.bytesOut += bytes;

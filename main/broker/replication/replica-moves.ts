@@ -1,7 +1,7 @@
 // Moves replicas between the log directories of this broker (KIP-113). A move has three states, and can be cancelled in
 // any of them:
 // - `copying`: the future log copies the current log in chunks, between other work.
-// - `asked`: the copy has caught up, and the new directory is being reported to the controller (KIP-858).
+// - `assigning`: the copy has caught up, and the new directory is being reported to the controller (KIP-858).
 // - `accepted`: the controller has recorded it. The future log copies the rest and replaces the current log.
 //
 // The last chunk and the swap happen in one synchronous step, so no append can be lost between them. The controller is
@@ -27,7 +27,7 @@ const pieceBytesMax = 1024 * 1024;
 type Move = {
   readonly partition: Partition;
   readonly future: PartitionLog;
-  state: 'copying' | 'asked' | 'accepted';
+  state: 'copying' | 'assigning' | 'accepted';
   isAligned: boolean;
   timer: Timer | null;
 };
@@ -119,11 +119,11 @@ export class ReplicaMoves {
     this.#copy(future, log);
     if (future.logEndOffset < log.logEndOffset) return this.#soon(move);
     if (move.state === 'accepted') return this.#finish(move);
-    if (move.state === 'asked') return;
-    move.state = 'asked';
+    if (move.state === 'assigning') return;
+    move.state = 'assigning';
     const directory = present(this.#options.logs.directoryOf(future), `directory of the future ${future.name}`);
     this.#options.assignments.assign(partition.topicId, partition.partition, directory.meta.directoryId, () => {
-      if (move.state !== 'asked') return;
+      if (move.state !== 'assigning') return;
       move.state = 'accepted';
       this.#soon(move);
     });

@@ -59,7 +59,7 @@ describe.each(['crashed', 'clean'])('raft on the directories of a %s Kafka clust
     expect(offset).toBeLessThan(Math.max(...ends) + 5);
     const { epoch } = (await group.waitForLeader()).node.report();
     expect(epoch).toBeGreaterThan(Math.max(...elections.map((election) => election.epoch)));
-    for (const id of nodeIds) expect(group.member(id).witness.snapshotsSeen).toBe(1);
+    for (const id of nodeIds) expect(group.member(id).listener.snapshotsSeen).toBe(1);
     group.crash(1);
     group.start(1);
     await group.converge();
