@@ -88,7 +88,7 @@ class BrokerNode implements RunningBroker {
   readonly #settings: BrokerSettings;
   readonly #listeners: Listeners;
   readonly #security: NodeSecurity;
-  readonly #refusals: AuthFailureReporter;
+  readonly #authFailures: AuthFailureReporter;
   readonly #nodeId: BrokerId;
   readonly #journal: BrokerJournal;
   readonly #logs: LogDirectories;
@@ -123,7 +123,7 @@ class BrokerNode implements RunningBroker {
       reporting.telemetry?.reportSoon();
     });
     const ofNetwork = { log: this.#loggers.of('network').info };
-    this.#refusals = new AuthFailureReporter({ clock, journal: this.#journal, ...ofNetwork });
+    this.#authFailures = new AuthFailureReporter({ clock, journal: this.#journal, ...ofNetwork });
     const image = (): MetadataImage => this.#loader.image;
     this.#security = new NodeSecurity({
       settings: this.#settings,
@@ -153,7 +153,7 @@ class BrokerNode implements RunningBroker {
       loader: this.#loader,
       journal: this.#journal,
       security: this.#security,
-      refusals: this.#refusals,
+      authFailures: this.#authFailures,
       log: this.#loggers.of('metadata').info,
     });
     const { toControllers: asNode, toBrokers } = this.#security;
@@ -269,7 +269,7 @@ class BrokerNode implements RunningBroker {
       settings: this.#settings,
       listeners: this.#listeners,
       security: this.#security,
-      refusals: this.#refusals,
+      authFailures: this.#authFailures,
       nodeId: this.#nodeId,
       logs: this.#logs,
       topicConfigs,
@@ -402,7 +402,7 @@ class BrokerNode implements RunningBroker {
   #onProblem({ name }: NodeListener, problem: ConnectionProblem): void {
     if (problem.kind === 'authentication-failed') {
       const isForNodes = name === this.#listeners.controller.name;
-      return this.#refusals.incoming(name, problem.clientAddress, problem.message, isForNodes);
+      return this.#authFailures.incoming(name, problem.clientAddress, problem.message, isForNodes);
     }
     const trace =
       problem.kind === 'handler-failed' && problem.error instanceof Error ? `\n${problem.error.stack ?? ''}` : '';

@@ -34,7 +34,7 @@ export type QuorumMemberOptions = {
   readonly loader: MetadataLoader;
   readonly journal: Journal;
   readonly security: NodeSecurity;
-  readonly refusals: AuthFailureReporter;
+  readonly authFailures: AuthFailureReporter;
   readonly log: (text: string) => void;
 };
 
@@ -52,12 +52,12 @@ export class QuorumMember {
 
   constructor(options: QuorumMemberOptions) {
     this.#options = options;
-    const { runtime, settings, listeners, nodeId, directory, loader, journal, security, refusals } = options;
+    const { runtime, settings, listeners, nodeId, directory, loader, journal, security, authFailures } = options;
     const { clock, random, network } = runtime;
     const config = raftConfig(settings);
     const towardsControllers: Pick<NodeConnectionsOptions, 'security' | 'onRefused'> = {
       security: security.toControllers.security,
-      onRefused: refusals.outgoing(listeners.controller.name),
+      onRefused: authFailures.outgoing(listeners.controller.name),
     };
     this.#transport = createRaftTransport({
       runtime,

@@ -62,7 +62,7 @@ export type ServicesOptions = {
   readonly settings: BrokerSettings;
   readonly listeners: Listeners;
   readonly security: NodeSecurity;
-  readonly refusals: AuthFailureReporter;
+  readonly authFailures: AuthFailureReporter;
   readonly nodeId: BrokerId;
   readonly logs: LogDirectories;
   readonly topicConfigs: TopicLogConfigs;
@@ -110,7 +110,7 @@ export class Services {
       metadata,
       requestTimeoutMs: settings.number('replica.socket.timeout.ms'),
       security: options.security.toBrokers.security,
-      onRefused: options.refusals.outgoing(listeners.interBroker.name),
+      onRefused: options.authFailures.outgoing(listeners.interBroker.name),
     });
     this.#quotas = new ClientQuotas({ clock, settings, image });
     this.#clientMetrics = new ClientMetrics({ clock, random, settings, image });

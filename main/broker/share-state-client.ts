@@ -160,10 +160,10 @@ export class ShareStateClient implements ShareStateStore {
     if (leader < 0) return ErrorCode.COORDINATOR_NOT_AVAILABLE;
     try {
       const isOwn = leader === nodeId;
-      const answer = isOwn
+      const response = isOwn
         ? await local(request)
         : await connections.send(leader, api, request as Writable<typeof request>);
-      return (answer.results?.[0]?.partitions?.[0] as R | undefined) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
+      return (response.results?.[0]?.partitions?.[0] as R | undefined) ?? ErrorCode.UNKNOWN_SERVER_ERROR;
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       return ErrorCode.COORDINATOR_NOT_AVAILABLE;

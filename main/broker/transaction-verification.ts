@@ -57,12 +57,12 @@ type PendingVerification = {
   readonly producer: TransactionalProducer;
   readonly operation: TransactionOperation;
   readonly partitions: TransactionPartitions;
-  readonly answer: (codes: Codes) => void;
+  readonly resolve: (codes: Codes) => void;
 };
 
 /** Error codes by partition name, or a single code for all partitions. */
 type Codes = ReadonlyMap<string, number> | number;
-type Coordinator = { questions: PendingVerification[]; isBusy: boolean };
+type Coordinator = { pending: PendingVerification[]; isBusy: boolean };
 
 /** The limit on queued verifications per coordinator. Further ones fail with a retriable error. */
 const pendingVerificationsMax = 10_000;
@@ -133,31 +133,31 @@ export class TransactionVerification {
     if (brokerId === null) return Promise.resolve(ErrorCode.COORDINATOR_NOT_AVAILABLE);
     let coordinator = this.#coordinators.get(brokerId);
     if (coordinator === undefined) {
-      coordinator = { questions: [], isBusy: false };
+      coordinator = { pending: [], isBusy: false };
       this.#coordinators.set(brokerId, coordinator);
     }
-    const { questions } = coordinator;
-    if (questions.length >= pendingVerificationsMax) return Promise.resolve(ErrorCode.NETWORK_EXCEPTION);
+    const { pending } = coordinator;
+    if (pending.length >= pendingVerificationsMax) return Promise.resolve(ErrorCode.NETWORK_EXCEPTION);
     const known = coordinator;
-    return new Promise((answer) => {
-      questions.push({ producer, operation, partitions, answer });
+    return new Promise((resolve) => {
+      pending.push({ producer, operation, partitions, resolve });
       if (!known.isBusy) void this.#drainQueue(brokerId, known);
     });
   }
 
   async #drainQueue(brokerId: number, coordinator: Coordinator): Promise<void> {
     coordinator.isBusy = true;
-    while (coordinator.questions.length > 0) {
-      const { now, later } = firstOfEachId(coordinator.questions);
-      coordinator.questions = later;
+    while (coordinator.pending.length > 0) {
+      const { now, later } = firstOfEachId(coordinator.pending);
+      coordinator.pending = later;
       await this.#sendBatch(brokerId, now);
     }
     coordinator.isBusy = false;
     this.#coordinators.delete(brokerId);
   }
 
-  async #sendBatch(brokerId: number, questions: readonly PendingVerification[]): Promise<void> {
-    const transactions = questions.map(({ producer, operation, partitions }) => ({
+  async #sendBatch(brokerId: number, pending: readonly PendingVerification[]): Promise<void> {
+    const transactions = pending.map(({ producer, operation, partitions }) => ({
       ...producer,
       verifyOnly: operation !== 'add',
       topics: [...partitions].map(([name, ids]) => ({ name, partitions: [...ids] })),
@@ -167,15 +167,15 @@ export class TransactionVerification {
       response = await this.#options.send(brokerId, { transactions });
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      for (const { answer } of questions) answer(ErrorCode.NETWORK_EXCEPTION);
+      for (const { resolve } of pending) resolve(ErrorCode.NETWORK_EXCEPTION);
       return;
     }
     const results = new Map(response.resultsByTransaction.map((each) => [each.transactionalId, each.topicResults]));
-    for (const { producer, operation, answer } of questions) {
+    for (const { producer, operation, resolve } of pending) {
       const topics = results.get(producer.transactionalId);
-      if (response.errorCode !== ErrorCode.NONE) answer(response.errorCode);
-      else if (topics === undefined) answer(ErrorCode.NETWORK_EXCEPTION);
-      else answer(codesOf(topics, operation));
+      if (response.errorCode !== ErrorCode.NONE) resolve(response.errorCode);
+      else if (topics === undefined) resolve(ErrorCode.NETWORK_EXCEPTION);
+      else resolve(codesOf(topics, operation));
     }
   }
 }
@@ -243,16 +243,16 @@ function start(
  * A request may contain each transactional id only once, so further verifications for the same id wait for the next
  * request.
  */
-function firstOfEachId(questions: readonly PendingVerification[]): {
+function firstOfEachId(pending: readonly PendingVerification[]): {
   readonly now: PendingVerification[];
   readonly later: PendingVerification[];
 } {
   const ids = new Set<string>();
   const now: PendingVerification[] = [];
   const later: PendingVerification[] = [];
-  for (const question of questions) {
-    const { transactionalId } = question.producer;
-    (ids.has(transactionalId) ? later : now).push(question);
+  for (const item of pending) {
+    const { transactionalId } = item.producer;
+    (ids.has(transactionalId) ? later : now).push(item);
     ids.add(transactionalId);
   }
   return { now, later };

@@ -3,7 +3,7 @@
 
 /** `appended` settles once the batches are in the log. It is undefined if they already are. */
 export type StartedAppend<Response> = {
-  readonly answer: Response | Promise<Response>;
+  readonly response: Response | Promise<Response>;
   readonly appended: Promise<void> | undefined;
 };
 
@@ -14,9 +14,9 @@ export class AppendOrder<Response> {
   /** Calls `begin` immediately, or once the connection's earlier requests have been appended. */
   take(connectionId: string, begin: () => StartedAppend<Response>): Response | Promise<Response> {
     const before = this.#unfinished.get(connectionId);
-    const { answer, appended } = before === undefined ? begin() : whenStarted(before.then(begin));
+    const { response, appended } = before === undefined ? begin() : whenStarted(before.then(begin));
     if (appended !== undefined) this.#queue(connectionId, appended);
-    return answer;
+    return response;
   }
 
   #queue(connectionId: string, turn: Promise<void>): void {
@@ -30,5 +30,5 @@ export class AppendOrder<Response> {
 }
 
 export function whenStarted<Response>(turn: Promise<StartedAppend<Response>>): StartedAppend<Response> {
-  return { answer: turn.then(({ answer }) => answer), appended: turn.then(({ appended }) => appended) };
+  return { response: turn.then(({ response }) => response), appended: turn.then(({ appended }) => appended) };
 }

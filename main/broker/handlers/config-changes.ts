@@ -68,8 +68,8 @@ async function change(
   const { chunks } = encodeRequest(api, apiVersion, { correlationId, clientId }, rest);
   // An Envelope carries the request without its length prefix.
   const requestFrame = Buffer.concat(chunks).subarray(4);
-  const answer = await forward(options.controllerChannel, api, { ...context, requestFrame }, rest);
-  return { ...answer, responses: inRequestOrder(request, [...(answer.responses ?? []), ...here]) };
+  const response = await forward(options.controllerChannel, api, { ...context, requestFrame }, rest);
+  return { ...response, responses: inRequestOrder(request, [...(response.responses ?? []), ...here]) };
 }
 
 type Named = Writable<Pick<Resource, 'resourceType' | 'resourceName'>>;
@@ -91,14 +91,14 @@ export function withLoggerLevels(
   options: Pick<ConfigChangesOptions, 'access' | 'loggers' | 'nodeId'>,
 ): Route {
   if (served.api.key !== incrementalAlterConfigsApi.key) return served;
-  const handler = async (context: RequestContext, asked: unknown): Promise<Writable<Response> | null> => {
-    const request = asked as Request;
+  const handler = async (context: RequestContext, body: unknown): Promise<Writable<Response> | null> => {
+    const request = body as Request;
     const { here, rest } = splitLocalResults(request, (each) =>
       loggerOutcome(options, context, each, request.validateOnly),
     );
     if (rest.resources.length === 0 && here.length > 0) return { responses: here };
-    const answer = (await served.handler(context, rest)) as Writable<Response> | null;
-    return answer === null ? null : { ...answer, responses: [...(answer.responses ?? []), ...here] };
+    const response = (await served.handler(context, rest)) as Writable<Response> | null;
+    return response === null ? null : { ...response, responses: [...(response.responses ?? []), ...here] };
   };
   return { ...served, handler };
 }

@@ -50,9 +50,9 @@ export function createDescribeClusterHandler(deps: {
   };
 }
 
-function mismatch(asked: number, isOnController: boolean): Writable<DescribeClusterResponse> {
-  if (asked !== EndpointType.BROKER && asked !== EndpointType.CONTROLLER) {
-    return { errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, errorMessage: `Unsupported endpoint type ${asked}` };
+function mismatch(requested: number, isOnController: boolean): Writable<DescribeClusterResponse> {
+  if (requested !== EndpointType.BROKER && requested !== EndpointType.CONTROLLER) {
+    return { errorCode: ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, errorMessage: `Unsupported endpoint type ${requested}` };
   }
   const errorMessage = isOnController
     ? 'The request was sent to an endpoint of type CONTROLLER, but we wanted an endpoint of type BROKER'

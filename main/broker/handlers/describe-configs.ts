@@ -52,7 +52,7 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       }));
       return { results: refused };
     }
-    const answer = (texts: SettingTexts | null): Response => {
+    const respond = (texts: SettingTexts | null): Response => {
       // A repeated resource gets a result for each occurrence, but is looked up only once.
       const known = new Map<string, Result>();
       const results = request.resources.map((resource) => {
@@ -63,9 +63,9 @@ export function createDescribeConfigsHandler(options: DescribeConfigsOptions) {
       });
       return { results };
     };
-    if (!request.includeDocumentation) return answer(null);
+    if (!request.includeDocumentation) return respond(null);
     // Load the documentation lazily, because most brokers never need it.
-    return import('../../core/setting-texts/index.ts').then(({ texts }) => answer(texts));
+    return import('../../core/setting-texts/index.ts').then(({ texts }) => respond(texts));
   };
 }
 

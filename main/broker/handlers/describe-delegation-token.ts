@@ -31,9 +31,9 @@ export function createDescribeDelegationTokenHandler({ settings, image }: Depend
     const secret = tokenSecret(settings);
     if (secret === null) return { errorCode: ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED };
     // Null selects all owners, and an empty list selects none.
-    const asked = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;
+    const requested = owners?.map((owner) => `${owner.principalType}:${owner.principalName}`) ?? null;
     const found = [...image().delegationTokens.values()].filter(
-      (token) => asked === null || asked.some((owner) => isOwnerOrRenewer(token, owner)),
+      (token) => requested === null || requested.some((owner) => isOwnerOrRenewer(token, owner)),
     );
     const tokens = found.map((token) => ({
       principalType: principalType(token.owner),

@@ -23,11 +23,11 @@ export function createDescribeGroupsHandler({
   readonly clock: Pick<Clock, 'soon'>;
 }): Handler<DescribeGroupsRequest, Writable<DescribeGroupsResponse>> {
   return async (context, request) => {
-    const asked = limitRepeatedNames(request.groups);
+    const requested = limitRepeatedNames(request.groups);
     const described: DescribedGroup[] = [];
-    for (let from = 0; from < asked.length; from += groupsPerTurn) {
+    for (let from = 0; from < requested.length; from += groupsPerTurn) {
       if (from > 0) await new Promise<void>((resolve) => void clock.soon(resolve));
-      const some = asked.slice(from, from + groupsPerTurn);
+      const some = requested.slice(from, from + groupsPerTurn);
       described.push(...(await Promise.all(some.map((groupId) => groups.describeGroup(groupId, context.apiVersion)))));
     }
     return {

@@ -22,12 +22,12 @@ export function createDescribeLogDirsHandler(
 ): Handler<DescribeLogDirsRequest, Writable<DescribeLogDirsResponse>> {
   const { directories } = dependencies.replicas;
   return (_context, request) => {
-    const isAskedFor = filterOf(request);
+    const isRequested = filterOf(request);
     const results = directories.logs.paths.map((logDir): Result => {
       const directory = directories.logs.byPath(logDir);
       if (directory === null) return { errorCode: ErrorCode.KAFKA_STORAGE_ERROR, logDir };
       const isCordoned = directories.logs.cordoned.includes(directory);
-      return { ...describe(directory, directories.describe(directory).filter(isAskedFor)), isCordoned };
+      return { ...describe(directory, directories.describe(directory).filter(isRequested)), isCordoned };
     });
     return { errorCode: ErrorCode.NONE, results };
   };

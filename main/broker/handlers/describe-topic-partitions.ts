@@ -28,14 +28,14 @@ export function createDescribeTopicPartitionsHandler(deps: {
   return ({ listenerName }: RequestContext, request: DescribeTopicPartitionsRequest): Response => {
     const image = deps.image();
     const limit = deps.settings.number('max.request.partition.size.limit');
-    const asksForAll = request.topics.length === 0;
+    const wantsAllTopics = request.topics.length === 0;
     const from = request.cursor;
-    const asked = asksForAll ? [...image.topics.byName.keys()] : request.topics.map((topic) => topic.name);
-    if (from !== null && (from.partitionIndex < 0 || !(asksForAll || asked.includes(from.topicName)))) {
+    const requested = wantsAllTopics ? [...image.topics.byName.keys()] : request.topics.map((topic) => topic.name);
+    if (from !== null && (from.partitionIndex < 0 || !(wantsAllTopics || requested.includes(from.topicName)))) {
       const errorCode = ErrorCode.INVALID_REQUEST;
       return { topics: request.topics.map(({ name }) => ({ errorCode, name })), nextCursor: null };
     }
-    const names = [...new Set(asked)].filter((name) => from === null || name >= from.topicName).sort(byName);
+    const names = [...new Set(requested)].filter((name) => from === null || name >= from.topicName).sort(byName);
     return page(image, listenerName, names, from, Math.max(1, Math.min(limit, request.responsePartitionLimit)));
   };
 }

@@ -20,11 +20,11 @@ export function createDescribeUserScramCredentialsHandler({ image }: { readonly 
   ): Writable<DescribeUserScramCredentialsResponse> => {
     const credentials = [...image().scram.values()];
     // A null or empty list selects all users.
-    const asked = users === null || users.length === 0 ? [...new Set(credentials.map(({ name }) => name))] : null;
-    const names = asked ?? (users ?? []).map(({ name }) => name);
+    const requested = users === null || users.length === 0 ? [...new Set(credentials.map(({ name }) => name))] : null;
+    const names = requested ?? (users ?? []).map(({ name }) => name);
     const known = groupBy(credentials, ({ name }) => name);
-    const results = [...groupBy(names, (name) => name)].map(([user, timesAsked]): Result => {
-      if (timesAsked.length > 1) {
+    const results = [...groupBy(names, (name) => name)].map(([user, occurrences]): Result => {
+      if (occurrences.length > 1) {
         const words = 'Cannot describe SCRAM credentials for the same user twice in a single request: ';
         return { user, errorCode: ErrorCode.DUPLICATE_RESOURCE, errorMessage: words + user };
       }

@@ -18,8 +18,8 @@ export function createEndTxnHandler({
 }): Handler<EndTxnRequest, Writable<EndTxnResponse>> {
   return async ({ apiVersion }, request) => {
     const transactionVersion = apiVersion >= epochBumpFrom ? 2 : 0;
-    const answer = await transactions.endTransaction(request, transactionVersion);
-    return { ...answer, errorCode: fencedErrorForVersion(answer.errorCode ?? ErrorCode.NONE, apiVersion, fencedFrom) };
+    const result = await transactions.endTransaction(request, transactionVersion);
+    return { ...result, errorCode: fencedErrorForVersion(result.errorCode ?? ErrorCode.NONE, apiVersion, fencedFrom) };
   };
 }
 

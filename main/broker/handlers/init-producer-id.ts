@@ -25,8 +25,8 @@ export function createInitProducerIdHandler({
     if (hasId !== (producerEpoch !== -1)) return { errorCode: ErrorCode.INVALID_REQUEST, producerEpoch: -1 };
     if (transactionalId !== null) {
       const expected = hasId ? { producerId, producerEpoch } : null;
-      const answer = await transactions.initProducerId({ transactionalId, timeoutMs, expected });
-      return { ...answer, errorCode: fencedErrorForVersion(answer.errorCode, apiVersion, fencedFrom) };
+      const result = await transactions.initProducerId({ transactionalId, timeoutMs, expected });
+      return { ...result, errorCode: fencedErrorForVersion(result.errorCode, apiVersion, fencedFrom) };
     }
     const freshId = await producerIds.next();
     // Clients retry this error, and the controller may have allocated a block by then.

@@ -18,10 +18,10 @@ export function createJoinGroupHandler({
   return (context, request) => {
     // Version 0 uses the session timeout as the rebalance timeout.
     const rebalanceTimeoutMs = context.apiVersion === 0 ? request.sessionTimeoutMs : request.rebalanceTimeoutMs;
-    const answer = groups.joinGroup(clientIdentity(context), { ...request, rebalanceTimeoutMs });
-    return answer instanceof Promise
-      ? answer.then((response) => complete(response, context.apiVersion))
-      : complete(answer, context.apiVersion);
+    const result = groups.joinGroup(clientIdentity(context), { ...request, rebalanceTimeoutMs });
+    return result instanceof Promise
+      ? result.then((response) => complete(response, context.apiVersion))
+      : complete(result, context.apiVersion);
   };
 }
 

@@ -16,8 +16,8 @@ export function createLeaveGroupHandler({
   return (context, request) => {
     const { groupId, memberId, members } = request;
     if (context.apiVersion >= severalMembersFrom) return groups.leaveGroup(groupId, members);
-    const answer = groups.leaveGroup(groupId, [{ memberId, groupInstanceId: null, reason: null }]);
-    return answer instanceof Promise ? answer.then(ofOneMember) : ofOneMember(answer);
+    const result = groups.leaveGroup(groupId, [{ memberId, groupInstanceId: null, reason: null }]);
+    return result instanceof Promise ? result.then(ofOneMember) : ofOneMember(result);
   };
 }
 

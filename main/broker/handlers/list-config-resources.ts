@@ -15,8 +15,8 @@ const supportedTypes: readonly number[] = Object.values(ConfigResourceType);
 
 export function createListConfigResourcesHandler(deps: { readonly image: () => MetadataImage }) {
   return (context: RequestContext, request: ListConfigResourcesRequest): Writable<ListConfigResourcesResponse> => {
-    const asked = context.apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
-    const types = asked.length === 0 ? supportedTypes : asked;
+    const requested = context.apiVersion === 0 ? [ConfigResourceType.CLIENT_METRICS] : request.resourceTypes;
+    const types = requested.length === 0 ? supportedTypes : requested;
     if (types.some((type) => !supportedTypes.includes(type))) return { errorCode: ErrorCode.UNSUPPORTED_VERSION };
     const image = deps.image();
     const configResources = [...new Set(types)].flatMap((resourceType) =>

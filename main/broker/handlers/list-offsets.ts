@@ -58,20 +58,20 @@ export function createListOffsetsHandler(
   dependencies: ListOffsetsDependencies,
 ): Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> {
   const listOffsets: Handler<ListOffsetsRequest, Writable<ListOffsetsResponse>> = (context, request) => {
-    const asked = countRequested(request);
+    const requested = countRequested(request);
     const topics = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.flatMap((question) => {
         const { partitionIndex } = question;
         const key = `${name}\0${partitionIndex}`;
-        const isDuplicate = (asked.get(key) ?? 0) > 1;
+        const isDuplicate = (requested.get(key) ?? 0) > 1;
         // A repeated partition gets only one result.
-        if (asked.get(key) === 0) return [];
-        if (isDuplicate) asked.set(key, 0);
-        const answer = isDuplicate
+        if (requested.get(key) === 0) return [];
+        if (isDuplicate) requested.set(key, 0);
+        const result = isDuplicate
           ? refused(ErrorCode.INVALID_REQUEST)
           : listPartitionOffset(dependencies.replicas, request, context.apiVersion, name, question);
-        const { leaderEpoch, ...rest } = answer;
+        const { leaderEpoch, ...rest } = result;
         return { partitionIndex, ...rest, ...(context.apiVersion >= leaderEpochVersionMin ? { leaderEpoch } : {}) };
       }),
     }));

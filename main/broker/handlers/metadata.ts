@@ -41,8 +41,8 @@ export function createMetadataHandler(options: MetadataHandlerOptions) {
       hidesUnavailable: apiVersion === 0,
       knowsListenerError: apiVersion >= 6,
     };
-    const asksOperations = apiVersion >= 8 && request.includeTopicAuthorizedOperations;
-    const describe = (topic: TopicImage): Topic => describeTopic(image, topic, view, asksOperations);
+    const includesOperations = apiVersion >= 8 && request.includeTopicAuthorizedOperations;
+    const describe = (topic: TopicImage): Topic => describeTopic(image, topic, view, includesOperations);
     return {
       brokers,
       clusterId: options.clusterId,
@@ -78,14 +78,14 @@ function requestedTopics(
   // Ignore the zero id if there are other ids.
   if (ids.size > 1) ids.delete(zeroUuid);
   if (ids.size > 0) return [...ids].map((topicId) => topicById(image, topicId, describe));
-  const answers: Topic[] = [];
+  const described: Topic[] = [];
   const missing: string[] = [];
   for (const name of new Set(topics.map((topic) => topic.name ?? ''))) {
     const topic = image.topics.byName.get(name);
     if (topic === undefined) missing.push(name);
-    else answers.push(describe(topic));
+    else described.push(describe(topic));
   }
-  return [...answers, ...missingTopics(options, request, missing)];
+  return [...described, ...missingTopics(options, request, missing)];
 }
 
 function isById({ name, topicId }: NonNullable<MetadataRequest['topics']>[number]): boolean {
@@ -120,7 +120,7 @@ function describeTopic(
   image: MetadataImage,
   topic: TopicImage,
   view: PartitionViewOptions,
-  asksOperations: boolean,
+  includesOperations: boolean,
 ): Topic {
   const partitions = [...topic.partitions].map(([index, partition]) => partitionView(image, index, partition, view));
   return {
@@ -129,6 +129,6 @@ function describeTopic(
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
     partitions,
-    topicAuthorizedOperations: asksOperations ? topicOperations : operationsOmitted,
+    topicAuthorizedOperations: includesOperations ? topicOperations : operationsOmitted,
   };
 }

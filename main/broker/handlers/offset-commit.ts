@@ -28,12 +28,12 @@ export function createOffsetCommitHandler({
     const usesIds = context.apiVersion >= topicIdsFrom;
     for (const topic of request.topics) splitByExistence(topic, image(), usesIds, known, refused);
     if (known.length === 0) return { topics: refused };
-    const answer = groups.commitOffsets(request, known, context.apiVersion);
+    const result = groups.commitOffsets(request, known, context.apiVersion);
     const merge = (response: Writable<OffsetCommitResponse>): Writable<OffsetCommitResponse> => ({
       ...response,
       topics: mergedTopics(refused, response.topics ?? []),
     });
-    return answer instanceof Promise ? answer.then(merge) : merge(answer);
+    return result instanceof Promise ? result.then(merge) : merge(result);
   };
 }
 
@@ -72,16 +72,16 @@ type CommittedTopic = {
 /** Merges rejected and committed partitions, so that a topic with both appears only once in the response. */
 export function mergedTopics<Topic extends CommittedTopic>(
   refused: readonly Topic[],
-  answered: readonly Topic[],
+  committed: readonly Topic[],
 ): Topic[] {
   const keyOf = ({ name, topicId }: CommittedTopic): string => `${topicId ?? ''}/${name ?? ''}`;
   // Reversed, so that `pop` returns duplicate topics in their original order.
-  const same = groupBy(answered.toReversed(), keyOf);
+  const same = groupBy(committed.toReversed(), keyOf);
   const merged = new Set<Topic>();
   const topics = refused.map((topic) => {
     const other = same.get(keyOf(topic))?.pop();
     if (other !== undefined) merged.add(other);
     return { ...topic, partitions: [...(topic.partitions ?? []), ...(other?.partitions ?? [])] };
   });
-  return [...topics, ...answered.filter((topic) => !merged.has(topic))];
+  return [...topics, ...committed.filter((topic) => !merged.has(topic))];
 }

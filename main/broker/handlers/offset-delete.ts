@@ -25,18 +25,18 @@ export function createOffsetDeleteHandler({
       return there.length === 0 ? [] : [{ name, partitions: there }];
     });
     // Call the coordinator even if no partitions remain, because it must check that the group exists.
-    const { errorCode, topics: answered } = await groups.deleteOffsets({ ...request, topics: known });
+    const { errorCode, topics: deleted } = await groups.deleteOffsets({ ...request, topics: known });
     if (errorCode !== undefined && errorCode !== ErrorCode.NONE) return { errorCode };
-    return { errorCode: ErrorCode.NONE, topics: inOrder(request, answered ?? [], isThere) };
+    return { errorCode: ErrorCode.NONE, topics: inOrder(request, deleted ?? [], isThere) };
   };
 }
 
 function inOrder(
   request: OffsetDeleteRequest,
-  answered: TopicResponses,
+  deleted: TopicResponses,
   isThere: (topic: string, index: number) => boolean,
 ): TopicResponses {
-  const byName = groupBy(answered, ({ name }) => name);
+  const byName = groupBy(deleted, ({ name }) => name);
   return request.topics.map(({ name, partitions }) => {
     const errors = new Map(
       (byName.get(name) ?? [])

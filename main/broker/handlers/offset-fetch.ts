@@ -36,11 +36,11 @@ async function fetchOne(
 ): Promise<Writable<OffsetFetchResponse>> {
   const { groupId, requireStable } = request;
   if (request.topics?.length === 0) return { errorCode: ErrorCode.NONE, topics: [] };
-  const asked = request.topics?.map((topic) => ({ ...topic, topicId: zeroUuid })) ?? null;
-  const query = { groupId, memberId: null, memberEpoch: -1, topics: asked };
+  const requested = request.topics?.map((topic) => ({ ...topic, topicId: zeroUuid })) ?? null;
+  const query = { groupId, memberId: null, memberEpoch: -1, topics: requested };
   const { errorCode, topics } = await groups.fetchOffsets(query, requireStable);
   if (errorCode !== ErrorCode.NONE && apiVersion < groupErrorFrom) {
-    return { topics: (asked ?? []).map((topic) => failedTopic(topic, errorCode)) };
+    return { topics: (requested ?? []).map((topic) => failedTopic(topic, errorCode)) };
   }
   return { errorCode, topics };
 }
@@ -69,10 +69,10 @@ async function fetchByName(
 
 async function fetchById(
   { groups, image }: OffsetFetchDependencies,
-  { groupId, memberId, memberEpoch, topics: asked }: GroupRequest,
+  { groupId, memberId, memberEpoch, topics: requested }: GroupRequest,
   requireStable: boolean,
 ): Promise<GroupResponse> {
-  if (asked === null) {
+  if (requested === null) {
     const fetched = await groups.fetchOffsets({ groupId, memberId, memberEpoch, topics: null }, requireStable);
     // This version identifies topics only by id, so omit those whose id is unknown.
     const named = fetched.topics.flatMap((topic) => {
@@ -83,7 +83,7 @@ async function fetchById(
   }
   const known: QueryTopics[number][] = [];
   const unknown: FetchedTopic[] = [];
-  for (const topic of asked) {
+  for (const topic of requested) {
     const name = image().topics.byId.get(topic.topicId)?.name;
     if (name === undefined) unknown.push(failedTopic(topic, ErrorCode.UNKNOWN_TOPIC_ID));
     else known.push({ ...topic, name });

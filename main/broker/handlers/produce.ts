@@ -89,11 +89,11 @@ class ProduceRequests {
     const terms = { acks: request.acks, timeoutMs: Math.max(0, request.timeoutMs), origin: 'client' } as const;
     if (targets.length > partitionsPerStep) return this.#appendInParts(context, request, topics, targets, terms);
     const outcomes = this.#dependencies.replicas.appendRecords(targets, terms);
-    const answer =
+    const response =
       outcomes instanceof Promise
         ? outcomes.then((settled) => this.#respond(context, request, topics, settled))
         : this.#respond(context, request, topics, outcomes);
-    return { answer, appended: undefined };
+    return { response, appended: undefined };
   }
 
   #appendInParts(
@@ -111,10 +111,10 @@ class ProduceRequests {
       }
     };
     const appended = runInTimeSlices(clock, steps(), stepsPerTurn);
-    const answer = Promise.resolve(appended)
+    const response = Promise.resolve(appended)
       .then(() => Promise.all(parts))
       .then((outcomes) => this.#respond(context, request, topics, outcomes.flat()));
-    return { answer, appended };
+    return { response, appended };
   }
 
   #respond(

@@ -77,11 +77,11 @@ function notCreatable(access: Access, context: RequestContext, { missingTopics }
 function withRefusals({ response }: StreamsHeartbeatOutcome, refused: readonly string[]): Response {
   const detail = `Unauthorized to CREATE on topics ${refused.join(', ')}.`;
   const statusCode = StreamsStatus.MISSING_INTERNAL_TOPICS;
-  const isTold = (response.status ?? []).some((each) => each.statusCode === statusCode);
+  const hasStatus = (response.status ?? []).some((each) => each.statusCode === statusCode);
   const status = (response.status ?? []).map((each) =>
     each.statusCode === statusCode ? { ...each, statusDetail: `${each.statusDetail ?? ''}; ${detail}` } : each,
   );
-  return { ...response, status: isTold ? status : [...status, { statusCode, statusDetail: detail }] };
+  return { ...response, status: hasStatus ? status : [...status, { statusCode, statusDetail: detail }] };
 }
 
 /** Starts creating the missing topics, and adds the errors of earlier attempts to the status. */
@@ -92,9 +92,9 @@ function withFailures(
   const retryAfterMs = (response.heartbeatIntervalMs ?? 0) * heartbeatsUntilRetry;
   const failures = [...topics.request(missingTopics, retryAfterMs)];
   if (failures.length === 0) return response;
-  const told = failures.slice(0, reportedFailuresMax).map(([name, message]) => `${name} (${message})`);
-  const rest = failures.length - told.length;
-  const why = `; Creation failed: ${told.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
+  const reported = failures.slice(0, reportedFailuresMax).map(([name, message]) => `${name} (${message})`);
+  const rest = failures.length - reported.length;
+  const why = `; Creation failed: ${reported.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}.`;
   const status = (response.status ?? []).map((each) =>
     each.statusCode === StreamsStatus.MISSING_INTERNAL_TOPICS
       ? { ...each, statusDetail: `${each.statusDetail ?? ''}${why}` }

@@ -37,14 +37,14 @@ export function createTxnOffsetCommitHandler(
     const refused = failedTxnOffsetCommit({ topics: missing }, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION).topics ?? [];
     if (known.length === 0) return { topics: refused };
     const { topics } = await commit(dependencies, { ...request, topics: known }, apiVersion);
-    const answered = (topics ?? []).map((topic) => ({
+    const committed = (topics ?? []).map((topic) => ({
       ...topic,
       partitions: (topic.partitions ?? []).map((row) => ({
         ...row,
         errorCode: knownCode(row.errorCode ?? ErrorCode.NONE, apiVersion),
       })),
     }));
-    return { topics: mergedTopics(refused, answered) };
+    return { topics: mergedTopics(refused, committed) };
   };
 }
 

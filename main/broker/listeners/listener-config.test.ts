@@ -35,8 +35,8 @@ describe('listenersOf', () => {
     ['SASL_SSL', 3],
   ])('supports the %s protocol', (protocol, number) => {
     const map = `PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUTSIDE:${protocol}`;
-    const { clients: ofClients, endpoints } = listeners({ 'listener.security.protocol.map': map });
-    expect(ofClients[1]).toMatchObject({ name: 'OUTSIDE', protocol });
+    const { clients, endpoints } = listeners({ 'listener.security.protocol.map': map });
+    expect(clients[1]).toMatchObject({ name: 'OUTSIDE', protocol });
     expect(endpoints[1]).toMatchObject({ name: 'OUTSIDE', securityProtocol: number });
   });
 
@@ -51,8 +51,8 @@ describe('listenersOf', () => {
       'listener.security.protocol.map': 'SSL:SSL,CONTROLLER:SSL',
       'security.inter.broker.protocol': 'SSL',
     };
-    const { interBroker: betweenBrokers, controllerEndpoint } = listenersOf(new BrokerSettings(sealed));
-    expect(betweenBrokers).toMatchObject({ name: 'SSL', protocol: 'SSL' });
+    const { interBroker, controllerEndpoint } = listenersOf(new BrokerSettings(sealed));
+    expect(interBroker).toMatchObject({ name: 'SSL', protocol: 'SSL' });
     expect(controllerEndpoint).toEqual({ name: 'CONTROLLER', host: '127.0.0.1', port: 2, securityProtocol: 1 });
   });
 

@@ -36,17 +36,17 @@ export function listenersOf(settings: BrokerSettings): Listeners {
   }));
   const controllerNames = settings.list('controller.listener.names');
   const controller = listeners.find((each) => controllerNames.includes(each.name));
-  const ofClients = listeners.filter((each) => !controllerNames.includes(each.name));
+  const clients = listeners.filter((each) => !controllerNames.includes(each.name));
   const between = nameBetweenBrokers(settings);
-  const betweenBrokers = ofClients.find((each) => each.name === between);
-  if (controller === undefined || ofClients.length === 0) {
+  const interBroker = clients.find((each) => each.name === between);
+  if (controller === undefined || clients.length === 0) {
     throw new StartupError(
       `listeners must name one listener for clients and one for the controller: ${settings.text('listeners') ?? ''}`,
       'see listeners and controller.listener.names',
     );
   }
-  if (betweenBrokers === undefined) {
-    const names = ofClients.map(({ name }) => name).join(',');
+  if (interBroker === undefined) {
+    const names = clients.map(({ name }) => name).join(',');
     throw new StartupError(
       `the inter-broker listener ${between} is not one of the client listeners: ${names}`,
       'see inter.broker.listener.name, or security.inter.broker.protocol',
@@ -60,9 +60,9 @@ export function listenersOf(settings: BrokerSettings): Listeners {
   return {
     controller,
     controllerEndpoint,
-    clients: ofClients,
-    interBroker: betweenBrokers,
-    endpoints: ofClients.map(endpointOf),
+    clients,
+    interBroker,
+    endpoints: clients.map(endpointOf),
   };
 }
 

@@ -37,8 +37,8 @@ export class NodeSecurity {
   constructor(options: NodeSecurityOptions) {
     this.#options = options;
     this.stores = new TlsStores(options);
-    const { controller, interBroker: betweenBrokers } = options.listeners;
-    this.toBrokers = this.#peerAuthentication(betweenBrokers, 'sasl.mechanism.inter.broker.protocol');
+    const { controller, interBroker } = options.listeners;
+    this.toBrokers = this.#peerAuthentication(interBroker, 'sasl.mechanism.inter.broker.protocol');
     this.toControllers = this.#peerAuthentication(controller, 'sasl.mechanism.controller.protocol');
   }
 

@@ -36,13 +36,13 @@ export class NodeServers {
   constructor(options: NodeServersOptions) {
     this.#options = options;
     const { runtime, settings, listeners, mutedUntilMs, onConnectionClosed, answers } = options;
-    const { controller, clients: ofClients, interBroker: betweenBrokers } = listeners;
+    const { controller, clients, interBroker } = listeners;
     this.controller = new RpcServer({
       ...this.#common(controller),
       listener: 'controller',
       routes: options.controllerRoutes,
     });
-    const limits = { ...defaultServerLimits, ...serverLimits(settings, betweenBrokers) };
+    const limits = { ...defaultServerLimits, ...serverLimits(settings, interBroker) };
     const shared = {
       listener: 'client' as const,
       routes: options.clientRoutes,
@@ -51,8 +51,8 @@ export class NodeServers {
       ...(mutedUntilMs && { mutedUntilMs }),
       ...(onConnectionClosed && { onConnectionClosed }),
     };
-    this.clients = ofClients.map((listener) => {
-      const isProtected = listener === betweenBrokers && ofClients.length > 1;
+    this.clients = clients.map((listener) => {
+      const isProtected = listener === interBroker && clients.length > 1;
       return new RpcServer({ ...this.#common(listener), ...shared, isProtected });
     });
   }
@@ -121,8 +121,8 @@ export class NodeServers {
   }
 
   #serverOf(listener: NodeListener): RpcServer | undefined {
-    const { controller, clients: ofClients } = this.#options.listeners;
-    return listener === controller ? this.controller : this.clients[ofClients.indexOf(listener)];
+    const { controller, clients } = this.#options.listeners;
+    return listener === controller ? this.controller : this.clients[clients.indexOf(listener)];
   }
 }
 

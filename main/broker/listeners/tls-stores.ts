@@ -28,8 +28,8 @@ export class TlsStores {
   /** Throws StartupError if a listener's TLS settings are invalid. */
   constructor(options: TlsStoresOptions) {
     this.#options = options;
-    const { controller, clients: ofClients } = options.listeners;
-    for (const each of [controller, ...ofClients]) {
+    const { controller, clients } = options.listeners;
+    for (const each of [controller, ...clients]) {
       if (usesTls(each)) this.#stores.set(each, this.#read(each, options.settings));
     }
   }
@@ -102,8 +102,8 @@ export class TlsStores {
     if (!allows('ssl.allow.san.changes') && isMissing) {
       return `Keystore SubjectAltNames do not match:  existing=${hosts(before)}, new=${hosts(after)}`;
     }
-    const { interBroker: betweenBrokers, controller } = this.#options.listeners;
-    if (listener !== betweenBrokers && listener !== controller) return null;
+    const { interBroker, controller } = this.#options.listeners;
+    if (listener !== interBroker && listener !== controller) return null;
     // Assume that the other nodes still have this broker's old stores. Trust must hold in both directions until they
     // are updated too.
     if (!after.isTrustedBy(before)) return 'the other nodes would not trust the new certificate';

@@ -19,7 +19,7 @@ export type WebKeysOptions = {
 };
 
 const timeoutMs = 10_000;
-const answerBytesMax = 1024 * 1024;
+const responseBytesMax = 1024 * 1024;
 /** Limits the refreshes that an unauthenticated client can trigger by presenting unknown keys. */
 const earlyRefreshIntervalMs = 10_000;
 
@@ -55,9 +55,9 @@ export class WebKeys {
   async #refresh(): Promise<void> {
     const { clock, network, url, refreshMs, log } = this.#options;
     this.#refreshedMs = clock.monotonicMs();
-    const asked = this.#refreshedMs;
+    const startedMs = this.#refreshedMs;
     try {
-      this.#keys = readWebKeys(await httpGet({ clock, network, url, timeoutMs, bytesMax: answerBytesMax }));
+      this.#keys = readWebKeys(await httpGet({ clock, network, url, timeoutMs, bytesMax: responseBytesMax }));
       this.#failureCount = 0;
     } catch (error) {
       const message = errorMessage(error);
@@ -67,7 +67,7 @@ export class WebKeys {
     const nextMs = this.#failureCount === 0 ? refreshMs : this.#backoffMs();
     clock.at(clock.monotonicMs() + nextMs, () => {
       // Skip if another refresh has started since, because that one schedules its own successor.
-      if (asked === this.#refreshedMs) void this.#refresh();
+      if (startedMs === this.#refreshedMs) void this.#refresh();
     });
   }
 

@@ -11,7 +11,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClientQuotas } from './client-quotas.ts';
 
-type Answer = unknown;
+type HandlerResult = unknown;
 
 /** APIs that are never throttled: transaction markers from other brokers, and connection setup. */
 const exemptApis: ReadonlySet<string> = new Set([
@@ -41,17 +41,17 @@ type ThrottleContext = { readonly route: Route; readonly quotas: ClientQuotas; r
 function throttled(
   { route, quotas, clock }: ThrottleContext,
   context: RequestContext,
-  asked: unknown,
-): Answer | Promise<Answer> {
+  original: unknown,
+): HandlerResult | Promise<HandlerResult> {
   const isFetch = route.api.key === fetchApi.key;
-  if (isFetch && isFollower(asked as FetchRequest)) return route.handler(context, asked);
-  const request = isFetch ? withinQuota(quotas, context, asked as FetchRequest) : asked;
+  if (isFetch && isFollower(original as FetchRequest)) return route.handler(context, original);
+  const request = isFetch ? withinQuota(quotas, context, original as FetchRequest) : original;
   const startedMs = clock.monotonicMs();
-  const answer = route.handler(context, request);
+  const result = route.handler(context, request);
   // Only the synchronous part of the handler is measured, because later work is not attributable to this request alone.
   // Kafka likewise counts the time of the serving thread.
   const threadMs = clock.monotonicMs() - startedMs;
-  const finish = (response: Answer): Answer => {
+  const finish = (response: HandlerResult): HandlerResult => {
     // The controller may already have set a throttle time for its mutation quota.
     const saidMs = (response as { readonly throttleTimeMs?: number } | null)?.throttleTimeMs ?? 0;
     let throttleMs = Math.max(saidMs, quotas.use('request_percentage', context, threadMs * percentOfThread));
@@ -65,14 +65,14 @@ function throttled(
       if (throttleMs > 0) {
         // Return no records. The client fetches them again after the throttle time.
         quotas.unrecord('consumer_byte_rate', context, bytes);
-        finished = emptied(asked as FetchRequest, response as Writable<FetchResponse>);
+        finished = emptied(original as FetchRequest, response as Writable<FetchResponse>);
       }
     }
     if (throttleMs <= 0) return finished;
     quotas.mute(context.connectionId, throttleMs);
     return finished === null ? null : { ...finished, throttleTimeMs: throttleMs };
   };
-  return answer instanceof Promise ? answer.then(finish) : finish(answer);
+  return result instanceof Promise ? result.then(finish) : finish(result);
 }
 
 function isFollower({ replicaId, replicaState }: FetchRequest): boolean {

@@ -65,9 +65,9 @@ export function attemptControllerRequest<Q, P>(
  */
 function untilControllerChanges<P>(
   { clock, activeController }: AttemptOptions,
-  asked: ActiveController,
+  target: ActiveController,
   outcome: Promise<Outcome<P>>,
-  formerAnswerTimeoutMs: number,
+  formerLeaderTimeoutMs: number,
   giveUp: () => Outcome<P>,
 ): Promise<Outcome<P>> {
   return new Promise((resolve, reject) => {
@@ -77,8 +77,8 @@ function untilControllerChanges<P>(
     };
     const checkController = (): void => {
       const now = activeController();
-      const hasMoved = now.leaderId !== null && (now.leaderId !== asked.leaderId || now.epoch !== asked.epoch);
-      if (hasMoved) schedule(formerAnswerTimeoutMs, () => resolve(giveUp()));
+      const hasMoved = now.leaderId !== null && (now.leaderId !== target.leaderId || now.epoch !== target.epoch);
+      if (hasMoved) schedule(formerLeaderTimeoutMs, () => resolve(giveUp()));
       else schedule(movedCheckMs, checkController);
     };
     schedule(movedCheckMs, checkController);

@@ -71,7 +71,7 @@ const clientLanesMax = 16;
 const brokerLanesMax = 16;
 
 export function createControllerChannel(options: ControllerChannelOptions): ControllerChannel & { closeAll(): void } {
-  const { clock, responseTimeoutMs: answerTimeoutMs } = options;
+  const { clock, responseTimeoutMs } = options;
   const backoffMs = options.retryBackoffMs ?? defaultRetryBackoffMs;
   const lanes = (controllerLanesMax: number): ControllerLanes =>
     new ControllerLanes({ clock, open: options.connections, controllerLanesMax });
@@ -83,7 +83,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
     api: Api<Q, P>,
     request: Writable<Q>,
     { apiName, timeoutMs, isRepeatable }: ControllerForwardOptions,
-    answerTimeout: (leftMs: number) => number,
+    attemptTimeout: (leftMs: number) => number,
   ): Promise<P> {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     let mayBeDone = false;
@@ -93,12 +93,12 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
       if (lane !== null) {
         try {
           if (leftMs > 0) {
-            const formerAnswerTimeoutMs = isRepeatable ? 0 : options.formerLeaderTimeoutMs;
+            const formerLeaderTimeoutMs = isRepeatable ? 0 : options.formerLeaderTimeoutMs;
             const terms = {
               lane,
               request,
-              timeoutMs: answerTimeout(leftMs),
-              formerLeaderTimeoutMs: formerAnswerTimeoutMs,
+              timeoutMs: attemptTimeout(leftMs),
+              formerLeaderTimeoutMs,
             };
             const outcome = await attemptControllerRequest(options, api, terms);
             if (outcome.kind === 'answered') return outcome.response;
@@ -123,7 +123,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
 
   function send<Q, P>(api: Api<Q, P>, request: Writable<Q>, { timeoutMs }: ControllerSendOptions): Promise<P> {
     const terms = { apiName: api.name, timeoutMs, isRepeatable: true };
-    return sendOver(forBroker, api, request, terms, (leftMs) => Math.min(leftMs, answerTimeoutMs));
+    return sendOver(forBroker, api, request, terms, (leftMs) => Math.min(leftMs, responseTimeoutMs));
   }
 
   async function forward(context: RequestContext, terms: ControllerForwardOptions): Promise<Buffer> {
@@ -132,7 +132,7 @@ export function createControllerChannel(options: ControllerChannelOptions): Cont
       requestPrincipal: principalBytes(context.principal, context.isByToken === true),
       clientHostAddress: addressToBytes(context.clientAddress),
     };
-    const response = await sendOver(forClients, envelopeApi, envelope, terms, () => answerTimeoutMs);
+    const response = await sendOver(forClients, envelopeApi, envelope, terms, () => responseTimeoutMs);
     if (response.errorCode !== ErrorCode.NONE || response.responseData === null) {
       throw new ControllerUnavailableError(`the controller refused the envelope with error ${response.errorCode}`);
     }

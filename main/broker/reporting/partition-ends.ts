@@ -16,7 +16,7 @@ export type PartitionEndsOptions = {
   readonly connections: NodeConnections;
 };
 
-type Asked = { readonly topic: string; readonly partition: number };
+type TopicPartition = { readonly topic: string; readonly partition: number };
 
 const latest = -1;
 const consumerId = -1;
@@ -24,13 +24,13 @@ const consumerId = -1;
 /** Returns a lookup function whose results are in the same order as its input. */
 export function partitionEnds(
   options: PartitionEndsOptions,
-): (partitions: readonly Asked[]) => Promise<readonly PartitionEnd[]> {
+): (partitions: readonly TopicPartition[]) => Promise<readonly PartitionEnd[]> {
   return (partitions) => Promise.all(partitions.map((each) => endOf(options, each)));
 }
 
 async function endOf(
   { nodeId, image, replicas, connections }: PartitionEndsOptions,
-  { topic, partition }: Asked,
+  { topic, partition }: TopicPartition,
 ): Promise<PartitionEnd> {
   const registration = image().topics.byName.get(topic)?.partitions.get(partition);
   if (registration === undefined) return { errorCode: ErrorCode.UNKNOWN_TOPIC_OR_PARTITION };

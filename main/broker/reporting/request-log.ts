@@ -13,19 +13,19 @@ export function loggedRoutes(routes: readonly Route[], logger: Logger, clock: Cl
       handler: (context, request) => {
         if (!logger.isOn('DEBUG')) return handler(context, request);
         // Capture the request first, because appending modifies its records in place.
-        const asked = logger.isOn('TRACE') ? { request: shown(request, secretFields[api.name]) } : {};
-        const answer = handler(context, request);
-        const completed = <Answer>(response: Answer): Answer => {
-          logger.log('DEBUG', `Completed request:${lineOf(api.name, context, clock.monotonicMs(), asked)}`);
+        const loggedBody = logger.isOn('TRACE') ? { request: shown(request, secretFields[api.name]) } : {};
+        const result = handler(context, request);
+        const completed = <Result>(response: Result): Result => {
+          logger.log('DEBUG', `Completed request:${lineOf(api.name, context, clock.monotonicMs(), loggedBody)}`);
           return response;
         };
-        return answer instanceof Promise ? answer.then(completed) : completed(answer);
+        return result instanceof Promise ? result.then(completed) : completed(result);
       },
     };
   });
 }
 
-function lineOf(name: string, context: RequestContext, nowMs: number, asked: object): string {
+function lineOf(name: string, context: RequestContext, nowMs: number, loggedBody: object): string {
   const { apiKey, apiVersion, correlationId, clientId, connectionId, listenerName, principal, clientSoftware } =
     context;
   return JSON.stringify({
@@ -37,7 +37,7 @@ function lineOf(name: string, context: RequestContext, nowMs: number, asked: obj
       // Kafka logs API names in upper snake case, such as DESCRIBE_CONFIGS.
       requestApiKeyName: name.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '_').toUpperCase(),
     },
-    ...asked,
+    ...loggedBody,
     connection: connectionId,
     totalTimeMs: Number((nowMs - context.receivedMs).toFixed(3)),
     principal,

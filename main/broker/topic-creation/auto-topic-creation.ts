@@ -53,8 +53,8 @@ export class AutoTopicCreation {
     const topics = names.map((name) => this.#creatable(name));
     const request = { topics, timeoutMs };
     try {
-      const answer = await this.#channel.send(createTopicsApi, request, { timeoutMs });
-      for (const { name, errorCode, errorMessage: reason } of answer.topics) {
+      const response = await this.#channel.send(createTopicsApi, request, { timeoutMs });
+      for (const { name, errorCode, errorMessage: reason } of response.topics) {
         if (errorCode === ErrorCode.NONE || errorCode === ErrorCode.TOPIC_ALREADY_EXISTS) this.#failures.delete(name);
         else this.#failed(name, `with error '${errorName(errorCode)}': ${reason ?? ''}`);
       }

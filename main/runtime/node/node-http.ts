@@ -77,8 +77,8 @@ export async function sendHttp(request: HttpRequest): Promise<HttpResponse> {
   }
   if (isMetadataAddress(hostname)) throw metadataRefused(hostname);
   for (;;) {
-    const answer = await sendOnce(request);
-    if (answer !== null) return answer;
+    const response = await sendOnce(request);
+    if (response !== null) return response;
   }
 }
 
@@ -96,23 +96,26 @@ function sendOnce({ url, timeoutMs, bytesMax, body, connections, ...rest }: Http
   };
   const { request } =
     url.protocol === 'https:' ? process.getBuiltinModule('node:https') : process.getBuiltinModule('node:http');
-  return new Promise((resolveAnswer, reject) => {
+  return new Promise((resolveResponse, reject) => {
     const fail = (error: Error): void => reject(networkErrorOf(error, url, timeoutMs));
-    const asked: ClientRequest = request(url, options, (answer) => {
-      textOf(answer, bytesMax).then((text) => resolveAnswer({ status: answer.statusCode ?? 0, body: text }), fail);
+    const outgoing: ClientRequest = request(url, options, (response) => {
+      textOf(response, bytesMax).then(
+        (text) => resolveResponse({ status: response.statusCode ?? 0, body: text }),
+        fail,
+      );
     });
-    asked.on('error', (error) => {
-      if (asked.reusedSocket && systemCode(error) === 'ECONNRESET') resolveAnswer(null);
+    outgoing.on('error', (error) => {
+      if (outgoing.reusedSocket && systemCode(error) === 'ECONNRESET') resolveResponse(null);
       else fail(error);
     });
-    asked.end(body);
+    outgoing.end(body);
   });
 }
 
-async function textOf(answer: IncomingMessage, bytesMax: number): Promise<string> {
+async function textOf(response: IncomingMessage, bytesMax: number): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
-  for await (const chunk of answer as AsyncIterable<Buffer>) {
+  for await (const chunk of response as AsyncIterable<Buffer>) {
     size += chunk.length;
     if (size > bytesMax) throw new NetworkError('overloaded', `the response is larger than ${bytesMax} bytes`);
     chunks.push(chunk);

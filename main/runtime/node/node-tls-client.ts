@@ -79,32 +79,32 @@ export function encryptedConnection(socket: TLSSocket): Connection {
  * close silently after the handshake, as Node's servers (including Highwater's) do.
  */
 class EncryptedConnection extends NodeConnection {
-  #hasAsked = false;
+  #hasWritten = false;
 
   override handle(receivers: Parameters<Connection['handle']>[0]): void {
-    let hasHeard = false;
+    let hasReceived = false;
     super.handle({
       ...receivers,
       onData: (chunk) => {
-        hasHeard = true;
+        hasReceived = true;
         receivers.onData(chunk);
       },
-      onClose: (reason) => receivers.onClose(reason ?? (this.#hasAsked && !hasHeard ? unheard() : null)),
+      onClose: (reason) => receivers.onClose(reason ?? (this.#hasWritten && !hasReceived ? silentCloseError() : null)),
     });
   }
 
   override write(chunks: readonly Uint8Array[]): boolean {
-    this.#hasAsked = true;
+    this.#hasWritten = true;
     return super.write(chunks);
   }
 
   override destroy(): void {
-    this.#hasAsked = false;
+    this.#hasWritten = false;
     super.destroy();
   }
 }
 
-function unheard(): NetworkError {
+function silentCloseError(): NetworkError {
   const message =
     'closed right after the TLS handshake: the server may have rejected the client certificate; see its log';
   return new NetworkError('handshake', message);

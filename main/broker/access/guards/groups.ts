@@ -200,9 +200,9 @@ export function authorizeGroupDescribe<Group extends DescribedGroup>(
 function withOperations<Group extends DescribedGroup>(
   access: Access,
   context: GuardContext,
-  isAsked: boolean,
+  isRequested: boolean,
   group: Group,
 ): Group {
-  if (!isAsked || (group.errorCode ?? 0) !== 0) return group;
+  if (!isRequested || (group.errorCode ?? 0) !== 0) return group;
   return { ...group, authorizedOperations: access.operations(context, ResourceType.GROUP, group.groupId ?? '') };
 }

@@ -52,11 +52,11 @@ export function clusterGuard<Request, Response>(
 
 /** Transforms the handler's response, whether it is returned directly or as a promise. */
 export function mapResponse<Response>(
-  answer: HandlerResult<Response>,
+  result: HandlerResult<Response>,
   change: (response: Writable<Response>) => Writable<Response>,
 ): HandlerResult<Response> {
-  if (answer instanceof Promise) return answer.then((response) => (response === null ? null : change(response)));
-  return answer === null ? null : change(answer);
+  if (result instanceof Promise) return result.then((response) => (response === null ? null : change(response)));
+  return result === null ? null : change(result);
 }
 
 /**

@@ -163,8 +163,8 @@ export const metadataGuards: readonly GuardEntry[] = [
   metadataGuard,
   guard(describeTopicPartitionsApi, (access, context, request, serve) => {
     const wantsAllTopics = request.topics.length === 0;
-    const asked = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;
-    const { allowed, refused } = partitionByAccess(asked, ({ name }) =>
+    const requested = wantsAllTopics ? access.topicNames().map((name) => ({ name })) : request.topics;
+    const { allowed, refused } = partitionByAccess(requested, ({ name }) =>
       access.topic(context, AclOperation.DESCRIBE, name),
     );
     const failed = wantsAllTopics ? [] : refused.map(({ name }) => ({ errorCode, name }));

@@ -64,9 +64,9 @@ export const offsetGuards: readonly GuardEntry[] = [
     }));
   }),
   guard(offsetFetchApi, (access, context, request, serve) => {
-    const asked: readonly RequestedGroup[] =
+    const requested: readonly RequestedGroup[] =
       context.apiVersion < severalGroupsFrom ? [singleGroup(request)] : request.groups;
-    const filters = asked.map((group) => filterOf(access, context, group));
+    const filters = requested.map((group) => filterOf(access, context, group));
     const served = filters.flatMap(({ allowed }) => (allowed === null ? [] : [allowed]));
     if (context.apiVersion < severalGroupsFrom) {
       const [filter] = filters;
@@ -80,8 +80,10 @@ export const offsetGuards: readonly GuardEntry[] = [
     return mapResponse(serve({ ...request, groups: served }), (response) => {
       const left = [...(response.groups ?? [])];
       const groups = filters.map(({ groupId, allowed, merge }) => {
-        const answered = allowed === null ? undefined : left.shift();
-        return answered === undefined ? { groupId, errorCode: authorizationErrors.group.errorCode } : merge(answered);
+        const groupResponse = allowed === null ? undefined : left.shift();
+        return groupResponse === undefined
+          ? { groupId, errorCode: authorizationErrors.group.errorCode }
+          : merge(groupResponse);
       });
       return { ...response, groups };
     });
@@ -142,20 +144,20 @@ type TopicResponse = NonNullable<GroupResponse['topics']>[number];
 type GroupFilter = {
   readonly groupId: string;
   readonly allowed: RequestedGroup | null;
-  readonly merge: (answered: GroupResponse) => GroupResponse;
+  readonly merge: (groupResponse: GroupResponse) => GroupResponse;
 };
 
 function filterOf(access: Access, context: GuardContext, group: RequestedGroup): GroupFilter {
   const { groupId, topics } = group;
-  const same = (answered: GroupResponse): GroupResponse => answered;
+  const same = (groupResponse: GroupResponse): GroupResponse => groupResponse;
   if (!access.group(context, AclOperation.DESCRIBE, groupId)) return { groupId, allowed: null, merge: same };
   if (topics === null) {
     // The request covers all of the group's topics. Omit those that the client cannot describe.
     const isShown = ({ name, topicId }: TopicResponse): boolean =>
       mayUse(access, context, AclOperation.DESCRIBE, { name: name ?? '', topicId: topicId ?? '' });
-    const merge = (answered: GroupResponse): GroupResponse => ({
-      ...answered,
-      topics: (answered.topics ?? []).filter(isShown),
+    const merge = (groupResponse: GroupResponse): GroupResponse => ({
+      ...groupResponse,
+      topics: (groupResponse.topics ?? []).filter(isShown),
     });
     return { groupId, allowed: group, merge };
   }
@@ -163,11 +165,11 @@ function filterOf(access: Access, context: GuardContext, group: RequestedGroup):
     mayUse(access, context, AclOperation.DESCRIBE, topic),
   );
   if (refused.length === 0) return { groupId, allowed: group, merge: same };
-  const merge = (answered: GroupResponse): GroupResponse => {
-    if ((answered.errorCode ?? ErrorCode.NONE) !== ErrorCode.NONE) return answered;
+  const merge = (groupResponse: GroupResponse): GroupResponse => {
+    if ((groupResponse.errorCode ?? ErrorCode.NONE) !== ErrorCode.NONE) return groupResponse;
     return {
-      ...answered,
-      topics: [...(answered.topics ?? []), ...refused.map((topic) => failedTopic(topic, errorCode))],
+      ...groupResponse,
+      topics: [...(groupResponse.topics ?? []), ...refused.map((topic) => failedTopic(topic, errorCode))],
     };
   };
   return { groupId, allowed: { ...group, topics: allowed }, merge };

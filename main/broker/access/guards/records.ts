@@ -47,14 +47,14 @@ export const recordGuards: readonly GuardEntry[] = [
     if (refused.length === 0) return serve(request);
     const failed = failedTopics(refused, errorCode);
     if (allowed.length === 0) return respondOrClose(request, failed);
-    const answer = serve({ ...request, topicData: allowed });
+    const result = serve({ ...request, topicData: allowed });
     if (request.acks === 0) {
       // Writing the authorized topics may be asynchronous and may fail, so wait for it before closing the connection.
-      return answer instanceof Promise
-        ? answer.then(() => respondOrClose(request, failed))
+      return result instanceof Promise
+        ? result.then(() => respondOrClose(request, failed))
         : respondOrClose(request, failed);
     }
-    return mapResponse(answer, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
+    return mapResponse(result, (response) => ({ ...response, responses: [...(response.responses ?? []), ...failed] }));
   }),
   guard(listOffsetsApi, (access, context, request, serve) => {
     const { allowed, refused } = partitionByAccess(request.topics, ({ name }) =>

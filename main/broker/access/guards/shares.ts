@@ -82,11 +82,11 @@ const offsetGuards: readonly GuardEntry[] = [
       access.group(context, AclOperation.DESCRIBE, groupId),
     );
     const mayDescribe = (name: string): boolean => access.topic(context, AclOperation.DESCRIBE, name);
-    const asked = allowed.map((group) => ({
+    const requested = allowed.map((group) => ({
       group,
       ...partitionByAccess(group.topics ?? [], ({ topicName }) => mayDescribe(topicName)),
     }));
-    const groups = asked.map((each) =>
+    const groups = requested.map((each) =>
       each.group.topics === null ? each.group : { ...each.group, topics: each.allowed },
     );
     return mapResponse(serve({ ...request, groups }), (response) => ({
@@ -95,7 +95,7 @@ const offsetGuards: readonly GuardEntry[] = [
         ...refused.map(({ groupId }) => ({ groupId, errorCode: authorizationErrors.group.errorCode })),
         ...(response.groups ?? []).map((group, index) => {
           if ((group.errorCode ?? 0) !== 0) return group;
-          const failed = (asked[index]?.refused ?? []).map(({ topicName, partitions }) => ({
+          const failed = (requested[index]?.refused ?? []).map(({ topicName, partitions }) => ({
             topicName,
             topicId: zeroUuid,
             partitions: partitions.map((partitionIndex) => ({
