@@ -1,6 +1,6 @@
 // A file that the operating system keeps locked for as long as its process exists, even while that process is frozen.
-// It proves whether the holder of a lock is alive without relying on its pid, which Windows reuses within seconds.
-// Node can take such a lock only through the flags of `open`, on Windows and macOS. Linux identifies processes in /proc.
+// It proves whether the holder of a lock is alive without relying on its pid, which Windows reuses within seconds. Node
+// can take such a lock only through the flags of `open`, on Windows and macOS. Linux identifies processes in /proc.
 
 import { closeSync, constants, openSync, rmSync } from 'node:fs';
 import { systemCode } from './disk-errors.ts';

@@ -2,7 +2,8 @@
 // the system reuses pids.
 //
 // The content is `PID START [guard=ID] [boot=ID]`. Earlier versions write and read only the first two fields. START is
-// the kernel's start time of the process on Linux, `@` and wall-clock milliseconds elsewhere, or `-` in the oldest locks.
+// the kernel's start time of the process on Linux, `@` and wall-clock milliseconds elsewhere, or `-` in the oldest
+// locks.
 
 import { statSync } from 'node:fs';
 import { uptime } from 'node:os';
