@@ -23,7 +23,7 @@ const growthMax = 3.2;
 
 type List = { readonly api: Api; readonly path: readonly string[] };
 
-/** APIs that are excluded because their effect, not their cost, would interfere with the test. */
+/** APIs that this test never sends. */
 const excludedApis: ReadonlySet<number> = new Set([
   ApiKey.UnregisterBroker,
   ApiKey.UpdateFeatures,

@@ -37,9 +37,7 @@ export type AdmissionOptions = {
   /** The limits can change at run time, so they are read on every use. */
   readonly limits: AdmissionLimits;
   readonly quotas: ConnectionQuotas;
-  /**
-   * True for a listener that brokers use. It is exempt from the node-wide limits, so clients cannot lock brokers out.
-   */
+  /** Exempts an inter-broker listener from the node's total count and rate, so clients cannot lock brokers out. */
   readonly isProtected: boolean;
   readonly outcome: AdmissionCallbacks;
 };

@@ -75,10 +75,7 @@ export type ServerOptions = {
   readonly quotas?: ConnectionQuotas;
   /** Response memory shared with the node's other listeners. If absent, the server creates its own. */
   readonly answers?: ResponseMemory;
-  /**
-   * Exempts the listener from node-wide connection limits. Set it when other nodes use this listener and clients have
-   * their own.
-   */
+  /** Exempts a dedicated inter-broker listener from the node's total connection count and rate limits. */
   readonly isProtected?: boolean;
   /** Returns the monotonic time until which a connection is throttled, or 0 if it is not. */
   readonly mutedUntilMs?: (connectionId: string) => number;

@@ -94,10 +94,7 @@ import { ProtocolError } from './protocol-error.ts';
 import type { Api, ListenerKind } from './schema.ts';
 import { parseVersions, type VersionRange } from './versions.ts';
 
-/**
- * API keys by name. 4 to 7 (LeaderAndIsr, StopReplica, UpdateMetadata, ControlledShutdown) were removed; never reuse
- * them.
- */
+/** Keys 4 to 7 (LeaderAndIsr, StopReplica, UpdateMetadata, ControlledShutdown) were removed. Never reuse them. */
 export const ApiKey = {
   Produce: 0,
   Fetch: 1,
