@@ -34,7 +34,7 @@ import { raftRoutes } from './handlers/raft.ts';
 import { BrokerLifecycle, type LifecyclePhase } from './registration/lifecycle.ts';
 import { listenersOf, type Listeners, type NodeListener } from './listeners/listener-config.ts';
 import { openLogDirectories } from './log-directory-startup.ts';
-import { startMaintenance } from './maintenance.ts';
+import { type Maintenance, startMaintenance } from './maintenance.ts';
 import { serveMetrics, type MetricsSources } from './metrics/metrics-page.ts';
 import { NodeSecurity } from './listeners/node-security.ts';
 import { NodeServers } from './listeners/node-servers.ts';
@@ -57,6 +57,8 @@ export type RunningBroker = {
   quorumGone(): void;
   /** Reports client requests for the next `forMs` milliseconds. With `brokers`, also reports inter-broker requests. */
   watchRequests(forMs: number, brokers: boolean): void;
+  /** Applies retention to one topic now, ahead of the periodic check. */
+  checkRetention(topic: string): void;
   /** Records in the journal that a native library could not be loaded. */
   noteMissingLibrary(missing: MissingLibrary): void;
 };
@@ -103,7 +105,7 @@ class BrokerNode implements RunningBroker {
   readonly #requestWatch: RequestWatch;
   readonly #registration: ReturnType<typeof controllerRegistration>;
   #metricsServer: HttpServer | null = null;
-  #maintenance: { stop(): void } | null = null;
+  #maintenance: Maintenance | null = null;
   #isStopping = false;
 
   constructor(config: BrokerProcessConfig, runtime: Runtime, channel: ControlChannel, log: Log) {
@@ -256,6 +258,10 @@ class BrokerNode implements RunningBroker {
 
   watchRequests(forMs: number, brokers: boolean): void {
     if (!this.#isStopping) this.#requestWatch.watch(forMs, brokers);
+  }
+
+  checkRetention(topic: string): void {
+    if (!this.#isStopping) this.#maintenance?.checkRetention(topic);
   }
 
   noteMissingLibrary(missing: MissingLibrary): void {

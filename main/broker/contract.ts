@@ -51,6 +51,8 @@ export type BrokerCommand =
   | { readonly type: 'neighbours'; readonly neighbours: NeighbourPorts }
   /** Drops the message that this fault is holding and breaks its connection. */
   | { readonly type: 'drop-message'; readonly faultId: string }
+  /** Applies retention to this topic now. Other topics wait for `log.retention.check.interval.ms`. */
+  | { readonly type: 'check-retention'; readonly topic: string }
   /** Simulates a power loss: roll the files back to their synced state and terminate immediately. */
   | { readonly type: 'power-loss'; readonly torn: boolean };
 

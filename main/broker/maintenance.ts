@@ -11,6 +11,12 @@ const maintenancePauseMsMin = 5;
 /** The maximum pause, which bounds the delay of work that became due after the last run. */
 const maintenancePauseMsMax = 10_000;
 
+export type Maintenance = {
+  /** Applies retention to one topic now, ahead of the periodic check. */
+  checkRetention(topic: string): void;
+  stop(): void;
+};
+
 /**
  * Starts the periodic tasks and returns a handle that stops them. `onFailure` is called, possibly more than once, when
  * a background write or flush fails.
@@ -20,7 +26,7 @@ export function startMaintenance(
   settings: BrokerSettings,
   logs: LogDirectories,
   onFailure: (error: DiskError) => void,
-): { stop(): void } {
+): Maintenance {
   const timers: (Timer | null)[] = [];
   const guarded = (action: () => void): void => {
     try {
@@ -61,6 +67,7 @@ export function startMaintenance(
   // A short `log.cleaner.backoff.ms` also shortens the delay before the first run.
   armMaintenance(Math.min(maintenancePauseMsMax, settings.number('log.cleaner.backoff.ms')));
   return {
+    checkRetention: (topic) => guarded(() => logs.checkRetention(topic, clock.wallMs())),
     stop() {
       for (const timer of timers) timer?.cancel();
     },

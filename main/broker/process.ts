@@ -119,6 +119,7 @@ channel.onCommand((command) => {
   if (command.type === 'neighbours') setNeighbours(command.neighbours);
   if (command.type === 'drop-message') dropMessage(command.faultId);
   if (command.type === 'watch-requests') running?.watchRequests(command.forMs, command.brokers);
+  if (command.type === 'check-retention') running?.checkRetention(command.topic);
   if (command.type === 'power-loss') simulatePowerLoss(command.torn);
 });
 process.on('SIGTERM', () => {

@@ -129,6 +129,7 @@ const effects: Readonly<Record<ClusterEndpoint, Effect>> = {
   'labs.runKeys': 'change',
   'labs.changeKeys': 'change',
   'labs.endKeys': 'change',
+  'labs.checkRetention': 'change',
   'probe.start': 'change',
   'probe.stop': 'change',
   'producers.measure': 'change',

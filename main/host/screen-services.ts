@@ -114,6 +114,10 @@ export class ScreenServices {
       ...this.#brokers.handlers(),
       ...this.#measurements.handlers(),
       ...this.#requests.handlers(),
+      'labs.checkRetention': ({ topic }) => {
+        this.#options.supervisor.checkRetention(topic);
+        return null;
+      },
       'quorum.setVoter': async ({ nodeId, isVoter }) => {
         if (isVoter) await addController(this.#client, nodeId, this.#controllerAddress(nodeId));
         else await removeController(this.#client, nodeId);

@@ -5,7 +5,7 @@
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { goInPage } from '../support/go-in-page.ts';
-import { kafkaFor, readAll } from '../support/kafkajs.ts';
+import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
 test('a skew is computed, run, cured while it runs, and cleaned up', async ({ cluster, page }) => {
@@ -119,7 +119,13 @@ test('compaction leaves the last update of each key, as any client reads it', as
   expect(left.at(-1)?.value).toContain('"update":');
 });
 
-test('retention deletes whole segments, the oldest first, while one watches', async ({ cluster, page }) => {
+test('the retention lab deletes its oldest segments and leaves other topics alone', async ({ cluster, page }) => {
+  const kafka = kafkaFor(cluster.ready.bootstrap);
+  await createTopic(kafka, 'fixtures', 1);
+  const producer = await durableProducer(kafka);
+  await producer.send({ topic: 'fixtures', messages: [{ value: 'from 2020', timestamp: `${Date.UTC(2020, 0)}` }] });
+  await producer.disconnect();
+
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log?way=retention`);
   const write = page.getByRole('button', { name: 'Write 1,000 updates' });
   for (let count = 0; count < 4; count++) {
@@ -128,7 +134,8 @@ test('retention deletes whole segments, the oldest first, while one watches', as
   }
   const status = page.getByRole('status').filter({ hasText: 'Old segments were deleted' });
   await expect(status).toContainText(/The log begins at offset [1-9][\d,]* now/, { timeout: 60_000 });
-  const left = await readAll(kafkaFor(cluster.ready.bootstrap), 'lab-retention');
+  const left = await readAll(kafka, 'lab-retention');
   expect(left.length).toBeLessThan(4000);
   expect(left.at(-1)?.value).toContain('"update":3999');
+  expect(await readAll(kafka, 'fixtures')).toMatchObject([{ value: 'from 2020' }]);
 });

@@ -8,14 +8,14 @@ import { listOffsetsApi } from '../../main/wire/protocol/messages/list-offsets.t
 import { metadataApi } from '../../main/wire/protocol/messages/metadata.ts';
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { isAlive, keepsOldRecords, TestCluster } from '../support/cluster.ts';
+import { isAlive, TestCluster } from '../support/cluster.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 let cluster: TestCluster;
 let leader: string;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', ...keepsOldRecords);
+  cluster = await TestCluster.up('--ephemeral');
   const client = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   await client.ask(createTopicsApi, 7, {
     topics: [{ name: 'target', numPartitions: 1, replicationFactor: 3 }],

@@ -10,7 +10,7 @@ import { decodeJson, encodeJson, type FileRecord, type MessageRecord } from '../
 import { randomRecord } from '../../main/serde/records/records.test-data.ts';
 import { seededRandom } from '../../main/runtime/simulated/seeded-random.ts';
 import { bytesOfPart, draftOf } from '../../renderer/features/messages/record-draft.ts';
-import { highwater, keepsOldRecords, TestCluster } from '../support/cluster.ts';
+import { highwater, TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 import { type MessageHandlers, messagesOf, readPartition } from '../support/messages.ts';
 
@@ -19,7 +19,7 @@ let messages: MessageHandlers;
 let close: () => void;
 
 beforeAll(async () => {
-  cluster = await TestCluster.up('--ephemeral', '--brokers', '1', ...keepsOldRecords);
+  cluster = await TestCluster.up('--ephemeral', '--brokers', '1');
   ({ messages, close } = messagesOf(cluster));
 });
 

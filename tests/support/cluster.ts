@@ -52,9 +52,6 @@ export function highwater(...args: string[]): Promise<CommandResult> {
   });
 }
 
-/** For a cluster that gets records with old timestamps: retention would delete them at its next check, within 15 s. */
-export const keepsOldRecords = ['--config', 'log.retention.ms=-1'];
-
 export class TestCluster {
   readonly ready: ReadyLine;
   readonly supervisor: ChildProcess;

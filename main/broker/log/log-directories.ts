@@ -221,6 +221,10 @@ export class LogDirectories {
     return Math.min(...this.#online.map((each) => each.maintain(nowMs)));
   }
 
+  checkRetention(topic: string, nowMs: number): void {
+    for (const each of this.#online) each.checkRetention(topic, nowMs);
+  }
+
   removeExpiredProducers(nowMs: number): void {
     for (const each of this.#online) each.removeExpiredProducers(nowMs);
   }

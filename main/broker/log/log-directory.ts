@@ -380,6 +380,13 @@ export class LogDirectory {
     return Math.min(nextMs, this.#nextRetentionMs, this.#nextIdleCheckMs);
   }
 
+  /** Applies retention to one topic now. Compacted logs are left to the cleaner, as in the periodic check. */
+  checkRetention(topic: string, nowMs: number): void {
+    for (const log of this.#everyLog()) {
+      if (log.topic === topic && !log.config.isCompacted) log.deleteOldSegments(nowMs);
+    }
+  }
+
   #trimTopicIds(): void {
     this.#topicIds.trim((name) => this.#logs.has(name) || this.#futures.has(name));
   }

@@ -16,8 +16,6 @@ const laptop: Readonly<Record<string, string>> = {
   // Of an idle cluster heartbeats, the quorum's polls (half its fetch timeout) and these fall together, and a broker wakes
   // three times a second instead of eight.
   'replica.fetch.wait.max.ms': '600',
-  // As often as compaction looks for work.
-  'log.retention.check.interval.ms': '15000',
   'group.initial.rebalance.delay.ms': '200',
   // Members of KIP-848's, of share and of streams groups learn of a rebalance with their next heartbeat: each step of it takes one.
   'group.consumer.min.heartbeat.interval.ms': '500',

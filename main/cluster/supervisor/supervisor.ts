@@ -291,6 +291,11 @@ export class Supervisor implements ClusterControl {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
 
+  /** Has every running broker apply retention to this topic now. */
+  checkRetention(topic: string): void {
+    for (const broker of this.#brokers.values()) broker.send({ type: 'check-retention', topic });
+  }
+
   /** Those that were started, with the processes they have or had last. */
   brokers(): { id: number; pid: number; state: ProcessState }[] {
     return [...this.#brokers.values()].flatMap(({ place, process }) =>

@@ -1,4 +1,4 @@
-// Endpoints of the Labs screen, which run the key-skew lab on the current cluster.
+// Endpoints of the Labs screen: the key-skew lab's run and the retention lab's check.
 
 import * as v from 'valibot';
 import type { KeyLabRunView, KeyLabSetup, Layout } from '../lab-views.ts';
@@ -56,6 +56,8 @@ export const labInputs = {
   'labs.changeKeys': layout,
   'labs.endKeys': v.object({}),
   'labs.keys': v.object({}),
+  /** Starts a retention check of this topic only, on every running broker. Does not wait for its result. */
+  'labs.checkRetention': v.object({ topic: v.string() }),
 } as const;
 
 export type LabOutputs = {
@@ -64,4 +66,5 @@ export type LabOutputs = {
   'labs.endKeys': null;
   /** The current or most recent run, with all of its samples. */
   'labs.keys': KeyLabRunView | null;
+  'labs.checkRetention': null;
 };

@@ -5,7 +5,7 @@ import type { KeyLabRunView } from '../../contract/lab-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { KeyLabRun, type KeyLabRunOptions } from './key-lab-run.ts';
 
-type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}`>;
+type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}Keys` | 'labs.keys'>;
 
 export class KeyLab {
   readonly #options: Omit<KeyLabRunOptions, 'setup'>;

@@ -12,7 +12,7 @@
   import Toolbar from '../../ui/Toolbar.svelte';
   import ForecastTab from '../partition/ForecastTab.svelte';
   import LabFrame from './LabFrame.svelte';
-  import { keyCount, logWays, tombstoneOf, updatesAtOnce, updatesFrom } from './log-lab.ts';
+  import { keyCount, logWays, retentionCheckMs, tombstoneOf, updatesAtOnce, updatesFrom } from './log-lab.ts';
 
   const { cluster, router } = getPage();
   const model = getModel();
@@ -24,6 +24,17 @@
   let refusal = $state.raw<Refusal | null>(null);
   let busy = $state(false);
   let forgotten = 0;
+
+  // A shorter check interval for the whole cluster would also delete old records of other topics early.
+  const checkedTopic = $derived(way?.name === 'retention' ? view?.topic : undefined);
+  $effect(() => {
+    const topic = checkedTopic;
+    if (topic === undefined || !cluster.connected) return;
+    const timer = setInterval(() => {
+      cluster.bridge.request('labs.checkRetention', { topic }).catch((error: unknown) => (refusal = toRefusal(error)));
+    }, retentionCheckMs);
+    return () => clearInterval(timer);
+  });
 
   async function write(records: ReturnType<typeof updatesFrom>): Promise<void> {
     if (way === undefined) return;

@@ -12,6 +12,8 @@ export type LogWay = {
 
 /** The smallest that Kafka allows: every thousand updates fill one. */
 const segmentBytes = 1_048_576;
+/** How often the open lab triggers a retention check of its topic. */
+export const retentionCheckMs = 5000;
 
 export const logWays: readonly LogWay[] = [
   {
@@ -30,8 +32,7 @@ export const logWays: readonly LogWay[] = [
   {
     name: 'retention',
     title: 'Retention',
-    story:
-      'At least 2 MB are kept, whatever the keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes, with laptop timing every 15 s.',
+    story: `At least 2 MB are kept, whatever the keys. Whole segments are deleted, the oldest first. Kafka checks every five minutes; this lab checks its own topic every ${retentionCheckMs / 1000} s.`,
     topic: 'lab-retention',
     configs: {
       'cleanup.policy': 'delete',
