@@ -40,6 +40,22 @@ test('lines are imported as the preview shows them, each with what became of it'
   await expect(messages(page).getByRole('row', { name: /imported-1/ })).toBeVisible();
 });
 
+test('an import warns when timestamps are past the retention of its topic', async ({ page, server }) => {
+  await page.goto(`${server.url}#/messages/orders`);
+  await page.getByRole('button', { name: 'Import' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Import into orders' });
+  const typeRecordAged = (days: number): Promise<void> =>
+    dialog
+      .getByLabel('Records', { exact: true })
+      .fill(JSON.stringify({ key: 'a', value: 'b', timestamp: Date.now() - days * 86_400_000 }));
+  const warning = dialog.getByText('older than the topic’s retention of 2 d');
+  await typeRecordAged(3);
+  await expect(warning).toBeVisible();
+  await expect(dialog.getByRole('button', { name: 'Import 1' })).toBeEnabled();
+  await typeRecordAged(1);
+  await expect(warning).toBeHidden();
+});
+
 const importFile = (name: string): string =>
   fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 

@@ -9,6 +9,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import DialogForm from '../../ui/DialogForm.svelte';
   import Field from '../../ui/Field.svelte';
+  import FormWarning from '../../ui/FormWarning.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import { skewChoices, skewMeanings } from './generate-words.ts';
@@ -51,10 +52,10 @@
     columns={2}
   >
     {#if external !== null}
-      <p class="wide external" role="note">
+      <FormWarning>
         This writes to the external cluster <b>{external.name}</b> at
         <span class="mono">{model.current.facts.bootstrap}</span>.
-      </p>
+      </FormWarning>
     {/if}
     <Field label="Values from">
       {#snippet control(props)}
@@ -167,10 +168,5 @@
   .quiet {
     font-size: var(--size-table);
     color: var(--text-3);
-  }
-  .external {
-    padding: 8px 12px;
-    border-radius: var(--radius-control);
-    background: var(--degraded-soft);
   }
 </style>

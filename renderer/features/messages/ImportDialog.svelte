@@ -15,6 +15,7 @@
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportQuestions from './import/ImportQuestions.svelte';
   import { utcText } from './message-parts.ts';
+  import RetentionWarning from './RetentionWarning.svelte';
 
   type Props = { open: boolean; topic: string; partitionCount: number; onimported: () => void };
   let { open = $bindable(), topic, partitionCount, onimported }: Props = $props();
@@ -155,6 +156,7 @@
         <NumberField label="Records/s" min={1} max={100_000} placeholder="no limit" bind:value={rate} />
       </fieldset>
     {/if}
+    <RetentionWarning {topic} oldestTimestamp={found?.oldestTimestamp ?? null} />
     <div class="preview">
       <DataTable {rows} {columns} rowHeight={26} keyOf={(row) => row.index} label="Lines to import">
         {#snippet empty()}

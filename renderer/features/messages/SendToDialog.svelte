@@ -15,6 +15,7 @@
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import Switch from '../../ui/Switch.svelte';
   import { inLogOrder } from './log-order.ts';
+  import RetentionWarning from './RetentionWarning.svelte';
 
   type Props = { open: boolean; topic: string; messages: readonly MessageView[] };
   let { open = $bindable(), topic, messages }: Props = $props();
@@ -40,6 +41,10 @@
   const written = $derived(writtenOf(results));
   const refused = $derived(results.find((result) => 'code' in result) ?? null);
   const sendable = $derived(inLogOrder(messages.filter((message) => message.control === null)));
+  const oldestTimestamp = $derived.by(() => {
+    const timestamps = sendable.map(({ timestamp }) => Number(timestamp)).filter((timestamp) => timestamp >= 0);
+    return timestamps.length === 0 ? null : Math.min(...timestamps);
+  });
 
   async function send(): Promise<void> {
     const controller = new AbortController();
@@ -106,6 +111,7 @@
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
       <Switch label="Into the same partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
     </fieldset>
+    {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} />{/if}
     {#if messages.length > sendable.length}
       <p class="note">Control records are markers of transactions: {messages.length - sendable.length} stay behind.</p>
     {/if}

@@ -7,11 +7,6 @@
   const { job }: { job: FileImport } = $props();
   const { found, state } = $derived(job);
   const size = $derived(job.source?.blob.size ?? 0);
-  const weekMs = 7 * 86_400_000;
-  /** What Kafka deletes after its usual seven days is gone soon after it was written. */
-  const isOld = $derived(
-    found !== null && found.oldestTimestamp !== null && found.oldestTimestamp < Date.now() - weekMs,
-  );
 </script>
 
 {#if state.kind === 'running' && found}
@@ -43,8 +38,7 @@
       {plural(found.records, 'record')}{#if found.tombstones > 0}, {plural(
           found.tombstones,
           'tombstone',
-        )}{/if}{#if found.leftOut > 0}, <span class="lost">{formatCount(found.leftOut)} can’t be read</span
-        >{/if}{#if isOld}. Some timestamps are over 7 days old: the topic’s retention may delete those records soon.{/if}
+        )}{/if}{#if found.leftOut > 0}, <span class="lost">{formatCount(found.leftOut)} can’t be read</span>{/if}
     {/if}
   </span>
 {/if}

@@ -1,0 +1,26 @@
+<!-- Warns before records are written with timestamps that are already past the topic's retention. -->
+<script lang="ts">
+  import type { TopicOutputs } from '../../../main/contract/endpoints/topics.ts';
+  import { getPage } from '../../state/context.ts';
+  import { Loaded } from '../../state/loaded.svelte.ts';
+  import FormWarning from '../../ui/FormWarning.svelte';
+  import { retentionWarning } from './retention-warning.ts';
+
+  /** `oldestTimestamp` is null if the records are written with the current time. */
+  const { topic, oldestTimestamp }: { topic: string; oldestTimestamp: number | null } = $props();
+  const { cluster } = getPage();
+  const described = new Loaded<TopicOutputs['topic.configs']>();
+  const hasTimestamps = $derived(oldestTimestamp !== null);
+  $effect(() => {
+    if (hasTimestamps) void described.load(cluster.bridge.request('topic.configs', { topic }), { forget: true });
+  });
+
+  const warning = $derived.by(() => {
+    if (oldestTimestamp === null) return null;
+    if (described.refusal)
+      return `The topic’s retention is unknown, so old records may be deleted soon: ${described.refusal.message}`;
+    return described.value && retentionWarning(described.value.configs, oldestTimestamp, Date.now());
+  });
+</script>
+
+{#if warning !== null}<FormWarning>{warning}</FormWarning>{/if}

@@ -1,0 +1,16 @@
+<!-- A warning across the full width of a dialog form, about a consequence of submitting it. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  const { children }: { children: Snippet } = $props();
+</script>
+
+<div class="wide" role="note">{@render children()}</div>
+
+<style>
+  div {
+    padding: 8px 12px;
+    border-radius: var(--radius-control);
+    background: var(--degraded-soft);
+  }
+</style>
