@@ -1,8 +1,8 @@
 <!-- Messages of the topic that the address names; without one, of the busiest. -->
 <script lang="ts">
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
+  import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
   import { getModel, getPage } from '../state/context.ts';
-  import { summarise } from '../state/matrix-rows.ts';
   import { absenceText } from '../text/external-words.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
@@ -13,15 +13,11 @@
   const model = getModel();
   const named = $derived(router.route.path[0]);
   const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));
-  const rateOf = (topic: string): number =>
-    summarise(model.current.partitions.get(topic) ?? []).messagesIn.perSecond ?? 0;
 
   // Chosen once: the busiest may change while one reads.
   $effect(() => {
     if (named !== undefined || router.route.screen !== 'messages') return;
-    const [busiest] = model.current.topics
-      .filter((one) => !one.internal)
-      .toSorted((a, b) => rateOf(b.topic) - rateOf(a.topic));
+    const [busiest] = topicsByTraffic(model.current);
     if (busiest) router.replace('messages', [busiest.topic]);
   });
 </script>

@@ -137,6 +137,24 @@ test('the palette finds any of hundreds of topics by its name', async ({ page })
   }
 });
 
+test('the palette searches messages for text that is not a command, and kills nothing', async ({ page, open }) => {
+  const kills = countFrames(page, '"broker.kill"');
+  const searches = countFrames(page, '"text":"customer-911"');
+  await open('#/topics/payments');
+  await page.keyboard.press('Control+k');
+  const options = page.getByRole('dialog').getByRole('option');
+  const input = page.getByPlaceholder('What do you want to do?');
+  await input.fill('broker 2');
+  await expect(options.filter({ hasText: /^\s*(?!Search)\S.* broker 2/ })).toHaveText([/Open broker 2/]);
+  await input.fill('');
+  await input.pressSequentially('customer-911');
+  await expect(options.first()).toContainText('Search payments for “customer-911”');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('textbox', { name: /Text in key/ })).toHaveValue('customer-911');
+  await expect.poll(() => searches.sent).toBeGreaterThan(0);
+  expect(kills.sent).toBe(0);
+});
+
 test('messages that are sent behind a closed dialog come from where they were chosen, and are told of', async ({
   page,
   open,

@@ -1,11 +1,13 @@
 <!-- All actions by name (Ctrl/⌘ K). -->
 <script lang="ts">
-  import { Command, Dialog } from 'bits-ui';
+  import { Command, computeCommandScore, Dialog } from 'bits-ui';
   import { untrack } from 'svelte';
   import { getPage } from '../../state/context.ts';
-  import { commandGroups, type Command as PageCommand } from './command.ts';
+  import type { Command as PageCommand } from './command.ts';
   import { commandsOf, topicCommandsMax } from './commands.ts';
   import { nearest } from './nearest.ts';
+  import { rankCommands } from './rank-commands.ts';
+  import { searchCommands } from './search-commands.ts';
 
   const page = getPage();
   // Taken when it opens: a list that changes under the pointer would run the wrong thing.
@@ -16,6 +18,8 @@
     const [all, some] = [model, named];
     return page.screen.paletteOpen ? untrack(() => commandsOf(page, all, some)) : [];
   });
+  const searches = $derived(model === null ? [] : searchCommands(page, model, typed));
+  const groups = $derived(rankCommands([...commands, ...searches], typed, computeCommandScore));
   $effect(() => {
     if (!page.screen.paletteOpen) typed = '';
   });
@@ -41,24 +45,18 @@
       {#snippet child({ props })}
         <div {...props} class="palette">
           <Dialog.Title class="visually-hidden">All actions</Dialog.Title>
-          <Command.Root label="All actions" loop>
+          <Command.Root label="All actions" loop shouldFilter={false}>
             <Command.Input class="palette-input" placeholder="What do you want to do?" bind:value={typed} />
             <Command.List class="palette-list" tabindex={0}>
               <Command.Viewport>
                 <Command.Empty class="palette-empty">No action matches.</Command.Empty>
-                {#each commandGroups as group (group)}
+                {#each groups as [group, found] (group)}
                   <Command.Group value={group}>
                     <Command.GroupHeading class="palette-heading">{group}</Command.GroupHeading>
                     <Command.GroupItems>
-                      {#each commands.filter((command) => command.group === group) as command (command.id)}
+                      {#each found as command (command.id)}
                         {@const Icon = command.icon}
-                        <!-- What begins with the typed words stands first: the label, then. The id makes it its own. -->
-                        <Command.Item
-                          class="palette-item"
-                          value="{command.label} {command.id}"
-                          keywords={[command.hint ?? '', command.words ?? '']}
-                          onSelect={() => run(command)}
-                        >
+                        <Command.Item class="palette-item" value={command.id} onSelect={() => run(command)}>
                           <Icon size={14} /><span class="label truncate">{command.label}</span><span
                             class="hint truncate">{command.hint ?? ''}</span
                           >{#if command.keys}<kbd>{command.keys}</kbd>{/if}

@@ -12,6 +12,7 @@ export const commandGroups = [
   'Drills',
   'Topics',
   'Groups',
+  'Search',
 ] as const;
 
 export type Command = {

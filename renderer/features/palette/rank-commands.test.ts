@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { Command } from './command.ts';
+import { rankCommands } from './rank-commands.ts';
+
+const commands: readonly Pick<Command, 'group' | 'label' | 'hint'>[] = [
+  { group: 'Search', label: 'Search orders' },
+  { group: 'Brokers', label: 'Kill broker 1', hint: 'SIGKILL' },
+  { group: 'Brokers', label: 'Kill broker 2', hint: 'SIGKILL · active controller' },
+  { group: 'Brokers', label: 'Open broker 2' },
+  { group: 'Topics', label: 'Kill leader of customer-911', hint: 'broker 1' },
+  { group: 'This screen', label: 'Delete…' },
+];
+
+/** Ranks with a fuzzy matcher that accepts everything, the worst case for destructive commands. */
+const labelsFor = (typed: string): string[] =>
+  rankCommands(commands, typed, () => 1).flatMap(([, found]) => found.map(({ label }) => label));
+
+test.each(['customer-911', 'kil', 'sigkill', 'kill-switch', 'kill the lights', 'del'])(
+  '"%s" offers the message search first and no destructive command',
+  (typed) => {
+    expect(labelsFor(typed)).toEqual(['Search orders', 'Open broker 2']);
+  },
+);
+
+test('a command that contains every typed word comes before the message search', () => {
+  expect(labelsFor('broker 2')).toEqual(['Open broker 2', 'Search orders']);
+});
+
+test.each([
+  ['Kill 2', 'Kill broker 2'],
+  ['controller kill', 'Kill broker 2'],
+  ['kill customer-911', 'Kill leader of customer-911'],
+  ['delete', 'Delete…'],
+  ['Delete…', 'Delete…'],
+])('"%s" selects "%s"', (typed, label) => {
+  expect(labelsFor(typed).slice(0, 2)).toEqual([label, 'Search orders']);
+});
+
+test('without text every command is listed, in the order of the groups', () => {
+  const groups = rankCommands(commands, ' ', () => 0).map(([group, found]) => `${group} ${found.length}`);
+  expect(groups).toEqual(['This screen 1', 'Brokers 3', 'Topics 1', 'Search 1']);
+});

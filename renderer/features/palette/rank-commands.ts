@@ -1,0 +1,49 @@
+// Filters and orders the palette's commands by the typed text. Enter runs the first one, so text that is not meant as a
+// command, such as a record key, must never select a destructive command. Pure.
+
+import { type Command, commandGroups } from './command.ts';
+
+/** The first words of the labels of destructive commands. Labels are used because screen buttons have nothing else. */
+const destructiveVerbs: ReadonlySet<string> = new Set(
+  'abort cancel close cut delete disconnect elect freeze kill move power remove restart slow stop'.split(' '),
+);
+
+/** Scores are in tiers: 1 to 2 if every typed word occurs, then the message search, then fuzzy matches. */
+const wordMatchScore = 1;
+const searchScore = 0.5;
+const fuzzyScoreMax = 0.4;
+
+type Rankable = Pick<Command, 'group' | 'label' | 'hint' | 'words'>;
+/** Returns 0 for no match and 1 for a perfect one. */
+type FuzzyScore = (label: string, typed: string, keywords: string[]) => number;
+
+/** The groups that have matching commands, the best first. Without typed text, all commands in their own order. */
+export function rankCommands<Item extends Rankable>(
+  commands: readonly Item[],
+  typed: string,
+  fuzzyScore: FuzzyScore,
+): readonly (readonly [Command['group'], readonly Item[]])[] {
+  const text = typed.trim();
+  const ranked = commands
+    .map((command) => ({ command, score: text === '' ? 1 : scoreOf(command, text, fuzzyScore) }))
+    .filter(({ score }) => score > 0)
+    .toSorted((a, b) => b.score - a.score || groupIndex(a.command) - groupIndex(b.command))
+    .map(({ command }) => command);
+  const groups = new Set(ranked.map(({ group }) => group));
+  return [...groups].map((group) => [group, ranked.filter((command) => command.group === group)]);
+}
+
+const groupIndex = ({ group }: Rankable): number => commandGroups.indexOf(group);
+const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/);
+
+function scoreOf({ group, label, hint = '', words = '' }: Rankable, text: string, fuzzyScore: FuzzyScore): number {
+  if (group === 'Search') return searchScore;
+  const typedWords = wordsOf(text);
+  const description = `${label} ${hint} ${words}`.toLowerCase();
+  const hasEveryWord = typedWords.every((word) => description.includes(word));
+  const verb = /^[a-z]+/.exec(description)?.[0] ?? '';
+  if (destructiveVerbs.has(verb) && !(hasEveryWord && typedWords.some((word) => word.replace(/…$/, '') === verb)))
+    return 0;
+  const fuzzy = fuzzyScore(label, text, [hint, words]);
+  return hasEveryWord ? wordMatchScore + fuzzy : fuzzy * fuzzyScoreMax;
+}

@@ -1,0 +1,27 @@
+// Offers the text that was typed in the palette as a message search.
+
+import Search from '@lucide/svelte/icons/search';
+import type { ClusterModel } from '../../state/cluster-model.ts';
+import type { Page } from '../../state/context.ts';
+import { topicsByTraffic } from '../messages/topics-by-traffic.ts';
+import type { Command } from './command.ts';
+
+const searchedTopicsMax = 8;
+
+/** One command per topic: the topic that is open comes first, then the busiest ones. */
+export function searchCommands({ router }: Page, model: ClusterModel, typed: string): Command[] {
+  const text = typed.trim();
+  if (text === '') return [];
+  const { screen, path } = router.route;
+  const open =
+    screen === 'messages' || screen === 'topics' ? model.topics.filter(({ topic }) => topic === path[0]) : [];
+  const topics = new Set([...open, ...topicsByTraffic(model)]);
+  return [...topics].slice(0, searchedTopicsMax).map(({ topic }) => ({
+    id: `search-${topic}`,
+    group: 'Search',
+    label: `Search ${topic} for “${text}”`,
+    hint: 'in keys, values and headers',
+    icon: Search,
+    run: () => router.go('messages', [topic], { text }),
+  }));
+}
