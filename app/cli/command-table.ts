@@ -178,6 +178,7 @@ export const commands = {
         'all keys are equally frequent (the default), or 5 keys, or one, get 80 % of the messages',
       ),
       seed: value('TEXT', 'the same seed makes the same messages (default 1)'),
+      'allow-internal': flag('required to write to an internal topic, such as _schemas'),
       data,
       ...connectionOptions,
       json,

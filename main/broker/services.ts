@@ -14,7 +14,7 @@ import type { MetadataDelta } from './metadata/metadata-delta.ts';
 import type { MetadataImage } from './metadata/metadata-image.ts';
 import type { MetadataLoader } from './metadata/metadata-loader.ts';
 import { ConfigResourceType } from './metadata/settings-image.ts';
-import { isInternalTopic } from './metadata/internal-topics.ts';
+import { isInternalTopic } from '../core/internal-topics.ts';
 import type { AdvertisedVersions, Route } from '../wire/net/route.ts';
 import { alterPartitionApi } from '../wire/protocol/messages/alter-partition.ts';
 import { getTelemetrySubscriptionsApi } from '../wire/protocol/messages/get-telemetry-subscriptions.ts';

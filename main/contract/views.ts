@@ -118,6 +118,7 @@ export type PartitionView = {
 export type TopicView = {
   readonly topic: string;
   readonly topicId: string;
+  /** Kafka's internal topics and `_schemas`. Broader than the wire protocol's `isInternal`. */
   readonly internal: boolean;
   readonly partitionCount: number;
   /** Excludes replicas that a reassignment is adding. */

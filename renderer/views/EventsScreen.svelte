@@ -5,6 +5,7 @@
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
   import { eventsMax, type JournalEvent } from '../../main/contract/views.ts';
+  import { schemasTopic } from '../../main/core/internal-topics.ts';
   import EventInspector from '../features/events/EventInspector.svelte';
   import { exportCsv, exportJson, filterEvents, isOfInternalTopic } from '../features/events/event-filter.ts';
   import { FaultFinder, sinceFault } from '../state/bursts.ts';
@@ -49,7 +50,7 @@
   const chosen = $derived(router.query('event'));
   const shownFamilies = $derived(new Set(families.filter((family) => !hidden.has(family))));
   // Who names an internal topic means it.
-  const withInternal = $derived(preferences.showInternal || text.includes('__'));
+  const withInternal = $derived(preferences.showInternal || text.includes('__') || text.includes(schemasTopic));
   const events = $derived(model.current.events);
   const sources = $derived([...new Set(events.map((event) => event.source))].sort());
   const found = $derived(filterEvents(events, { text, families: shownFamilies, source, withInternal }));

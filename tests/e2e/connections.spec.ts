@@ -63,6 +63,7 @@ test('a production cluster elsewhere is tested, connected, used with care and le
 
   await clusters.details('Shop').getByRole('button', { name: 'Open' }).click();
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toContainText('invoices');
+  await expect(page.getByRole('grid', { name: 'Partitions by broker' })).not.toContainText('_schemas');
   await expectAccessibleInBothThemes(page);
 
   // What takes something away waits for the name.

@@ -77,6 +77,7 @@ test('what the cluster’s own supervisor remembers of a throttled move stays', 
 });
 
 test.each([
+  [['_schemas', '--count', '1'], 2, '_schemas is an internal topic'],
   [['plain', '--count', '0'], 2, '--count must be at least 1'],
   [['plain', '--skew', 'hot'], 2, '--skew must be even, some, one, not "hot"'],
   [['plain', '--subject', 'nothing-value'], 1, 'nothing-value'],
@@ -84,4 +85,10 @@ test.each([
   [['plain', '--schema', '/no/such/file'], 2, '--schema: '],
 ])('%j is refused', async (args, code, why) => {
   expect(await generate(...args)).toMatchObject({ code, stderr: expect.stringContaining(why) });
+});
+
+test('--allow-internal writes to an internal topic', async () => {
+  const before = await valuesOf('_schemas');
+  expect(await generate('_schemas', '--count', '1', '--allow-internal')).toMatchObject({ code: 0 });
+  expect(await valuesOf('_schemas')).toHaveLength(before.length + 1);
 });

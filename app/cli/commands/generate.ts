@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Bridge, InputOf } from '../../../main/contract/contract.ts';
 import { savedKindOf } from '../../../main/serde/decoders/schema-decoders.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
+import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { textOfFile } from '../../../main/serde/file-text.ts';
 import { runGeneration } from '../../../main/serde/generator/generation-run.ts';
 import { keySkews } from '../../../main/serde/generator/key-skews.ts';
@@ -23,6 +24,9 @@ export async function run(args: string[]): Promise<number> {
   const parsed = parse(args, commands.generate);
   const [topic, ...more] = parsed.positionals;
   if (topic === undefined || more.length > 0) throw new UsageError('generate needs the name of one topic');
+  if (countsAsInternal(topic) && parsed.values['allow-internal'] !== true) {
+    throw new UsageError(`${internalTopicWarning(topic)} Add --allow-internal to write to it anyway.`);
+  }
   const pace = { perSecond: atLeastOne(parsed, 'rate') ?? 100, total: atLeastOne(parsed, 'count') ?? null };
   const rest = keysOf(parsed);
   const fromFile = filePart(parsed);

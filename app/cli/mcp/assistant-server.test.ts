@@ -18,6 +18,7 @@ const handlers = {
   'cluster.snapshot': () => ({ number: 1, view: { groups: [group], topics: [], partitions: [], brokers: [] } }),
   'messages.positions': () => ({ positions: [{ partition: 0, offset: 6 }] }),
   'messages.read': () => ({ messages: [record, odd], positions: [], scanned: 2, atEnd: true, problems: [] }),
+  'messages.produce': () => ({ partition: 0, baseOffset: 8, tookMs: 1 }),
 } as unknown as EndpointHandlers;
 
 async function assistant(change: Partial<AssistantOptions> = {}) {
@@ -56,6 +57,17 @@ test('what changes a cluster or starts a program is offered only where it is all
   expect(careful.tools).not.toContain('probe_program');
   const free = await assistant({ mayChange: true, mayRunPrograms: true });
   expect(free.tools).toEqual(expect.arrayContaining(['send_message', 'probe_program']));
+});
+
+test('send_message writes to an internal topic only with allowInternal', async () => {
+  const { call } = await assistant({ mayChange: true });
+  expect(await call('send_message', { topic: '_schemas', value: 'x' })).toEqual({
+    text: expect.stringContaining('_schemas is an internal topic'),
+    isError: true,
+  });
+  const written = { text: expect.stringContaining('"baseOffset": 8'), isError: false };
+  expect(await call('send_message', { topic: '_schemas', value: 'x', allowInternal: true })).toEqual(written);
+  expect(await call('send_message', { topic: 'orders', value: 'x' })).toEqual(written);
 });
 
 test('explains a lag, and refuses a group that is not there', async () => {

@@ -9,6 +9,7 @@ import type { ClusterView } from '../../../main/contract/views.ts';
 import { decode } from '../../../main/serde/decoders/decoders.ts';
 import { shownName } from '../../../main/core/header-name.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
+import { countsAsInternal, internalTopicWarning } from '../../../main/core/internal-topics.ts';
 import { makeTemporaryDirectory } from '../../../main/cluster/supervisor/ephemeral-marker.ts';
 import { runDrillOnFreshCluster } from '../../../main/host/run-drill.ts';
 import { runProbeOnFreshCluster } from '../../../main/host/run-probe.ts';
@@ -230,10 +231,18 @@ function addChanges(server: McpServer, options: AssistantOptions): void {
     'send_message',
     {
       description: 'Writes one record to a topic.',
-      inputSchema: { topic: z.string(), key: z.string().nullable().default(null), value: z.string() },
+      inputSchema: {
+        topic: z.string(),
+        key: z.string().nullable().default(null),
+        value: z.string(),
+        allowInternal: z.boolean().default(false).describe('required for an internal topic, such as _schemas'),
+      },
       annotations: { readOnlyHint: false, destructiveHint: false },
     },
-    async ({ topic, key, value }) => {
+    async ({ topic, key, value, allowInternal }) => {
+      if (countsAsInternal(topic) && !allowInternal) {
+        throw new Error(`${internalTopicWarning(topic)} Ask the user before you retry with allowInternal.`);
+      }
       const { request } = await clusterFor(options, 'send_message', topic);
       const bytes = (text: string): string => Buffer.from(text).toString('base64');
       return answer(

@@ -182,6 +182,15 @@ describe('Metadata', () => {
     expect(handler()(8, [{ name: 'orders' }]).topics[0]?.topicAuthorizedOperations).toBe(-2147483648);
   });
 
+  it('reports only Kafka’s own topics as internal, not the schema registry’s', () => {
+    const names = [{ name: '_schemas' }, { name: '__consumer_offsets' }];
+    const { topics } = handler()(12, names, { allowAutoTopicCreation: false });
+    expect(Object.fromEntries(topics.map(({ name, isInternal }) => [name, isInternal]))).toEqual({
+      _schemas: false,
+      __consumer_offsets: true,
+    });
+  });
+
   it.each(Array.from({ length: 14 }, (_, version) => version))('encodes all topics in version %i', (version) => {
     const { topics } = handler()(version, version === 0 ? [] : null);
     expect(topics).toHaveLength(2);

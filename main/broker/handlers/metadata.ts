@@ -15,7 +15,7 @@ import type { TopicImage } from '../metadata/topics-image.ts';
 import { topicNameError } from '../controller/topic-names.ts';
 import type { AutoTopicCreation } from '../topic-creation/auto-topic-creation.ts';
 import { clusterOperations, operationsOmitted, topicOperations } from './authorized-operations.ts';
-import { isInternalTopic } from '../metadata/internal-topics.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
 import { aliveNodes, partitionView, type NodeView, type PartitionViewOptions } from './partition-views.ts';
 
 export type MetadataHandlerOptions = {

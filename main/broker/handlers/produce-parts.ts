@@ -9,7 +9,7 @@ import { isCompressionReady } from '../../wire/records/compression/compression.t
 import { RecordsError } from '../../wire/records/errors.ts';
 import { RecordBatch, recordBatchOverheadBytes, wholeBatchSize } from '../../wire/records/record-batch.ts';
 import { checkProduceRecords, requiredCodec } from '../../wire/records/validation.ts';
-import { isInternalTopic } from '../metadata/internal-topics.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
 import { failedAppend, type AppendOutcome, type AppendTarget } from '../replication/appends.ts';
 import type { Partition } from '../replication/partition.ts';
 import type { ReplicaManager } from '../replication/replica-manager.ts';

@@ -17,7 +17,7 @@ import type { Writable } from '../../wire/protocol/schema.ts';
 import type { StreamsTopicCreation } from '../topic-creation/streams-topic-creation.ts';
 import { clientIdentity } from './client-identity.ts';
 import { servesStreamsGroups, type OfferedProtocols } from './group-protocols.ts';
-import { isInternalTopic } from '../metadata/internal-topics.ts';
+import { isInternalTopic } from '../../core/internal-topics.ts';
 
 export type StreamsGroupHeartbeatDependencies = OfferedProtocols & {
   /** Null if no authorizer is configured. */

@@ -4,6 +4,7 @@
 
 import { nextBeat } from '../../core/beat.ts';
 import type { JournalEvent } from '../../core/journal.ts';
+import { countsAsInternal } from '../../core/internal-topics.ts';
 import { isActive } from '../metadata/cluster-image.ts';
 import type { MetadataDelta } from '../metadata/metadata-delta.ts';
 import type { MetadataImage } from '../metadata/metadata-image.ts';
@@ -192,17 +193,11 @@ export class Telemetry {
   }
 }
 
-const internalTopics: ReadonlySet<string> = new Set([
-  '__consumer_offsets',
-  '__transaction_state',
-  '__share_group_state',
-]);
-
 function topicReport(topic: TopicImage, image: MetadataImage): TopicReport {
   return {
     topic: topic.name,
     topicId: topic.id,
-    internal: internalTopics.has(topic.name),
+    internal: countsAsInternal(topic.name),
     partitions: [...topic.partitions].map(([partition, registration]) => ({
       partition,
       leader: registration.leader,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-kit.ts';
 import { deleteTopicsApi } from '../../wire/protocol/messages/delete-topics.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { schemasTopic } from './log/schemas-topic.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
 import { LoggedRegistry } from './logged-registry.ts';
 import { RegistryError } from '../registry-error.ts';
 

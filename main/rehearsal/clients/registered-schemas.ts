@@ -1,7 +1,7 @@
 // What a registry that starts anew would know: the schemas topic, read from its first record.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { schemasTopic } from '../../registry/server/log/schemas-topic.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
 import { readRecord } from '../../registry/server/state/records.ts';
 import { RegistryState } from '../../registry/server/state/registry-state.ts';
 import type { Clock } from '../../runtime/runtime.ts';

@@ -1,10 +1,8 @@
 // Names of topics in a drill's file and in its cluster. Pure.
 
 import type { ClusterView } from '../../contract/views.ts';
+import { schemasTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from './drill-plan.ts';
-
-/** Of the schema registry, whose name is the same in every cluster. */
-export const schemasTopic = '_schemas';
 
 /** `prefix` stands before the names of the drill's own topics. */
 export function topicNameIn(prefix: string, name: string): string {

@@ -1,6 +1,7 @@
 // Which events of the journal a person asked for, and how they leave the page. Pure.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
+import { countsAsInternal } from '../../../main/core/internal-topics.ts';
 import { familyOf, readingOf, sentenceOf, type Family } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export type EventFilter = {
@@ -27,7 +28,7 @@ export function filterEvents(events: readonly JournalEvent[], filter: EventFilte
 }
 
 export function isOfInternalTopic({ entry }: JournalEvent): boolean {
-  return 'topic' in entry && entry.topic !== null && entry.topic.startsWith('__');
+  return 'topic' in entry && entry.topic !== null && countsAsInternal(entry.topic);
 }
 
 /** `orders-3` for events about a partition; empty for others. */

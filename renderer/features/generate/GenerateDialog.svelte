@@ -12,6 +12,7 @@
   import FormWarning from '../../ui/FormWarning.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
+  import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
   import { skewChoices, skewMeanings } from './generate-words.ts';
   import { GenerateForm } from './generate-form.svelte.ts';
 
@@ -57,6 +58,7 @@
         <span class="mono">{model.current.facts.bootstrap}</span>.
       </FormWarning>
     {/if}
+    <InternalTopicConsent {topic} />
     <Field label="Values from">
       {#snippet control(props)}
         <select

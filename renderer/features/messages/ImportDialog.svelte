@@ -14,6 +14,7 @@
   import ImportFoot from './import/ImportFoot.svelte';
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportQuestions from './import/ImportQuestions.svelte';
+  import InternalTopicConsent from './InternalTopicConsent.svelte';
   import { utcText } from './message-parts.ts';
   import RetentionWarning from './RetentionWarning.svelte';
 
@@ -113,6 +114,7 @@
     close="Close"
     disabled={!canImport || job.isRunning}
   >
+    <InternalTopicConsent {topic} />
     <div class="source" role="group" aria-label="Source" ondragover={(event) => event.preventDefault()} ondrop={drop}>
       {#if file === null}
         <Field label="Records" hint="JSON, CSV, output of Kafka’s command-line tools, or plain lines" wide>

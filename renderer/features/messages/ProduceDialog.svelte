@@ -21,6 +21,7 @@
   import IconButton from '../../ui/IconButton.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import Switch from '../../ui/Switch.svelte';
+  import InternalTopicConsent from './InternalTopicConsent.svelte';
   import SchemasDialog from './SchemasDialog.svelte';
   import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
@@ -238,6 +239,7 @@
       keyProblem !== null ||
       headerProblem !== undefined}
   >
+    <InternalTopicConsent {topic} />
     <div class="line key">
       {#if form.key.schema !== null && !isKept(form.key)}
         <div class="by-schema">

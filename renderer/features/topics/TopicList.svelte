@@ -162,7 +162,7 @@
 
 {#snippet nameCell(row: TopicRow)}
   <a class="truncate" href={router.href('topics', [row.topic])} tabindex="-1">{row.topic}</a>
-  {#if row.internal}<Badge tip="Kafka keeps its own state here">internal</Badge>{/if}
+  {#if row.internal}<Badge tip="Kafka or the schema registry keeps its state here">internal</Badge>{/if}
 {/snippet}
 
 {#snippet healthCell(row: TopicRow)}

@@ -23,6 +23,7 @@
   import PartitionsTab from './PartitionsTab.svelte';
   import TopicGroupsTab from './TopicGroupsTab.svelte';
   import UncleanElectionDialog from './UncleanElectionDialog.svelte';
+  import { schemasTopic } from '../../../main/core/internal-topics.ts';
 
   const { topic }: { topic: string } = $props();
   const { router, screen, actions } = getPage();
@@ -117,7 +118,8 @@
       kind: 'action',
       label: 'Delete topic…',
       danger: true,
-      blocked: view?.internal ? 'internal' : null,
+      // Deleting the registry's topic is the only way to reset a registry, or to repair a wrong partition count.
+      blocked: view?.internal && topic !== schemasTopic ? 'internal' : null,
       run: () => (screen.topicsToDelete = [topic]),
     },
   ]);

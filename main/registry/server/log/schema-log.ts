@@ -17,7 +17,8 @@ import { batchesIn } from '../../../wire/records/record-batch.ts';
 import { recordsOf } from '../../../wire/records/record.ts';
 import { RegistryError } from '../../registry-error.ts';
 import type { RecordText } from '../state/records.ts';
-import { provideSchemasTopic, schemasTopic } from './schemas-topic.ts';
+import { provideSchemasTopic } from './schemas-topic.ts';
+import { schemasTopic } from '../../../core/internal-topics.ts';
 
 export type LoggedRecord = RecordText & { readonly timestamp: number };
 

@@ -4,7 +4,7 @@
 import { nearest } from '../../../core/nearest.ts';
 import type { DrillFile, FilePath } from '../drill-file.ts';
 import type { PartitionName } from '../drill-plan.ts';
-import { schemasTopic } from '../drill-topics.ts';
+import { schemasTopic } from '../../../core/internal-topics.ts';
 import { isMeasure, measureNames } from '../measures.ts';
 import { parseRole, type Role } from '../roles.ts';
 

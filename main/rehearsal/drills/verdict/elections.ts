@@ -3,7 +3,7 @@
 
 import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
-import { schemasTopic } from '../drill-topics.ts';
+import { schemasTopic } from '../../../core/internal-topics.ts';
 import type { Evidence } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };

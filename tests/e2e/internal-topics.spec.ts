@@ -1,0 +1,48 @@
+// The registry's topic `_schemas` counts as internal on the page, while clients see it as Kafka reports it.
+
+import { expect, test } from '@playwright/test';
+import { expectAccessible } from '../support/accessible.ts';
+import { TestCluster } from '../support/cluster.ts';
+import { countFrames } from '../support/count-frames.ts';
+import { goInPage } from '../support/go-in-page.ts';
+import { createTopic, kafkaFor } from '../support/kafkajs.ts';
+import { registerSchema } from '../support/schema-registry.ts';
+
+test('_schemas is never a default topic, and writing to it needs a confirmation', async ({ page }) => {
+  const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
+  try {
+    await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });
+    await createTopic(kafkaFor(cluster.ready.bootstrap), 'invoices', 1, 1);
+    const produced = countFrames(page, '"messages.produce"');
+
+    await page.goto(`${cluster.ready.uiUrl ?? ''}#/topics`);
+    await expect(page.getByRole('row', { name: /invoices/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /_schemas/ })).toBeHidden();
+    await goInPage(page, '#/messages');
+    await expect(page.getByRole('grid', { name: 'Messages of invoices' })).toBeVisible();
+    await goInPage(page, '#/settings?section=snippets');
+    await expect(page.getByRole('main')).toContainText('"invoices"');
+    await expect(page.getByRole('main')).not.toContainText('_schemas');
+
+    await goInPage(page, '#/messages/_schemas');
+    const dialog = page.getByRole('dialog');
+    const consent = dialog.getByRole('checkbox', { name: 'Write to _schemas anyway' });
+    for (const action of ['Generate', 'Import']) {
+      await page.getByRole('button', { name: action, exact: true }).click();
+      await expect(consent).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(dialog).toBeHidden();
+    }
+    await page.getByRole('button', { name: 'Produce', exact: true }).click();
+    await dialog.getByRole('button', { name: 'Produce' }).click();
+    await expect(dialog.getByRole('alert')).toContainText('Nothing was written');
+    await expectAccessible(page, '', '[role="dialog"]');
+    await consent.check();
+    await dialog.getByRole('textbox', { name: 'Key', exact: true }).fill('compacted topics need a key');
+    await dialog.getByRole('button', { name: 'Produce' }).click();
+    await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
+    expect(produced.sent).toBe(1);
+  } finally {
+    await cluster.down();
+  }
+});
