@@ -96,6 +96,21 @@ test('how many records are older than a time is asked once, however often the fi
   expect(seen.sent).toBe(1);
 });
 
+test('a typed partition count survives updates of its topic', async ({ page, open, server }) => {
+  const orders = { topic: 'orders', topicId: 'orders', internal: false, partitionCount: 6, replicationFactor: 3 };
+  const tick = server.cluster.tick.bind(server.cluster);
+  server.cluster.tick = (stepMs) => ({ ...tick(stepMs), topics: [orders] });
+  const seen = countFrames(page, '"topic.addPartitions"');
+  await open('#/topics/orders');
+  await page.getByRole('button', { name: 'Actions for topic orders' }).click();
+  await page.getByRole('menuitem', { name: 'Add partitions…' }).click();
+  const count = page.getByRole('dialog').getByRole('spinbutton');
+  await count.fill('12');
+  const before = seen.deltas;
+  await expect.poll(() => seen.deltas).toBeGreaterThan(before + 5);
+  await expect(count).toHaveValue('12');
+});
+
 test('a partition’s page names what an unclean election may lose before it asks for one', async ({
   page,
   open,

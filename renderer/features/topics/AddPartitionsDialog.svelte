@@ -1,5 +1,6 @@
 <!-- Adds partitions to a topic. Kafka validates the number while one types; the dialog names what happens to keys. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { movedKeyShare } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -16,7 +17,8 @@
   let refusal = $state.raw<Refusal | null>(null);
   $effect(() => {
     if (!open) return;
-    wanted = count + 1;
+    // Only opening resets the form. `count` is read from a topic view that is replaced after every leader change.
+    wanted = untrack(() => count) + 1;
     refusal = null;
   });
   $effect(() => {
