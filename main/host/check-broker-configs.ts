@@ -4,7 +4,7 @@
 import { configError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
-import { decidedSettings } from '../cluster/supervisor/decided-settings.ts';
+import { managedSettings } from '../cluster/supervisor/decided-settings.ts';
 import { nearest } from '../core/nearest.ts';
 
 export type ConfigProblem = {
@@ -16,7 +16,7 @@ export type ConfigProblem = {
 
 /** What a workspace's own fields decide. */
 const decidedElsewhere: Readonly<Record<string, string>> = {
-  ...decidedSettings,
+  ...managedSettings,
   'broker.id': 'brokers are numbered from 1',
   'broker.rack': 'racks have their own field',
 };

@@ -19,7 +19,7 @@ import type { Supervisor } from '../cluster/supervisor/supervisor.ts';
 import { schemaHandlersOf } from '../registry/schema-handlers.ts';
 import type { SchemaRegistry } from '../registry/server/schema-registry.ts';
 import { bootstrapOf } from '../cluster/supervisor/topology.ts';
-import { placeOfRegistry } from './schema-registry-place.ts';
+import { schemaRegistryOptions } from './schema-registry-place.ts';
 import { DrillHost } from '../rehearsal/drills/drill-host.ts';
 import type { DrillWorld } from '../rehearsal/drill-world.ts';
 import type { ClusterNeeds, FreshCluster, OpenFreshCluster } from '../rehearsal/drills/fresh-cluster.ts';
@@ -31,9 +31,9 @@ import { nodeProcesses } from '../runtime/node/node-processes.ts';
 import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 import type { Listener, Runtime } from '../runtime/runtime.ts';
 import { createFirstTopics, type FirstTopics } from '../cluster/topics/first-topics.ts';
-import { inTurn } from './in-turn.ts';
+import { runAllSteps } from './in-turn.ts';
 import { ScreenServices } from './screen-services.ts';
-import { ShownCluster } from './shown-cluster.ts';
+import { ClusterPublisher } from './shown-cluster.ts';
 import type { NodeEndpoint } from '../wire/net/node-connections.ts';
 import { chooseDemoNames, untilDemoTopicIsKnown } from '../rehearsal/clients/demo-names.ts';
 import { DemoWorkload } from '../rehearsal/clients/demo-workload.ts';
@@ -59,7 +59,7 @@ export class Engine implements HostedCluster {
   readonly #probes: ProbeHost;
   readonly #keyLab: KeyLab;
   readonly #pushes = new Pushes();
-  readonly #shown: ShownCluster;
+  readonly #shown: ClusterPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
   /** Who was given a password this time. */
@@ -84,7 +84,7 @@ export class Engine implements HostedCluster {
     this.#firstTopics = firstTopics;
     this.#token = Buffer.from(runtime.random.bytes(24)).toString('base64url');
     const { topology } = this.supervisor;
-    this.#shown = new ShownCluster(runtime.clock, this.supervisor, this.#pushes);
+    this.#shown = new ClusterPublisher(runtime.clock, this.supervisor, this.#pushes);
     this.#fleet = new BrokerFleet({
       runtime,
       supervisor: this.supervisor,
@@ -198,7 +198,7 @@ export class Engine implements HostedCluster {
 
   /** Controlled shutdown of everything; gives the directory back. */
   stop(): Promise<void> {
-    return inTurn([
+    return runAllSteps([
       () => Promise.all([this.#drills.stop(), this.#probes.stop()]),
       () => this.#keyLab.stop(),
       () => this.#screens.stop(),
@@ -219,7 +219,7 @@ export class Engine implements HostedCluster {
     if (topology.schemaRegistryPort === undefined) return;
     const { SchemaRegistry } = await import('../registry/server/schema-registry.ts');
     await started;
-    const place = placeOfRegistry(this.#runtime, topology, this.directory.tls);
+    const place = schemaRegistryOptions(this.#runtime, topology, this.directory.tls);
     this.#schemaRegistry = new SchemaRegistry({ runtime: this.#runtime, ...place });
     await this.#schemaRegistry.start();
   }

@@ -86,7 +86,7 @@ export class ExternalCluster implements HostedCluster {
       clock: runtime.clock,
       settings,
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
-      onLook: () => this.#tell(),
+      onPoll: () => this.#publish(),
     });
     // Of throttled moves and changed offsets: who may not change the cluster must take back neither.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
@@ -103,7 +103,7 @@ export class ExternalCluster implements HostedCluster {
       read: () => directory?.readOffsetChanges() ?? [],
       write: (changes) => directory?.writeOffsetChanges(changes),
     });
-    this.#handlers = guarded(this.#ownHandlers(), settings, () => this.#watch.lookNow());
+    this.#handlers = guarded(this.#ownHandlers(), settings, () => this.#watch.pollNow());
   }
 
   /** Connects and takes the first look; throws ClusterError when that can't be. */
@@ -127,7 +127,7 @@ export class ExternalCluster implements HostedCluster {
 
   /** Has the view be of this moment. False: nobody answers, or a different cluster does. */
   async look(): Promise<boolean> {
-    await this.#watch.lookNow(lookMsMax);
+    await this.#watch.pollNow(lookMsMax);
     return this.#watch.view.facts.problem === null;
   }
 
@@ -218,7 +218,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  #tell(): void {
+  #publish(): void {
     const { clock } = this.#runtime;
     if (this.#watch.hasRates) {
       const sample = this.#samples.add(this.#watch.view.samplingView(), clock.wallMs(), clock.monotonicMs());

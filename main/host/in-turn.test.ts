@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { inTurn } from './in-turn.ts';
+import { runAllSteps } from './in-turn.ts';
 
 test('what fails keeps nothing after it from being done, and is told', async () => {
   const done: string[] = [];
-  const ended = inTurn([
+  const ended = runAllSteps([
     () => done.push('drills'),
     () => Promise.reject(new Error('no space left')),
     () => {

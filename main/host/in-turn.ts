@@ -1,5 +1,5 @@
 /** Takes every step, whatever became of those before it: brokers must not outlive a disk that is full. Throws the first error. */
-export async function inTurn(steps: readonly (() => unknown)[]): Promise<void> {
+export async function runAllSteps(steps: readonly (() => unknown)[]): Promise<void> {
   const errors: unknown[] = [];
   for (const step of steps) {
     try {

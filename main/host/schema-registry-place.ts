@@ -5,7 +5,7 @@ import { defaultClient, type TlsDirectory } from '../cluster/security/tls-materi
 import type { Topology } from '../cluster/supervisor/topology.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
-export function placeOfRegistry(
+export function schemaRegistryOptions(
   runtime: Pick<Runtime, 'network' | 'disk'>,
   topology: Topology,
   files: TlsDirectory,

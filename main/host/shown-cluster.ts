@@ -13,7 +13,7 @@ import type { Clock, Timer } from '../runtime/runtime.ts';
 
 const deltaIntervalMs = 100;
 
-export class ShownCluster {
+export class ClusterPublisher {
   readonly #clock: Clock;
   readonly #supervisor: Supervisor;
   readonly #pushes: Pushes;
@@ -34,7 +34,7 @@ export class ShownCluster {
 
   /** With the number of the last delta: the next one follows it. */
   snapshot(): { readonly number: number; readonly view: ClusterView } {
-    this.#tell();
+    this.#publishDelta();
     return { number: this.#supervisor.view.number, view: this.view() };
   }
 
@@ -70,7 +70,7 @@ export class ShownCluster {
       view: () => view.view(),
       follow: (receive) => {
         // What changed before is in the snapshot.
-        this.#tell();
+        this.#publishDelta();
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
       },
@@ -92,7 +92,7 @@ export class ShownCluster {
     if (!isHeard || this.#timer !== null) return;
     this.#timer = this.#clock.at(this.#clock.monotonicMs() + deltaIntervalMs, () => {
       this.#timer = null;
-      this.#tell();
+      this.#publishDelta();
     });
   }
 
@@ -101,7 +101,7 @@ export class ShownCluster {
     this.#timer = null;
   }
 
-  #tell(): void {
+  #publishDelta(): void {
     const delta = this.#supervisor.view.takeDelta();
     if (delta === null) return;
     for (const record of this.#recorders) record(delta);

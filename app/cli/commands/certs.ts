@@ -12,8 +12,8 @@ import { ClusterError } from '../../../main/cluster/cluster-error.ts';
 import {
   addClients,
   defaultClient,
-  filesInTheWay,
-  makeMaterial,
+  conflictingFiles,
+  createCertificates,
   TlsDirectory,
 } from '../../../main/cluster/security/tls-material.ts';
 import { nodeRuntime } from '../../../main/runtime/node/node-runtime.ts';
@@ -35,9 +35,9 @@ export async function run(args: string[]): Promise<number> {
   let made: readonly string[];
   if (isNew) {
     // A folder with certificates of somebody else's making may have a ca.pem, too.
-    const [first] = parsed.values['force'] === true ? [] : filesInTheWay(options);
+    const [first] = parsed.values['force'] === true ? [] : conflictingFiles(options);
     if (first !== undefined) throw inTheWay(first);
-    await makeMaterial(options);
+    await createCertificates(options);
     made = [...new Set([defaultClient, ...clients])];
   } else {
     made = await addClients(options);

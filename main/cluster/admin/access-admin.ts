@@ -33,7 +33,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOk } from '../cluster-error.ts';
 import { scramUpsertion } from './scram-upsertion.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { pollUntil } from '../client/until-seen.ts';
 
 const any = 1;
 /** An empty list selects all users. So does null, but Kafka then never responds to an unauthorized client. */
@@ -102,7 +102,7 @@ export class AccessAdmin {
     const { results } = await this.#client.sendToAny(createAclsApi, { creations });
     for (const { errorCode, errorMessage } of results) requireOk(errorCode, errorMessage);
     const wanted = acls.map(textOf);
-    await untilSeen(this.#runtime.clock, async () => {
+    await pollUntil(this.#runtime.clock, async () => {
       const known = new Set((await this.#acls()).acls.map(textOf));
       return wanted.every((each) => known.has(each));
     });
@@ -121,7 +121,7 @@ export class AccessAdmin {
     };
     const { filterResults } = await this.#client.sendToAny(deleteAclsApi, { filters: [filter] });
     for (const { errorCode, errorMessage } of filterResults) requireOk(errorCode, errorMessage);
-    await untilSeen(this.#runtime.clock, async () => {
+    await pollUntil(this.#runtime.clock, async () => {
       const { acls } = await this.#acls();
       return !acls.some((each) => textOf(each) === textOf(acl));
     });
@@ -157,7 +157,7 @@ export class AccessAdmin {
       const upsertions = [scramUpsertion(mechanism, { name, password }, this.#runtime.random, iterations)];
       await this.#alterUser({ deletions: [], upsertions });
     }
-    await untilSeen(this.#runtime.clock, async () => {
+    await pollUntil(this.#runtime.clock, async () => {
       const known = (await this.#users()).find(({ user }) => user === name);
       return known?.credentials.length === chosen.length;
     });
@@ -170,7 +170,7 @@ export class AccessAdmin {
       const type = scramMechanisms.find((each) => each.name === mechanism)?.type ?? 0;
       await this.#alterUser({ deletions: [{ name, mechanism: type }], upsertions: [] });
     }
-    await untilSeen(this.#runtime.clock, async () => !(await this.#users()).some(({ user }) => user === name));
+    await pollUntil(this.#runtime.clock, async () => !(await this.#users()).some(({ user }) => user === name));
     return null;
   }
 
@@ -210,7 +210,7 @@ export class AccessAdmin {
       validateOnly: false,
     });
     for (const { errorCode, errorMessage } of entries) requireOk(errorCode, errorMessage);
-    await untilSeen(this.#runtime.clock, async () => {
+    await pollUntil(this.#runtime.clock, async () => {
       const known = (await this.#quotas()).find((each) =>
         entityParts.every((part) => each.entity[part] === entity[part]),
       );

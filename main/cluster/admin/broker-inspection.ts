@@ -17,7 +17,7 @@ import { alterBrokerConfig, findBroker } from './alter-broker-config.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { allConfigsOf, configView, resourceType } from './config-views.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { pollUntil } from '../client/until-seen.ts';
 import { loggersOf, setLogLevel } from './logger-levels.ts';
 
 type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerOutputs>;
@@ -76,7 +76,7 @@ export class BrokerInspection {
     validateOnly: boolean,
   ): Promise<void> {
     await alterBrokerConfig(this.#client, brokerId, { name, value }, validateOnly);
-    if (!validateOnly) await untilSeen(this.#clock, () => this.#isSeen(brokerId, name, value));
+    if (!validateOnly) await pollUntil(this.#clock, () => this.#isSeen(brokerId, name, value));
   }
 
   /** Whether the change is visible on the given broker or, for a cluster-wide change, on every broker that responds. */

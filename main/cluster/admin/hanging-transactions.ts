@@ -8,23 +8,23 @@ import { isOpenState, type HangingSearch } from '../../contract/endpoints/transa
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeTransactionsApi } from '../../wire/protocol/messages/describe-transactions.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { producersIn, type ActiveProducer } from '../client/open-producers.ts';
-import { describeListed, listTransactions } from './transaction-coordinators.ts';
+import { describeProducers, type ActiveProducer } from '../client/open-producers.ts';
+import { describeListedTransactions, listTransactions } from './transaction-coordinators.ts';
 
 const transactionsTopic = '__transaction_state';
 /** An unused id, described only to find out whether this user may describe arbitrary transactional ids. */
-const nobodysId = 'an id that no producer has';
+const unusedTransactionalId = 'an id that no producer has';
 
 /**
  * Finds hanging transactions whose last record is at or before `olderThanWallMs`. Throws ClusterError if no broker
  * responds.
  */
-export async function findHanging(client: ClusterClient, olderThanWallMs: number): Promise<HangingSearch> {
+export async function findHangingTransactions(client: ClusterClient, olderThanWallMs: number): Promise<HangingSearch> {
   await client.refresh(null);
   const everywhere = client
     .topics()
     .flatMap(({ name, partitions }) => partitions.map((_, partition) => ({ topic: name, partition })));
-  const { producers, problems } = await producersIn(client, everywhere);
+  const { producers, problems } = await describeProducers(client, everywhere);
   const unseen = countEach(problems.values());
   const open = producers.filter(
     ({ currentTxnStartOffset, lastTimestamp }) => currentTxnStartOffset >= 0 && lastTimestamp <= olderThanWallMs,
@@ -53,9 +53,9 @@ async function askCoordinators(
 ): Promise<(producer: ActiveProducer) => Verdict> {
   const ids = [...new Set(open.map(({ producerId }) => producerId))];
   const { listed, silentBrokers } = await listTransactions(client, ids);
-  const { transactions } = await describeListed(client, listed);
+  const { transactions } = await describeListedTransactions(client, listed);
   const isNamed = (id: number): boolean => listed.some(({ producerId }) => producerId === id);
-  const gap = ids.every(isNamed) ? null : await unheard(client, silentBrokers);
+  const gap = ids.every(isNamed) ? null : await unqueriedCoordinatorReason(client, silentBrokers);
   return ({ producerId, topic, partition }) => {
     const own = transactions.filter((each) => each.producerId === producerId);
     const goesOn = own.some(
@@ -73,13 +73,18 @@ async function askCoordinators(
  * Explains why an unlisted transaction might still have a coordinator. Returns null if every coordinator responded and
  * this user may see all ids.
  */
-async function unheard(client: ClusterClient, silentBrokers: readonly number[]): Promise<string | null> {
+async function unqueriedCoordinatorReason(
+  client: ClusterClient,
+  silentBrokers: readonly number[],
+): Promise<string | null> {
   // Null if this user cannot describe the topic, in which case any broker could be the coordinator.
   const leaders = client.topic(transactionsTopic)?.partitions.map(({ leader }) => leader) ?? null;
   const silent = silentBrokers.find((id) => leaders === null || leaders.includes(id));
   if (silent !== undefined) return `broker ${silent} does not answer, and may coordinate it`;
   if (leaders?.includes(-1) === true) return `a partition of ${transactionsTopic} has no leader, and may hold it`;
-  const { transactionStates } = await client.sendToAny(describeTransactionsApi, { transactionalIds: [nobodysId] });
+  const { transactionStates } = await client.sendToAny(describeTransactionsApi, {
+    transactionalIds: [unusedTransactionalId],
+  });
   const isRefused = transactionStates[0]?.errorCode === ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   return isRefused ? 'this user may not describe every transactional id' : null;
 }

@@ -9,7 +9,7 @@ import { produceApi } from '../../wire/protocol/messages/produce.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
-import { findHanging } from './hanging-transactions.ts';
+import { findHangingTransactions } from './hanging-transactions.ts';
 import { TransactionAdmin } from './transaction-admin.ts';
 
 const transactionalId = 'settlement';
@@ -36,7 +36,7 @@ beforeEach(async () => {
   admin = new TransactionAdmin(client, runtime.clock);
 });
 
-const hanging = (openForMs: number) => findHanging(client, cluster.world.nowMs - openForMs);
+const hanging = (openForMs: number) => findHangingTransactions(client, cluster.world.nowMs - openForMs);
 const nothing = { found: [], unseen: [] };
 
 async function coordinator(): Promise<number> {

@@ -19,10 +19,10 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, refusalOf } from '../cluster-error.ts';
-import { producersIn } from '../client/open-producers.ts';
-import { askLeaders, listLedOffsets, withLeader, type TopicPartition } from '../client/partition-leaders.ts';
-import { findHanging } from './hanging-transactions.ts';
-import { describeListed, describeTransactions, listTransactions } from './transaction-coordinators.ts';
+import { describeProducers } from '../client/open-producers.ts';
+import { sendToLeaders, listLeaderOffsets, withLeader, type TopicPartition } from '../client/partition-leaders.ts';
+import { findHangingTransactions } from './hanging-transactions.ts';
+import { describeListedTransactions, describeTransactions, listTransactions } from './transaction-coordinators.ts';
 
 const transactionKeyType = 1;
 const readUncommitted = 0;
@@ -46,7 +46,8 @@ export class TransactionAdmin {
       'transactions.list': () => this.list(),
       'transactions.partitions': ({ transactionalId }) => this.partitions(transactionalId),
       'transactions.fence': ({ transactionalId }) => this.fence(transactionalId).then(() => null),
-      'transactions.hanging': ({ openForMs }) => findHanging(this.#client, this.#clock.wallMs() - openForMs),
+      'transactions.hanging': ({ openForMs }) =>
+        findHangingTransactions(this.#client, this.#clock.wallMs() - openForMs),
       'transactions.abortHanging': (input) => this.abortHanging(input).then(() => null),
     };
   }
@@ -57,7 +58,7 @@ export class TransactionAdmin {
     const chosen = listed
       .toSorted((a, b) => Number(isOpenState(b.transactionState)) - Number(isOpenState(a.transactionState)))
       .slice(0, transactionsMax);
-    const described = await describeListed(this.#client, chosen);
+    const described = await describeListedTransactions(this.#client, chosen);
     return {
       transactions: described.transactions,
       total: listed.length,
@@ -77,7 +78,7 @@ export class TransactionAdmin {
     );
     await this.#client.refresh(view.partitions.map(({ topic }) => topic));
     const [{ producers, problems }, stable, ends] = await Promise.all([
-      producersIn(this.#client, asked),
+      describeProducers(this.#client, asked),
       this.#endsOf(asked, readCommitted),
       this.#endsOf(asked, readUncommitted),
     ]);
@@ -107,7 +108,7 @@ export class TransactionAdmin {
       });
       if (errorCode === ErrorCode.NONE) return;
       // The coordinator returns a retriable error until it has written the abort markers.
-      if (!isPassing(errorCode) || this.#clock.monotonicMs() > deadlineMs) {
+      if (!isTransient(errorCode) || this.#clock.monotonicMs() > deadlineMs) {
         throw refusalOf(errorCode, `the producer of ${transactionalId} could not be fenced`);
       }
       await pause(this.#clock, retryMs);
@@ -151,8 +152,8 @@ export class TransactionAdmin {
   /** Returns end offsets, omitting partitions whose leader does not report one. */
   async #endsOf(partitions: readonly TopicPartition[], isolationLevel: number): Promise<ReadonlyMap<string, number>> {
     const led = withLeader(this.#client, partitions);
-    const listed = await askLeaders(this.#client, led, (leader, topics) =>
-      listLedOffsets(this.#client, leader, topics, { timestamp: latest, isolationLevel }).catch(() => []),
+    const listed = await sendToLeaders(this.#client, led, (leader, topics) =>
+      listLeaderOffsets(this.#client, leader, topics, { timestamp: latest, isolationLevel }).catch(() => []),
     );
     return new Map(
       listed
@@ -163,7 +164,7 @@ export class TransactionAdmin {
   }
 }
 
-function isPassing(errorCode: number): boolean {
+function isTransient(errorCode: number): boolean {
   return (
     errorCode === ErrorCode.CONCURRENT_TRANSACTIONS ||
     errorCode === ErrorCode.COORDINATOR_LOAD_IN_PROGRESS ||

@@ -30,7 +30,10 @@ export async function listTransactions(client: ClusterClient, producerIds: reado
   };
 }
 
-export async function describeListed(client: ClusterClient, listed: readonly ListedTransaction[]): Promise<Described> {
+export async function describeListedTransactions(
+  client: ClusterClient,
+  listed: readonly ListedTransaction[],
+): Promise<Described> {
   const silentBrokers: number[] = [];
   const coordinators = [...new Set(listed.map(({ coordinator }) => coordinator))];
   const described = await Promise.all(

@@ -57,7 +57,7 @@ export class ClusterClient {
    * Set while a cluster with a different id responds at this address. Only Metadata requests are then allowed, so the
    * wrong cluster is neither read nor changed.
    */
-  #stranger: ClusterError | null = null;
+  #clusterIdMismatch: ClusterError | null = null;
   #controllerId = -1;
   /** The node that responded last. It is tried first for the next request. */
   #preferred: number | null = null;
@@ -125,13 +125,13 @@ export class ClusterClient {
   async refresh(names: readonly string[] | null): Promise<boolean> {
     const topics = names?.map((name) => ({ name })) ?? null;
     const answer = await this.sendToAny(metadataApi, { topics, allowAutoTopicCreation: false });
-    return this.#take(answer, names);
+    return this.#applyMetadata(answer, names);
   }
 
   /** Fetches and returns the full metadata, and updates the cache like {@link refresh}. */
   async metadata(timeoutMs: number): Promise<MetadataResponse> {
     const answer = await this.sendToAny(metadataApi, { topics: null, allowAutoTopicCreation: false }, timeoutMs);
-    this.#take(answer, null);
+    this.#applyMetadata(answer, null);
     return answer;
   }
 
@@ -163,7 +163,7 @@ export class ClusterClient {
 
   async send<Q, P>(nodeId: number, api: Api<Q, P>, body: RequestBody<Q>, options?: SendOptions): Promise<P> {
     if (this.#silent.has(nodeId)) throw new NetworkError('unreachable', `broker ${nodeId} does not answer`);
-    this.#refuseStranger(api as Api);
+    this.#requireSameClusterFor(api as Api);
     return this.#connections.send(nodeId, api, body, options);
   }
 
@@ -177,7 +177,7 @@ export class ClusterClient {
    * responded.
    */
   async sendToAny<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs?: number): Promise<P> {
-    this.#refuseStranger(api as Api);
+    this.#requireSameClusterFor(api as Api);
     if (isNonIdempotent(api)) return this.#sendOnce(api, body, timeoutMs ?? defaultRequestTimeoutMs);
     return this.#sendInTurn(api, body, timeoutMs ?? anyNodeTimeoutMs);
   }
@@ -187,7 +187,7 @@ export class ClusterClient {
    * the others would time out too. Throws ClusterError.
    */
   async askController<Q, P>(api: Api<Q, P>, body: RequestBody<Q>, timeoutMs = anyNodeTimeoutMs): Promise<P> {
-    this.#refuseStranger(api as Api);
+    this.#requireSameClusterFor(api as Api);
     return this.#sendInTurn(api, body, timeoutMs, controllerWaitsMax);
   }
 
@@ -298,18 +298,19 @@ export class ClusterClient {
    * client.
    */
   requireSameCluster(): void {
-    if (this.#stranger !== null) throw this.#stranger;
+    if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
   }
 
-  #refuseStranger(api: Api): void {
+  #requireSameClusterFor(api: Api): void {
     if (api !== metadataApi) this.requireSameCluster();
   }
 
-  #take(answer: MetadataResponse, names: readonly string[] | null): boolean {
+  #applyMetadata(answer: MetadataResponse, names: readonly string[] | null): boolean {
     let isNews = false;
     const [known, told] = [this.#clusterId, answer.clusterId];
-    this.#stranger = known === null || told === null || known === told ? null : strangerAt(known, told);
-    if (this.#stranger !== null) throw this.#stranger;
+    this.#clusterIdMismatch =
+      known === null || told === null || known === told ? null : differentClusterError(known, told);
+    if (this.#clusterIdMismatch !== null) throw this.#clusterIdMismatch;
     this.#clusterId = told ?? known;
     this.#controllerId = answer.controllerId;
     this.#nodes.clear();
@@ -343,7 +344,7 @@ function tooOld(api: string, cause: UnsupportedVersionError): ClusterError {
   return new ClusterError('UNSUPPORTED_VERSION', `this cluster's Kafka is too old for ${api}`, null, cause);
 }
 
-function strangerAt(known: string, told: string): ClusterError {
+function differentClusterError(known: string, told: string): ClusterError {
   return new ClusterError(
     'DIFFERENT_CLUSTER',
     `a different cluster answers at this address (id ${told} instead of ${known}): disconnect and connect again to use it`,

@@ -10,7 +10,7 @@ import {
   type DescribeProducersResponse,
 } from '../../wire/protocol/messages/describe-producers.ts';
 import type { ClusterClient } from './cluster-client.ts';
-import { askLeaders, withLeader, type TopicPartition } from './partition-leaders.ts';
+import { sendToLeaders, withLeader, type TopicPartition } from './partition-leaders.ts';
 
 export type ActiveProducer = TopicPartition &
   DescribeProducersResponse['topics'][number]['partitions'][number]['activeProducers'][number];
@@ -22,7 +22,7 @@ export type SeenProducers = {
 };
 
 /** The client must already have metadata for the partitions. */
-export async function producersIn(
+export async function describeProducers(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
 ): Promise<SeenProducers> {
@@ -32,12 +32,12 @@ export async function producersIn(
   for (const each of partitions) {
     if (!hasLeader.has(each)) problems.set(partitionName(each.topic, each.partition), 'no leader');
   }
-  const answers = await askLeaders(client, led, async (leader, topics) => {
+  const answers = await sendToLeaders(client, led, async (leader, topics) => {
     const asked = topics.map((each) => ({ name: each.name, partitionIndexes: each.partitions }));
     try {
       return (await client.send(leader, describeProducersApi, { topics: asked })).topics;
     } catch (error) {
-      const reason = silenceOf(leader, error);
+      const reason = brokerFailureText(leader, error);
       for (const { name, partitions: own } of topics)
         for (const partition of own) problems.set(partitionName(name, partition), reason);
       return [];
@@ -54,6 +54,6 @@ export async function producersIn(
 }
 
 /** Describes why a request to a broker failed. */
-export function silenceOf(brokerId: number, error: unknown): string {
+export function brokerFailureText(brokerId: number, error: unknown): string {
   return error instanceof NetworkError ? `broker ${brokerId} does not answer` : errorMessage(error);
 }

@@ -38,7 +38,7 @@ export function withLeader(client: ClusterClient, partitions: readonly TopicPart
 }
 
 /** Calls `ask` once per leader. Throws ClusterError if a partition has no leader. */
-export async function askLeaders<Answer>(
+export async function sendToLeaders<Answer>(
   client: ClusterClient,
   partitions: readonly TopicPartition[],
   ask: (leader: number, led: readonly LedTopic[]) => Promise<Answer>,
@@ -60,12 +60,12 @@ export async function listOffsets(
   partitions: readonly TopicPartition[],
   at: OffsetsAt,
 ): Promise<readonly ListedOffset[]> {
-  const answers = await askLeaders(client, partitions, (leader, led) => listLedOffsets(client, leader, led, at));
+  const answers = await sendToLeaders(client, partitions, (leader, led) => listLeaderOffsets(client, leader, led, at));
   return answers.flat();
 }
 
 /** Lists the offsets of partitions that one broker leads. */
-export async function listLedOffsets(
+export async function listLeaderOffsets(
   client: ClusterClient,
   leader: number,
   led: readonly LedTopic[],

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { topicInAnswer } from './topic-in-answer.ts';
+import { topicInResponse } from './topic-in-answer.ts';
 
 test('a topic is matched by name, or by id if the response has no names', () => {
   const byName = [
     { name: 'orders', topicId: zeroUuid },
     { name: 'payments', topicId: zeroUuid },
   ];
-  expect(topicInAnswer(byName, { name: 'payments', topicId: zeroUuid })).toBe(byName[1]);
-  expect(topicInAnswer(byName, { name: 'returns', topicId: zeroUuid })).toBeUndefined();
+  expect(topicInResponse(byName, { name: 'payments', topicId: zeroUuid })).toBe(byName[1]);
+  expect(topicInResponse(byName, { name: 'returns', topicId: zeroUuid })).toBeUndefined();
   const byId = [
     { name: '', topicId: 'of-orders' },
     { name: '', topicId: 'of-payments' },
   ];
-  expect(topicInAnswer(byId, { name: 'payments', topicId: 'of-payments' })).toBe(byId[1]);
+  expect(topicInResponse(byId, { name: 'payments', topicId: 'of-payments' })).toBe(byId[1]);
 });

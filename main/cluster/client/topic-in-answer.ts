@@ -3,7 +3,7 @@
 type Named = { readonly name: string; readonly topicId: string };
 
 /** A name takes precedence, because clusters without topic ids give every topic the same zero id. */
-export function topicInAnswer<Topic extends Named>(
+export function topicInResponse<Topic extends Named>(
   topics: readonly Topic[],
   wanted: { readonly name: string; readonly topicId: string | undefined },
 ): Topic | undefined {

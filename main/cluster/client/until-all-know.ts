@@ -4,12 +4,16 @@
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from './cluster-client.ts';
-import { untilSeen } from './until-seen.ts';
+import { pollUntil } from './until-seen.ts';
 
 const answerWithinMs = 2000;
 
 /** Skips brokers that are down, and stops waiting for a broker after about two seconds. */
-export async function untilAllKnow(client: ClusterClient, clock: Clock, names: readonly string[]): Promise<void> {
+export async function waitForTopicPropagation(
+  client: ClusterClient,
+  clock: Clock,
+  names: readonly string[],
+): Promise<void> {
   const question = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
   const knows = async (brokerId: number): Promise<boolean> => {
     try {
@@ -21,5 +25,5 @@ export async function untilAllKnow(client: ClusterClient, clock: Clock, names: r
     }
   };
   await client.refresh([]);
-  await Promise.all(client.nodeIds.map((brokerId) => untilSeen(clock, () => knows(brokerId))));
+  await Promise.all(client.nodeIds.map((brokerId) => pollUntil(clock, () => knows(brokerId))));
 }

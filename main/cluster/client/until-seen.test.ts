@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { untilSeen } from './until-seen.ts';
+import { pollUntil } from './until-seen.ts';
 
 test.each([
   ['seen at once', 0, 0],
@@ -11,6 +11,6 @@ test.each([
   const { clock } = world.runtimeFor(1);
   const startMs = clock.monotonicMs();
   let looks = 0;
-  await world.settle(untilSeen(clock, () => Promise.resolve(looks++ >= lateLooks)));
+  await world.settle(pollUntil(clock, () => Promise.resolve(looks++ >= lateLooks)));
   expect(Math.round(clock.monotonicMs() - startMs)).toBe(tookMs);
 });

@@ -5,13 +5,17 @@ import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
 const defaultWithinMs = 2000;
-const lookAgainMs = 20;
+const pollIntervalMs = 20;
 
 /** Polls until the check returns true. It returns normally on timeout, because the change has been made either way. */
-export async function untilSeen(clock: Clock, look: () => Promise<boolean>, withinMs = defaultWithinMs): Promise<void> {
+export async function pollUntil(
+  clock: Clock,
+  check: () => Promise<boolean>,
+  withinMs = defaultWithinMs,
+): Promise<void> {
   const deadlineMs = clock.monotonicMs() + withinMs;
   while (clock.monotonicMs() < deadlineMs) {
-    if (await look()) return;
-    await pause(clock, lookAgainMs);
+    if (await check()) return;
+    await pause(clock, pollIntervalMs);
   }
 }

@@ -13,14 +13,14 @@ import type { Cause } from './causes.ts';
 
 type Broker = MetadataResponse['brokers'][number];
 
-export type Reach = {
+export type AddressChecker = {
   /** Resolves a host name. Throws a {@link Cause} on failure. */
   resolve(host: string): Promise<readonly string[]>;
   /** Connects as a client would, including the TLS handshake. Returns null on success. */
   tryConnect(where: NodeEndpoint): Promise<Cause | null>;
 };
 
-export type Advertised = {
+export type AdvertisedAddressResult = {
   readonly step: ConnectionStep;
   readonly broker: Broker;
 };
@@ -28,15 +28,15 @@ export type Advertised = {
 const brokerResource = 4;
 const hostsFile = '/etc/hosts of this machine';
 
-export async function tryAdvertised(
+export async function checkAdvertisedAddresses(
   client: RpcClient,
   brokers: readonly Broker[],
   reached: { readonly where: NodeEndpoint; readonly address: string; readonly protocol: SecurityProtocol },
-  reach: Reach,
+  reach: AddressChecker,
   nowMs: () => number,
-): Promise<readonly Advertised[]> {
+): Promise<readonly AdvertisedAddressResult[]> {
   return Promise.all(
-    brokers.map(async (broker): Promise<Advertised> => {
+    brokers.map(async (broker): Promise<AdvertisedAddressResult> => {
       const startedMs = nowMs();
       const target = addressText(broker);
       const cause = await failureOf(broker, reach);
@@ -60,7 +60,7 @@ export async function tryAdvertised(
   );
 }
 
-async function failureOf({ host, port }: Broker, reach: Reach): Promise<Cause | null> {
+async function failureOf({ host, port }: Broker, reach: AddressChecker): Promise<Cause | null> {
   try {
     await reach.resolve(host);
   } catch (error) {
@@ -73,7 +73,7 @@ async function fixesOf(
   client: RpcClient,
   broker: Broker,
   reached: { readonly where: NodeEndpoint; readonly address: string; readonly protocol: SecurityProtocol },
-  reach: Reach,
+  reach: AddressChecker,
 ): Promise<readonly ConnectionFix[]> {
   const { where, address, protocol } = reached;
   const own = await advertisedListeners(client, broker.nodeId);

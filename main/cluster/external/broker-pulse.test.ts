@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { BrokerPulse } from './broker-pulse.ts';
+import { BrokerHealthCheck } from './broker-pulse.ts';
 
 function start(answerMs: () => number | null) {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock } = world.runtimeFor(1);
   const told: boolean[] = [];
-  const pulse: BrokerPulse = new BrokerPulse({
+  const pulse: BrokerHealthCheck = new BrokerHealthCheck({
     clock,
     ask: () =>
       new Promise<void>((resolve) => {

@@ -4,7 +4,7 @@
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
-export type BrokerPulseOptions = {
+export type BrokerHealthCheckOptions = {
   readonly clock: Clock;
   /** Sends a cheap request to the broker. Rejects if it does not respond in time. */
   ask(brokerId: number, timeoutMs: number): Promise<unknown>;
@@ -29,11 +29,11 @@ type Beat = {
   timer: Timer | null;
 };
 
-export class BrokerPulse {
-  readonly #options: BrokerPulseOptions;
+export class BrokerHealthCheck {
+  readonly #options: BrokerHealthCheckOptions;
   readonly #beats = new Map<number, Beat>();
 
-  constructor(options: BrokerPulseOptions) {
+  constructor(options: BrokerHealthCheckOptions) {
     this.#options = options;
   }
 

@@ -5,11 +5,11 @@ import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { addressText } from './connection-settings.ts';
-import type { MetCertificate } from './tls-handshake.ts';
+import type { PeerCertificate } from './tls-handshake.ts';
 
 export type Cause = { readonly message: string; readonly advice: string };
 
-export function notResolved(host: string, code: string): Cause {
+export function dnsFailure(host: string, code: string): Cause {
   if (code === 'ENOTFOUND') {
     return {
       message: `DNS has no entry for ${host}`,
@@ -19,7 +19,7 @@ export function notResolved(host: string, code: string): Cause {
   return { message: `${host} could not be resolved: ${code}`, advice: 'check the network and the name servers' };
 }
 
-export function notConnected(where: NodeEndpoint, error: unknown): Cause {
+export function tcpFailure(where: NodeEndpoint, error: unknown): Cause {
   const address = addressText(where);
   const code = error instanceof NetworkError ? error.code : null;
   if (code === 'refused') {
@@ -37,7 +37,7 @@ export function notConnected(where: NodeEndpoint, error: unknown): Cause {
   return { message: errorMessage(error), advice: 'check the route from this machine' };
 }
 
-export function notEncrypted(where: NodeEndpoint, error: unknown): Cause {
+export function tlsFailure(where: NodeEndpoint, error: unknown): Cause {
   const text = errorMessage(error);
   if (
     /wrong version number|(packet|encrypted) length too long|closed the connection|disconnected before|ECONNRESET/i.test(
@@ -58,7 +58,7 @@ const certificateWanted: Cause = {
   advice: 'give a certificate with its key, signed by an authority that the broker trusts (ssl.client.auth=required)',
 };
 
-export function certificateRefused(host: string, problem: string, certificate: MetCertificate | null): Cause {
+export function certificateRefused(host: string, problem: string, certificate: PeerCertificate | null): Cause {
   const whose = certificate === null ? 'the certificate' : `the certificate of ${certificate.subject || 'the broker'}`;
   switch (problem) {
     case 'CERT_HAS_EXPIRED':
@@ -82,7 +82,7 @@ export function certificateRefused(host: string, problem: string, certificate: M
 }
 
 /** `isTls` is true if the server speaks TLS although the client connected without it. */
-export function notKafka(where: NodeEndpoint, error: unknown, isTls: boolean): Cause {
+export function apiVersionsFailure(where: NodeEndpoint, error: unknown, isTls: boolean): Cause {
   if (isTls) {
     return {
       message: `${addressText(where)} requires TLS`,
@@ -107,7 +107,7 @@ export function notKafka(where: NodeEndpoint, error: unknown, isTls: boolean): C
   return { message: `${addressText(where)} does not speak Kafka: ${text}`, advice: 'check the port' };
 }
 
-export function notLoggedIn(error: unknown, mechanism: string): Cause {
+export function loginFailure(error: unknown, mechanism: string): Cause {
   if (!(error instanceof LoginError)) {
     return {
       message: `the connection broke during the login: ${errorMessage(error)}`,
@@ -139,7 +139,7 @@ export function notLoggedIn(error: unknown, mechanism: string): Cause {
 }
 
 /** `mechanisms` lists the listener's SASL mechanisms, or is null if it requires no login. */
-export function notDescribed(error: unknown, mechanisms: readonly string[] | null): Cause {
+export function metadataFailure(error: unknown, mechanisms: readonly string[] | null): Cause {
   if (mechanisms !== null) {
     return {
       message: 'the broker requires a login',

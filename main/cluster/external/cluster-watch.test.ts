@@ -45,7 +45,7 @@ async function watched(seed: number, slowMs = 0) {
     clock: runtime.clock,
     settings,
     isWatched: () => page.isOpen,
-    onLook: () => (page.looks += 1),
+    onPoll: () => (page.looks += 1),
   });
   const metadata = client.metadata.bind(client);
   vi.spyOn(client, 'metadata').mockImplementationOnce(async (timeoutMs) => {
@@ -141,7 +141,7 @@ test('an immediate poll updates the view before it returns, even with no page op
   const startedMs = watch.view.view().wallMs;
   await cluster.ask(1, createTopicsApi, { topics, timeoutMs: 5000 });
   await cluster.until(1, 'invoices', (partitions) => partitions.length === 1);
-  await cluster.world.settle(watch.lookNow(), 10_000);
+  await cluster.world.settle(watch.pollNow(), 10_000);
   const { topics: seen, wallMs } = watch.view.view();
   expect(seen.map(({ topic }) => topic).sort()).toEqual(['invoices', 'orders']);
   expect(wallMs - startedMs).toBeLessThan(10_000);

@@ -6,11 +6,11 @@ import { usesTls, type ExternalSettings } from '../../contract/connection-views.
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ClusterView, SecuredView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { pollUntil } from '../client/until-seen.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
-import { BrokerPulse } from './broker-pulse.ts';
+import { BrokerHealthCheck } from './broker-pulse.ts';
 import { changesBetween } from './observed-changes.ts';
 import { reportsOf, type MessagesIn } from './observed-reports.ts';
 import type { Observation, SeenBroker } from './observation.ts';
@@ -29,7 +29,7 @@ export type ClusterWatchOptions = {
   /** Whether a page shows this cluster. */
   isWatched(): boolean;
   /** Called after each poll, and when a broker's health changes. */
-  onLook(): void;
+  onPoll(): void;
 };
 
 const watchedEveryMs = 2000;
@@ -37,7 +37,7 @@ const unwatchedEveryMs = 30_000;
 /** Together with the response timeout, this ensures that a frozen broker is shown as unreachable within 5 s. */
 const pulseEveryMs = 1500;
 /** The pause after a poll is at least this many times the poll's duration. */
-const restShare = 9;
+const pauseFactor = 9;
 const retryMs = 2000;
 const retryMsMax = 60_000;
 
@@ -48,7 +48,7 @@ export class ClusterWatch {
   readonly #messagesIn: MessagesIn = new Map();
   #last: Observation | null = null;
   #timer: Timer | null = null;
-  #isLooking = false;
+  #isPolling = false;
   #isStopped = false;
   /** True if a refresh was requested after the latest poll began. */
   #isStale = false;
@@ -57,9 +57,9 @@ export class ClusterWatch {
   #over = 0;
   /** Why the last poll failed, or null if it succeeded. */
   #failure: string | null = null;
-  readonly #pulse: BrokerPulse;
+  readonly #pulse: BrokerHealthCheck;
   /** The state last published for each broker, as JSON. */
-  readonly #told = new Map<number, string>();
+  readonly #published = new Map<number, string>();
   /**
    * Counts the times that a broker stopped responding. The duration of a poll that waited for one does not reflect the
    * cluster's size.
@@ -67,14 +67,14 @@ export class ClusterWatch {
   #silences = 0;
   #failures = 0;
   #events = 0;
-  #looks = 0;
+  #pollCount = 0;
   #endedMs = 0;
   #tookMs = 0;
 
   constructor(options: ClusterWatchOptions) {
     this.#options = options;
     this.#observer = new Observer(options.client, options.controllerClient ?? options.client);
-    this.#pulse = new BrokerPulse({
+    this.#pulse = new BrokerHealthCheck({
       clock: options.clock,
       ask: (id, timeoutMs) => this.#askBroker(id, timeoutMs),
       everyMs: () => (options.isWatched() ? pulseEveryMs : unwatchedEveryMs),
@@ -101,25 +101,25 @@ export class ClusterWatch {
 
   /** Runs the first poll. Throws ClusterError if no broker responds or the login fails. */
   async start(): Promise<void> {
-    await this.#look();
+    await this.#poll();
     this.#plan();
   }
 
   /** Call when a page opens. Switches to the shorter interval, and polls immediately if the view is older than that. */
   soon(): void {
-    if (this.#last !== null && !this.#isLooking) this.#plan();
+    if (this.#last !== null && !this.#isPolling) this.#plan();
     this.#pulse.soon();
   }
 
   /**
    * Forces a full poll, for example after a change. Resolves when the poll finishes or after `withinMs` (default 2 s).
    */
-  async lookNow(withinMs?: number): Promise<void> {
+  async pollNow(withinMs?: number): Promise<void> {
     const before = this.#begun;
     this.#isStale = true;
-    this.#observer.askAll();
-    if (!this.#isLooking) this.#plan(0);
-    await untilSeen(this.#options.clock, () => Promise.resolve(this.#over > before || this.#isStopped), withinMs);
+    this.#observer.scheduleFullPoll();
+    if (!this.#isPolling) this.#plan(0);
+    await pollUntil(this.#options.clock, () => Promise.resolve(this.#over > before || this.#isStopped), withinMs);
   }
 
   /** Returns the partition's last observed high watermark, or null if none was observed. */
@@ -130,7 +130,7 @@ export class ClusterWatch {
 
   /** Rates require two polls. */
   get hasRates(): boolean {
-    return this.#looks > 1;
+    return this.#pollCount > 1;
   }
 
   stop(): void {
@@ -143,16 +143,16 @@ export class ClusterWatch {
     this.#timer?.cancel();
     if (this.#isStopped) return;
     const { clock } = this.#options;
-    if (everyMs > 0) this.#tellPace(everyMs);
+    if (everyMs > 0) this.#publishInterval(everyMs);
     this.#timer = clock.at(Math.max(clock.monotonicMs(), this.#endedMs + everyMs), () => {
-      this.#look().then(
+      this.#poll().then(
         () => this.#plan(this.#isStale ? 0 : undefined),
         (error: unknown) => {
           this.#failures += 1;
           this.#failure = errorMessage(error);
-          this.#tellProblem();
+          this.#publishProblem();
           this.#plan();
-          this.#options.onLook();
+          this.#options.onPoll();
         },
       );
     });
@@ -161,10 +161,10 @@ export class ClusterWatch {
   #everyMs(): number {
     if (this.#failures > 0) return Math.min(retryMs * 2 ** (this.#failures - 1), retryMsMax);
     const wanted = this.#options.isWatched() ? watchedEveryMs : unwatchedEveryMs;
-    return Math.max(wanted, this.#tookMs * restShare);
+    return Math.max(wanted, this.#tookMs * pauseFactor);
   }
 
-  #tellPace(everyMs: number): void {
+  #publishInterval(everyMs: number): void {
     const { external } = this.view.facts;
     const rounded = Math.round(everyMs / 1000) * 1000;
     if (external !== null && external.everyMs !== rounded) {
@@ -172,23 +172,23 @@ export class ClusterWatch {
     }
   }
 
-  async #look(): Promise<void> {
-    const { clock, onLook } = this.#options;
+  async #poll(): Promise<void> {
+    const { clock, onPoll: onLook } = this.#options;
     const startedMs = clock.monotonicMs();
     const silences = this.#silences;
-    this.#isLooking = true;
+    this.#isPolling = true;
     this.#isStale = false;
     const round = ++this.#begun;
     try {
-      const seen = await this.#observer.look();
+      const seen = await this.#observer.poll();
       if (this.#isStopped) return;
       this.#take(seen);
       this.#failures = 0;
       // Do not time the first poll, because it includes opening the connections.
-      const isMeasure = this.#looks > 1 && silences === this.#silences && !seen.gaps.hasWaited;
+      const isMeasure = this.#pollCount > 1 && silences === this.#silences && !seen.gaps.hasWaited;
       if (isMeasure) this.#tookMs = clock.monotonicMs() - startedMs;
     } finally {
-      this.#isLooking = false;
+      this.#isPolling = false;
       this.#endedMs = clock.monotonicMs();
       this.#over = round;
     }
@@ -207,19 +207,19 @@ export class ClusterWatch {
 
   #onPulse(id: number): void {
     if (this.#isStopped) return;
-    const { client, controllerClient = client, otherClients = [], onLook } = this.#options;
+    const { client, controllerClient = client, otherClients = [], onPoll: onLook } = this.#options;
     const isSilent = this.#pulse.isSilent(id);
     if (isSilent) this.#silences += 1;
     for (const each of new Set([client, controllerClient, ...otherClients])) each.noteSilent(id, isSilent);
-    if (this.#last !== null) this.#tellBrokers(this.#last);
-    this.#tellProblem();
+    if (this.#last !== null) this.#publishBrokers(this.#last);
+    this.#publishProblem();
     // A broker is back, so the cached data may be stale.
-    if (!isSilent) this.#observer.askAll();
-    if (!isSilent && !this.#isLooking) this.#plan(0);
+    if (!isSilent) this.#observer.scheduleFullPoll();
+    if (!isSilent && !this.#isPolling) this.#plan(0);
     onLook();
   }
 
-  #tellProblem(): void {
+  #publishProblem(): void {
     const ids = [...(this.#last?.brokers.keys() ?? [])];
     const isAlone = ids.length > 0 && ids.every((id) => this.#pulse.isSilent(id));
     const problem =
@@ -233,13 +233,13 @@ export class ClusterWatch {
     const [monotonicMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
     const before = this.#last;
     this.#last = seen;
-    this.#looks += 1;
+    this.#pollCount += 1;
     this.#failure = null;
     this.#options.pulseClient.learnNodes(seen.brokers.values());
     this.#pulse.follow([...seen.brokers.keys()]);
-    this.#tellFacts(seen);
-    this.#tellProblem();
-    this.#tellBrokers(seen);
+    this.#publishFacts(seen);
+    this.#publishProblem();
+    this.#publishBrokers(seen);
     for (const [id, report] of reportsOf(before, seen, this.#messagesIn, monotonicMs)) {
       this.view.applyTelemetry(id, report, wallMs);
     }
@@ -253,7 +253,7 @@ export class ClusterWatch {
     );
   }
 
-  #tellFacts({ clusterId, gaps, isControllerSilent }: Observation): void {
+  #publishFacts({ clusterId, gaps, isControllerSilent }: Observation): void {
     const { external } = this.view.facts;
     if (external === null) return;
     const told = [...gaps].map(([what, reason]) => ({ what, reason }));
@@ -263,16 +263,16 @@ export class ClusterWatch {
     this.view.setFacts({ clusterId, external: changed });
   }
 
-  #tellBrokers({ brokers, topics }: Observation): void {
+  #publishBrokers({ brokers, topics }: Observation): void {
     const assigned = new Set(
       [...topics.values()].flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas)),
     );
-    for (const id of new Set([...brokers.keys(), ...assigned, ...this.#told.keys()])) {
+    for (const id of new Set([...brokers.keys(), ...assigned, ...this.#published.keys()])) {
       const now = brokers.get(id);
       const isSilent = this.#pulse.isSilent(id);
       const told = JSON.stringify([now, isSilent]);
-      if (this.#told.get(id) === told) continue;
-      this.#told.set(id, told);
+      if (this.#published.get(id) === told) continue;
+      this.#published.set(id, told);
       const known = now ?? this.view.brokerFacts(id) ?? { host: '', port: 0, rack: null };
       const { host, port, rack }: Pick<SeenBroker, 'host' | 'port' | 'rack'> = known;
       const lastSeenWallMs = isSilent ? this.#pulse.lastAnswerWallMs(id) : null;

@@ -9,7 +9,7 @@ import {
 import { ClusterError } from '../cluster-error.ts';
 import { certificatesOf, privateKeyOf } from './given-certificates.ts';
 import { nodeRuntime } from '../../runtime/node/node-runtime.ts';
-import { credentialsOf, type LoginPlaces } from './login/login-credentials.ts';
+import { credentialsOf, type CredentialSources } from './login/login-credentials.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import type { SaslCredentials } from '../../wire/net/sasl/sasl-client.ts';
 
@@ -35,7 +35,7 @@ export type ConnectionSettings = {
 export function connectionOf(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
-  places: LoginPlaces = thisMachine(),
+  places: CredentialSources = thisMachine(),
 ): ConnectionSettings {
   const { protocol, authority, certificate } = settings;
   const bootstrap = parseBootstrap(settings.bootstrap);
@@ -71,7 +71,7 @@ export function clientTls({ authority, certificate, privateKey }: GivenTls): Cli
   };
 }
 
-const thisMachine = (): LoginPlaces => ({
+const thisMachine = (): CredentialSources => ({
   clock: nodeRuntime().clock,
   variable: (name) => process.env[name],
   readFile: (path) => nodeRuntime().disk.readFile(path),

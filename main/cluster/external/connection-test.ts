@@ -19,28 +19,28 @@ import { fetchApi } from '../../wire/protocol/messages/fetch.ts';
 import { metadataApi, type MetadataResponse } from '../../wire/protocol/messages/metadata.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { NetworkError, type ConnectOptions, type Network, type Runtime, type Timer } from '../../runtime/runtime.ts';
-import { type Advertised, tryAdvertised } from './advertised.ts';
+import { type AdvertisedAddressResult, checkAdvertisedAddresses } from './advertised.ts';
 import {
   certificateRefused,
-  notConnected,
-  notDescribed,
-  notEncrypted,
-  notKafka,
-  notLoggedIn,
-  notResolved,
+  tcpFailure,
+  metadataFailure,
+  tlsFailure,
+  apiVersionsFailure,
+  loginFailure,
+  dnsFailure,
   type Cause,
 } from './causes.ts';
 import { addressText, type ConnectionSettings } from './connection-settings.ts';
-import { encryptedNetwork, shakeHands, speaksTls } from './tls-handshake.ts';
+import { encryptedNetwork, tlsHandshake, speaksTls } from './tls-handshake.ts';
 
 /** DNS lookup and TLS detection, which tests can replace. */
-export type Surroundings = {
+export type HostLookups = {
   /** Resolves a host name to its IP addresses. */
   resolve(host: string): Promise<readonly string[]>;
   speaksTls(where: ConnectOptions): Promise<boolean>;
 };
 
-const thisMachine: Surroundings = {
+const thisMachine: HostLookups = {
   resolve: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
   speaksTls,
 };
@@ -50,7 +50,7 @@ export type TestOptions = {
   readonly settings: ConnectionSettings;
   /** Timeout of each network operation. */
   readonly timeoutMs?: number;
-  readonly surroundings?: Surroundings;
+  readonly surroundings?: HostLookups;
   /** Called as each step finishes. */
   readonly onStep?: (step: ConnectionStep) => void;
 };
@@ -96,7 +96,7 @@ class ConnectionTest {
   readonly #options: TestOptions;
   readonly #timeoutMs: number;
   readonly #network: Network;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: HostLookups;
 
   constructor(options: TestOptions) {
     this.#options = options;
@@ -123,7 +123,7 @@ class ConnectionTest {
       if (credentials !== null) {
         await this.#stage('sasl', target, async () => {
           const login = logIn(client, credentials, this.#options.runtime.random);
-          await login.catch((error: unknown) => fail(notLoggedIn(error, credentials.mechanism)));
+          await login.catch((error: unknown) => fail(loginFailure(error, credentials.mechanism)));
           const { user, mechanism } = credentials;
           const warning = sendsSecretInPlaintext({ protocol: settings.protocol, mechanism })
             ? '. The password was sent unencrypted: use SASL_SSL, or SCRAM'
@@ -138,14 +138,14 @@ class ConnectionTest {
         resolve: (host: string) => this.#resolve(host),
         tryConnect: (place: NodeEndpoint) => this.#tryConnect(place),
       };
-      const tried: Advertised[] = [];
+      const tried: AdvertisedAddressResult[] = [];
       // Limit the work, because the response can list any number of brokers.
       const named = metadata.brokers.slice(0, brokersTriedMax);
       for (let from = 0; from < named.length; from += triedAtOnce) {
         const some = named.slice(from, from + triedAtOnce);
-        tried.push(...(await tryAdvertised(client, some, reached, reach, () => this.#nowMs())));
+        tried.push(...(await checkAdvertisedAddresses(client, some, reached, reach, () => this.#nowMs())));
       }
-      for (const { step } of tried) this.#told(step);
+      for (const { step } of tried) this.#addStep(step);
       const brokers = tried.map(({ broker, step }) => ({
         id: broker.nodeId,
         host: broker.host,
@@ -169,7 +169,7 @@ class ConnectionTest {
       return [...new Set(await Promise.race([this.#surroundings.resolve(host), tooLate]))];
     } catch (error) {
       const { code } = error as { code?: unknown };
-      return fail(notResolved(host, typeof code === 'string' ? code : errorMessage(error)));
+      return fail(dnsFailure(host, typeof code === 'string' ? code : errorMessage(error)));
     } finally {
       late.timer?.cancel();
     }
@@ -182,18 +182,16 @@ class ConnectionTest {
       connection.destroy();
       return { value: null, message };
     } catch (error) {
-      return fail(notConnected(where, error));
+      return fail(tcpFailure(where, error));
     }
   }
 
   async #tls(where: NodeEndpoint): Promise<Found<null>> {
     const { tls } = this.#options.settings;
     if (tls === null) return { value: null, message: 'not encrypted' };
-    const hands = await shakeHands({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
+    const hands = await tlsHandshake({ ...where, timeoutMs: this.#timeoutMs }, tls).catch((error: unknown) =>
       fail(
-        error instanceof NetworkError && error.code === 'refused'
-          ? notConnected(where, error)
-          : notEncrypted(where, error),
+        error instanceof NetworkError && error.code === 'refused' ? tcpFailure(where, error) : tlsFailure(where, error),
       ),
     );
     hands.socket.on('error', () => undefined);
@@ -215,7 +213,7 @@ class ConnectionTest {
       const isTls =
         this.#options.settings.tls === null &&
         (await this.#surroundings.speaksTls({ ...where, timeoutMs: this.#timeoutMs }));
-      return fail(notKafka(where, error, isTls));
+      return fail(apiVersionsFailure(where, error, isTls));
     }
   }
 
@@ -233,7 +231,7 @@ class ConnectionTest {
       };
     } catch (error) {
       const isAnonymous = this.#options.settings.credentials === null;
-      return fail(notDescribed(error, isAnonymous ? await this.#mechanisms(where) : null));
+      return fail(metadataFailure(error, isAnonymous ? await this.#mechanisms(where) : null));
     }
   }
 
@@ -282,17 +280,17 @@ class ConnectionTest {
     const took = () => this.#nowMs() - startedMs;
     try {
       const { value, message } = await work();
-      this.#told({ stage, target, outcome: 'ok', tookMs: took(), message, advice: null, fixes: [] });
+      this.#addStep({ stage, target, outcome: 'ok', tookMs: took(), message, advice: null, fixes: [] });
       return value;
     } catch (error) {
       if (!(error instanceof CauseFound)) throw error;
       const { message, advice } = error;
-      this.#told({ stage, target, outcome: 'failed', tookMs: took(), message, advice, fixes: [] });
+      this.#addStep({ stage, target, outcome: 'failed', tookMs: took(), message, advice, fixes: [] });
       throw new StageFailed(stage, error);
     }
   }
 
-  #told(step: ConnectionStep): void {
+  #addStep(step: ConnectionStep): void {
     this.steps.push(step);
     this.#options.onStep?.(step);
   }

@@ -18,7 +18,7 @@ test('a topic that disappears counts as hidden only if requesting it by name is 
     },
   } as unknown as ClusterClient;
   const hidden = new HiddenTopics(client);
-  const look = async (...listed: readonly string[]) => [...(await hidden.look(new Set(listed)))];
+  const look = async (...listed: readonly string[]) => [...(await hidden.poll(new Set(listed)))];
   expect(await look('orders', 'payments', 'ledger')).toEqual([]);
   expect(await look('orders')).toEqual(['payments']);
   expect(await look('orders')).toEqual(['payments']);

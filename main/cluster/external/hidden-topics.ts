@@ -18,7 +18,7 @@ export class HiddenTopics {
   }
 
   /** Returns the previously listed topics that are now hidden. */
-  async look(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+  async poll(listed: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const vanished = [...this.#listed].filter((name) => !listed.has(name)).slice(0, askedMax);
     this.#listed = listed;
     const refused = vanished.length === 0 ? [] : await this.#refused(vanished);

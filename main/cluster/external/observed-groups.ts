@@ -3,7 +3,12 @@
 import type { GroupDetail } from '../../contract/group-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { SeenGroup } from '../view/cluster-report.ts';
-import { committedOf, committedQuestion, groupsFrom, type GroupOffsets } from '../groups/committed-offsets.ts';
+import {
+  committedOf,
+  offsetFetchRequest,
+  firstMultiGroupVersion,
+  type GroupOffsets,
+} from '../groups/committed-offsets.ts';
 import { classicMember } from '../groups/group-description.ts';
 import { describeNewerGroups, newerTypes } from '../groups/newer-groups.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -22,19 +27,19 @@ type Listed = ListGroupsResponse['groups'][number];
 type Described = Pick<GroupDetail, 'protocolType' | 'state' | 'members'>;
 
 /** Number of polls for which a group is kept after its coordinator leaves, while another broker loads it. */
-const orphanLooksMax = 15;
+const orphanPollsMax = 15;
 
 /** Keeps the last known groups of unresponsive coordinators, so that they do not disappear when a broker goes down. */
 export class GroupObserver {
   #last: Observation['groups'] = new Map();
   readonly #orphanLooks = new Map<string, number>();
 
-  async look(client: ClusterClient, gaps: Gaps): Promise<Observation['groups']> {
+  async poll(client: ClusterClient, gaps: Gaps): Promise<Observation['groups']> {
     const { groups, answered, loading } = await observeGroups(client, gaps);
     for (const [groupId, group] of this.#last) {
       const looks = (this.#orphanLooks.get(groupId) ?? 0) + 1;
       const isGone = answered.has(group.coordinator) && !loading.has(groupId);
-      if (groups.has(groupId) || isGone || looks > orphanLooksMax) {
+      if (groups.has(groupId) || isGone || looks > orphanPollsMax) {
         this.#orphanLooks.delete(groupId);
         continue;
       }
@@ -67,7 +72,7 @@ async function observeGroups(client: ClusterClient, gaps: Gaps): Promise<Seen> {
       try {
         const answer = await client.send(coordinator, listGroupsApi, {});
         if (answer.errorCode !== ErrorCode.NONE) {
-          if (!isPassing(answer.errorCode)) gaps.set('groups', errorName(answer.errorCode));
+          if (!isTransient(answer.errorCode)) gaps.set('groups', errorName(answer.errorCode));
           return;
         }
         const followed = answer.groups.slice(0, Math.max(0, left));
@@ -130,13 +135,13 @@ async function offsetsOf(
   if (first === undefined) return new Map();
   let together = true;
   const answer = await client.send(coordinator, offsetFetchApi, (version) => {
-    together = version >= groupsFrom;
-    return committedQuestion(first, false, others)(version);
+    together = version >= firstMultiGroupVersion;
+    return offsetFetchRequest(first, false, others)(version);
   });
   if (together) return new Map(answer.groups.map((group) => [group.groupId, group]));
   const rest = others.map(
     async (groupId) =>
-      [groupId, await client.send(coordinator, offsetFetchApi, committedQuestion(groupId, false))] as const,
+      [groupId, await client.send(coordinator, offsetFetchApi, offsetFetchRequest(groupId, false))] as const,
   );
   return new Map<string, GroupOffsets>([[first, answer], ...(await Promise.all(rest))]);
 }
@@ -151,11 +156,11 @@ function report(
   nameOf: ReadonlyMap<string, string>,
   gaps: Gaps,
 ): SeenGroup | null {
-  if (answer !== null && isPassing(answer.errorCode)) return null;
+  if (answer !== null && isTransient(answer.errorCode)) return null;
   const described = answer?.errorCode === ErrorCode.NONE ? answer.detail : null;
   const committed = offsets === null ? null : committedOf(offsets, (topicId) => nameOf.get(topicId) ?? null);
   if (committed !== null && committed.errorCode !== ErrorCode.NONE) {
-    if (isPassing(committed.errorCode)) return null;
+    if (isTransient(committed.errorCode)) return null;
     gaps.set(`offsets of group ${groupId}`, errorName(committed.errorCode));
   }
   return {
@@ -174,7 +179,7 @@ function report(
 }
 
 /** Whether the error is transient and likely to be gone by the next poll. */
-function isPassing(errorCode: number): boolean {
+function isTransient(errorCode: number): boolean {
   return passing.has(errorCode);
 }
 

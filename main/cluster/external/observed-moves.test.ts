@@ -6,7 +6,7 @@ import { present } from '../../core/assert.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { askForReplicas } from '../topics/reassignments.ts';
+import { alterReassignments } from '../topics/reassignments.ts';
 import { topicView } from '../view/topic-view.ts';
 import { Observer } from './observer.ts';
 
@@ -27,7 +27,7 @@ async function observed() {
     cluster,
     client,
     async move(replicas: readonly number[] | null) {
-      await settle(askForReplicas(client, [{ topic: 'orders', partition: 0, replicas }]));
+      await settle(alterReassignments(client, [{ topic: 'orders', partition: 0, replicas }]));
       await cluster.world.runFor(2000);
     },
     /** Makes the next poll receive the metadata as it is now. */
@@ -35,8 +35,8 @@ async function observed() {
       const metadata = await settle(client.metadata(5000));
       vi.spyOn(client, 'metadata').mockResolvedValueOnce(metadata);
     },
-    async look() {
-      const topic = present((await settle(observer.look())).topics.get('orders'), 'the topic');
+    async poll() {
+      const topic = present((await settle(observer.poll())).topics.get('orders'), 'the topic');
       const { replicas, move } = present(topic.partitions[0], 'its partition');
       return { factor: topicView(topic).replicationFactor, replicas, move };
     },
@@ -47,7 +47,7 @@ const still = { factor: 2, replicas: [1, 2], move: undefined };
 const moving = { factor: 2, replicas: [1, 4, 2], move: { adding: [4], removing: [2] } };
 
 test('a reassignment that starts during a poll is shown by the next poll', async () => {
-  const { look, move, keepMetadata } = await observed();
+  const { poll: look, move, keepMetadata } = await observed();
   expect(await look()).toEqual(still);
   await keepMetadata();
   await move([1, 4]);
@@ -56,7 +56,7 @@ test('a reassignment that starts during a poll is shown by the next poll', async
 });
 
 test('a reassignment cancelled during a poll is not shown as a missing replica', async () => {
-  const { look, move, keepMetadata } = await observed();
+  const { poll: look, move, keepMetadata } = await observed();
   await look();
   await move([1, 4]);
   expect(await look()).toEqual(moving);
@@ -67,7 +67,7 @@ test('a reassignment cancelled during a poll is not shown as a missing replica',
 });
 
 test('a reassignment stays visible while the controller is unreachable', async () => {
-  const { look, move, client } = await observed();
+  const { poll: look, move, client } = await observed();
   await look();
   await move([1, 4]);
   await look();
@@ -77,7 +77,7 @@ test('a reassignment stays visible while the controller is unreachable', async (
 });
 
 test('a reassignment that only adds a replica ends when that replica is in sync', async () => {
-  const { look, move, cluster } = await observed();
+  const { poll: look, move, cluster } = await observed();
   await look();
   await move([1, 2, 4]);
   expect(await look()).toEqual({ factor: 2, replicas: [1, 2, 4], move: { adding: [4], removing: [] } });

@@ -5,7 +5,7 @@
 import { partitionName } from '../../core/ids.ts';
 import type { TopicReport } from '../../broker/contract.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { movesUnderWay } from '../topics/reassignments.ts';
+import { listReassignments } from '../topics/reassignments.ts';
 import type { Gaps } from './gaps.ts';
 import type { Observation } from './observation.ts';
 
@@ -28,9 +28,9 @@ export class MoveObserver {
   }
 
   /** Lists the reassignments in progress, or returns null if the request fails. */
-  async look(gaps: Gaps): Promise<Moves | null> {
+  async poll(gaps: Gaps): Promise<Moves | null> {
     try {
-      const topics = await movesUnderWay(this.#client, null);
+      const topics = await listReassignments(this.#client, null);
       return new Map(
         topics.flatMap(({ name, partitions }) =>
           partitions.map(({ partitionIndex, replicas, addingReplicas: adding, removingReplicas: removing }) => [

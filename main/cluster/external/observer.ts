@@ -61,12 +61,12 @@ export class Observer {
   }
 
   /** Makes the next poll also fetch the slowly changing data. */
-  askAll(): void {
+  scheduleFullPoll(): void {
     this.#rounds = 0;
   }
 
   /** Polls the cluster once. Throws ClusterError if no broker responds or the login fails. */
-  async look(): Promise<Observation> {
+  async poll(): Promise<Observation> {
     const metadata = await this.#client.metadata(timeoutMs);
     const gaps = new Gaps();
     const topics = new Map(metadata.topics.flatMap((topic) => topicReport(topic)));
@@ -79,13 +79,13 @@ export class Observer {
       this.#brokers(metadata),
       this.#ends(topics, isSlowRound, gaps),
       inSyncMinima(this.#client, topics, gaps),
-      this.#groups.look(this.#client, gaps),
+      this.#groups.poll(this.#client, gaps),
       quorum,
       // Reassignments also come from the controller, so skip them if the quorum request already timed out.
-      quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.look(gaps))),
-      this.#hidden.look(this.#topics),
+      quorum.then((told) => (told.isControllerSilent || !tellsMoves ? null : this.#moves.poll(gaps))),
+      this.#hidden.poll(this.#topics),
       // Fetch sizes on every poll during a reassignment, because they are the only indication of its progress.
-      isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#lookAtSizes(gaps) : null,
+      isSlowRound || this.#moves.isAnyUnderWay || this.#areSizesMissing ? this.#fetchSizes(gaps) : null,
     ]);
     for (const name of hiddenTopics) gaps.set(`topic ${name}`, 'this user may not describe it any more');
     this.#rememberEnds(topics, ends);
@@ -189,7 +189,7 @@ export class Observer {
     return offsets;
   }
 
-  async #lookAtSizes(gaps: Gaps): Promise<void> {
+  async #fetchSizes(gaps: Gaps): Promise<void> {
     this.#sizesGap = null;
     this.#areSizesMissing = false;
     const sizes = await Promise.all(

@@ -9,7 +9,7 @@ import { NetworkError, type Connection, type ConnectOptions, type Network } from
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientTls } from './connection-settings.ts';
 
-export type MetCertificate = {
+export type PeerCertificate = {
   readonly subject: string;
   readonly issuer: string;
   /** The certificate's subject alternative names. */
@@ -20,13 +20,13 @@ export type MetCertificate = {
 type Handshake = {
   readonly socket: TLSSocket;
   readonly version: string;
-  readonly certificate: MetCertificate | null;
+  readonly certificate: PeerCertificate | null;
   /** The OpenSSL or Node error code, or null if the certificate is trusted and matches the host. */
   readonly problem: string | null;
 };
 
 /** Throws NetworkError with the code `refused`, `unreachable`, `timeout`, or `handshake` if negotiation fails. */
-export async function shakeHands(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
+export async function tlsHandshake(where: ConnectOptions, tls: ClientTls): Promise<Handshake> {
   const socket = await connectAndShake(where, { secureContext: contextOf(tls) });
   const problem = socket.authorized ? null : String(socket.authorizationError);
   return { socket, version: socket.getProtocol() ?? '', certificate: certificateOf(socket), problem };
@@ -58,7 +58,7 @@ function contextOf(tls: ClientTls): SecureContext {
 /** Whether the server completes a TLS handshake, regardless of its certificate. Never throws. */
 export async function speaksTls(where: ConnectOptions): Promise<boolean> {
   try {
-    const { socket } = await shakeHands(where, { trusted: null, certificateChain: null, privateKey: null });
+    const { socket } = await tlsHandshake(where, { trusted: null, certificateChain: null, privateKey: null });
     socket.destroy();
     return true;
   } catch {
@@ -73,7 +73,7 @@ export function encryptedNetwork(network: Network, tls: ClientTls): Network {
     tlsContext: (options) => network.tlsContext(options),
     clientTlsContext: (options) => network.clientTlsContext(options),
     connect: async (options): Promise<Connection> => {
-      const { socket, problem } = await shakeHands(options, tls);
+      const { socket, problem } = await tlsHandshake(options, tls);
       const connection = encryptedConnection(socket);
       if (problem !== null) {
         socket.destroy();
@@ -84,7 +84,7 @@ export function encryptedNetwork(network: Network, tls: ClientTls): Network {
   };
 }
 
-function certificateOf(socket: TLSSocket): MetCertificate | null {
+function certificateOf(socket: TLSSocket): PeerCertificate | null {
   const met = socket.getPeerX509Certificate();
   if (met === undefined) return null;
   const { subject, issuer, subjectAltName, validTo } = new X509Certificate(met.raw);

@@ -5,7 +5,7 @@ import type { ActiveFault, Fault, HeldMessage } from '../../core/faults.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { BrokerFaults } from '../../runtime/faulty/broker-faults.ts';
 import type { Clock } from '../../runtime/runtime.ts';
-import { brokerFaults, brokersConcerned, faultProblem } from './fault-plan.ts';
+import { brokerFaults, affectedBrokers, faultProblem } from './fault-plan.ts';
 
 /** Guards against runaway scripts. No drill needs this many. */
 const activeFaultsMax = 200;
@@ -80,7 +80,7 @@ export class ActiveFaults {
   }
 
   concerned(fault: Fault): number[] {
-    return brokersConcerned(fault, this.#brokerIds());
+    return affectedBrokers(fault, this.#brokerIds());
   }
 }
 

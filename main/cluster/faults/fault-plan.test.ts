@@ -3,7 +3,7 @@ import type { ActiveFault, Fault } from '../../core/faults.ts';
 import { noFaults } from '../../runtime/faulty/broker-faults.ts';
 import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { ActiveFaults } from './active-faults.ts';
-import { brokerFaults, brokersConcerned } from './fault-plan.ts';
+import { brokerFaults, affectedBrokers } from './fault-plan.ts';
 
 const brokerIds = [1, 2, 3];
 const active = (...faults: Fault[]): ActiveFault[] =>
@@ -20,7 +20,7 @@ test('both brokers enforce a one-way cut', () => {
   expect(links(1, cut)).toEqual([[2, true, false]]);
   expect(links(2, cut)).toEqual([[1, false, true]]);
   expect(links(3, cut)).toEqual([]);
-  expect(brokersConcerned(cut, brokerIds)).toEqual([1, 2]);
+  expect(affectedBrokers(cut, brokerIds)).toEqual([1, 2]);
 });
 
 test('the peer "everyone" covers other brokers and clients, and only the target broker cuts off clients', () => {
@@ -81,7 +81,7 @@ test('the receiving broker holds a message, even if another broker sent it', () 
   const wanted = { holdId: 'fault-0', peer: 2, clientId: null, apiKey: 1, message: 'answer' };
   expect(brokerFaults(1, active(hold), brokerIds)).toEqual({ ...noFaults, holds: [wanted] });
   expect(brokerFaults(2, active(hold), brokerIds)).toEqual(noFaults);
-  expect(brokersConcerned(hold, brokerIds)).toEqual([1]);
+  expect(affectedBrokers(hold, brokerIds)).toEqual([1]);
 });
 
 const hold = {

@@ -20,7 +20,7 @@ export function brokerFaults(
 }
 
 /** Returns the brokers that take part in enforcing the fault. */
-export function brokersConcerned(fault: Fault, brokerIds: readonly number[]): number[] {
+export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
   return brokerIds.filter((id) => id === fault.brokerId || touches(fault.peer, id));
 }

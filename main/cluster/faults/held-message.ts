@@ -4,7 +4,7 @@ import type { MessageTree } from '../../contract/request-views.ts';
 import type { BrokerReport } from '../../broker/contract.ts';
 import { subjectOf } from '../requests/request-subject.ts';
 import type { MessageHold } from '../../core/faults.ts';
-import { answerTree, requestTree } from '../inspection/message-tree.ts';
+import { responseTree, requestTree } from '../inspection/message-tree.ts';
 import { apiNamed } from './fault-plan.ts';
 
 export type HeldReport = Extract<BrokerReport, { type: 'message-held' }>;
@@ -17,7 +17,7 @@ export function heldMessageTree(
 ): MessageTree | null {
   const api = apiNamed(name);
   if (api === null || frame === null) return null;
-  const read = message === 'request' ? requestTree : answerTree;
+  const read = message === 'request' ? requestTree : responseTree;
   return read(api, apiVersion, frame, (field, value) => (field === 'topicId' ? (topicNames.get(value) ?? null) : null));
 }
 

@@ -13,7 +13,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { GroupCoordinator, requireGroupOk, type CommittedOffsets } from './group-coordinator.ts';
 import { describeGroup } from './group-description.ts';
 import { planOffsetReset, type PartitionOffsets } from './offset-reset.ts';
-import { OffsetUndo, type OffsetMemory } from './offset-undo.ts';
+import { OffsetUndo, type OffsetChangeStore } from './offset-undo.ts';
 import { listOffsets, type TopicPartition } from '../client/partition-leaders.ts';
 
 type GroupHandlers = Pick<
@@ -36,7 +36,7 @@ export class GroupAdmin {
   readonly #coordinator: GroupCoordinator;
   readonly #undo: OffsetUndo;
 
-  constructor(client: ClusterClient, clock: Clock, memory: OffsetMemory) {
+  constructor(client: ClusterClient, clock: Clock, memory: OffsetChangeStore) {
     this.#client = client;
     this.#clock = clock;
     this.#coordinator = new GroupCoordinator(client, clock);

@@ -11,9 +11,9 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
-import { topicInAnswer } from '../client/topic-in-answer.ts';
+import { topicInResponse } from '../client/topic-in-answer.ts';
 import { ClusterError, isDenied, requireOk } from '../cluster-error.ts';
-import { committedOf, committedQuestion, type CommittedOffset } from './committed-offsets.ts';
+import { committedOf, offsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 
 const tries = 8;
 const retryMs = 150;
@@ -66,7 +66,7 @@ export class GroupCoordinator {
    * commit is pending.
    */
   async committed(groupId: string, { requireStable = true } = {}): Promise<CommittedOffsets> {
-    const question = committedQuestion(groupId, requireStable);
+    const question = offsetFetchRequest(groupId, requireStable);
     const answer = await this.ask(groupId, offsetFetchApi, question, (each) => each.groups[0] ?? each);
     await this.#client.refresh(null);
     const nameOf = new Map(this.#client.topics().map(({ topicId, name }) => [topicId, name]));
@@ -93,7 +93,7 @@ export class GroupCoordinator {
     const body = { groupId, ...noMember, topics };
     const answer = await this.ask(groupId, offsetCommitApi, body, (each) => each.topics[0]?.partitions[0]);
     return offsets.map(({ topic, partition }) => {
-      const answered = topicInAnswer(answer.topics, { name: topic, topicId: topicIdOf(topic) });
+      const answered = topicInResponse(answer.topics, { name: topic, topicId: topicIdOf(topic) });
       return answered?.partitions.find((each) => each.partitionIndex === partition)?.errorCode ?? -1;
     });
   }

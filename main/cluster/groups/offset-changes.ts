@@ -47,7 +47,7 @@ export function withChange(changes: readonly OffsetChange[], change: OffsetChang
   return kept;
 }
 
-type WayBack = {
+type UndoPlan = {
   /** What has to be put back; without what already stands as it did. */
   readonly offsets: readonly ChangedOffset[];
   /** A partition that somebody has moved since, and where it stands now; null: none. */
@@ -55,11 +55,11 @@ type WayBack = {
 };
 
 /** `topicIdOf`: null for a topic that is gone. Its offsets went with it, also when another has its name now. */
-export function wayBack(
+export function planUndo(
   { offsets }: OffsetChange,
   committedAt: (topic: string, partition: number) => CommittedOffset | null,
   topicIdOf: (topic: string) => string | null,
-): WayBack {
+): UndoPlan {
   const left = offsets.filter(({ topic, topicId, partition, before }) => {
     return topicIdOf(topic) === topicId && !isAs(committedAt(topic, partition), before);
   });

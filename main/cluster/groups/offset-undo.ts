@@ -9,10 +9,10 @@ import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { CommittedOffsets, GroupCoordinator } from './group-coordinator.ts';
-import { wayBack, withChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
+import { planUndo, withChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
 
 /** Where the changes outlive a restart. */
-export type OffsetMemory = {
+export type OffsetChangeStore = {
   read(): readonly OffsetChange[];
   write(changes: readonly OffsetChange[]): void;
 };
@@ -21,7 +21,7 @@ type OffsetUndoOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
   readonly coordinator: GroupCoordinator;
-  readonly memory: OffsetMemory;
+  readonly memory: OffsetChangeStore;
   membersOf(groupId: string): Promise<number>;
 };
 
@@ -87,7 +87,7 @@ export class OffsetUndo {
     const views = this.#of(groupId)
       .toReversed()
       .flatMap((change): OffsetChangeView[] => {
-        const { offsets, problem } = this.#wayBack(change, committed, members);
+        const { offsets, problem } = this.#planUndo(change, committed, members);
         const { number, kind, wallMs } = change;
         const isOld = this.#options.clock.wallMs() - wallMs > explainedForMs;
         if (offsets.length === 0 || (problem !== null && isOld)) return [];
@@ -105,7 +105,7 @@ export class OffsetUndo {
     if (change === undefined) {
       throw new ClusterError('NOTHING_TO_UNDO', `The old offsets of group ${groupId} are no longer kept.`);
     }
-    const { offsets, problem } = this.#wayBack(change, committed, members);
+    const { offsets, problem } = this.#planUndo(change, committed, members);
     if (problem !== null) throw problem;
     const back = offsets.flatMap(({ topic, partition, before }) => (before ? [{ topic, partition, ...before }] : []));
     const errors = back.length === 0 ? [] : await coordinator.commit(groupId, back);
@@ -117,13 +117,13 @@ export class OffsetUndo {
     return { partitions: offsets.length };
   }
 
-  #wayBack(
+  #planUndo(
     change: OffsetChange,
     committed: CommittedOffsets,
     members: number,
   ): { readonly offsets: readonly ChangedOffset[]; readonly problem: ClusterError | null } {
     const { groupId } = change;
-    const { offsets, moved } = wayBack(
+    const { offsets, moved } = planUndo(
       change,
       (topic, partition) => committed.get(topic)?.get(partition) ?? null,
       (topic) => this.#options.client.topic(topic)?.topicId ?? null,

@@ -10,7 +10,7 @@ import { WireReader } from '../../wire/protocol/wire-reader.ts';
 import { readRequestHeader } from '../../wire/protocol/headers.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
 import { buildBatch } from '../../wire/records/batch-builder.ts';
-import { answerTree, requestTree } from './message-tree.ts';
+import { responseTree, requestTree } from './message-tree.ts';
 
 const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
   buildBatch(
@@ -76,7 +76,7 @@ test('a Fetch answer says how many records came, and names its errors', () => {
   const answer = encodeResponse(fetchApi, 12, 5, body);
   const frame = captureResponse(answer, scanMessage(body).records);
   expect(Buffer.from(frame.bytes, 'base64').length).toBeLessThan(300);
-  const { fields, endsEarly } = answerTree(fetchApi as Api, 12, frame, () => null);
+  const { fields, endsEarly } = responseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('21 records');
   expect(at(fields, 'responses/0/partitions/0/records/0')?.value).toBe('20 at 10–29');
@@ -92,7 +92,7 @@ test('of many small batches the first are shown, and all that follows the record
   ];
   const body = { responses: [{ topic: 'orders', partitions }] };
   const frame = captureResponse(encodeResponse(fetchApi, 12, 5, body), scanMessage(body).records);
-  const { fields, endsEarly, recordCount } = answerTree(fetchApi as Api, 12, frame, () => null);
+  const { fields, endsEarly, recordCount } = responseTree(fetchApi as Api, 12, frame, () => null);
   expect(endsEarly).toBe(false);
   expect(recordCount).toBe(16);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('at least 16 records');

@@ -18,23 +18,23 @@ import { nameOfCompression } from './segment-batches.ts';
 export const fieldsShownMax = 3000;
 
 /** What a value means beyond itself: a topic id's name. */
-export type Explain = (name: string, value: string) => string | null;
+export type FieldExplainer = (name: string, value: string) => string | null;
 
 type List = MessageField[];
 
-export function requestTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: Explain): MessageTree {
+export function requestTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
   const header = { message: requestHeaderMessage, version: requestHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.request, version: apiVersion }, frame, explain);
 }
 
-export function answerTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: Explain): MessageTree {
+export function responseTree(api: Api, apiVersion: number, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
   const header = { message: responseHeaderMessage, version: responseHeaderVersion(api, apiVersion) };
   return treeOf(header, { message: api.response, version: apiVersion }, frame, explain);
 }
 
 type Part = { readonly message: Message<unknown>; readonly version: number };
 
-function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: Explain): MessageTree {
+function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: FieldExplainer): MessageTree {
   const fields: List = [];
   const reading = new TreeReader(frame, explain);
   let endsEarly = false;
@@ -53,13 +53,13 @@ function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: Explain
 class TreeReader {
   readonly #reader: WireReader;
   readonly #gaps: readonly number[];
-  readonly #explain: Explain;
+  readonly #explain: FieldExplainer;
   recordCount = 0;
   /** Missing bytes that lie behind the reader. */
   #missing = 0;
   #count = 0;
 
-  constructor(frame: CapturedFrame, explain: Explain) {
+  constructor(frame: CapturedFrame, explain: FieldExplainer) {
     // Wide: what a client really sent, whatever a broker makes of it.
     this.#reader = new WireReader(Buffer.from(frame.bytes, 'base64'), { wide: true });
     this.#gaps = frame.gaps;

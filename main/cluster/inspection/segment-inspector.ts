@@ -19,8 +19,8 @@ import { lookUp, readOffsetIndex, readTimeIndex } from './index-entries.ts';
 import { PartitionFiles } from './partition-files.ts';
 import { readBatch, readBatches, scanForOffset, viewOf } from './segment-batches.ts';
 
-export type ReplicaPlace = { readonly topic: string; readonly partition: number; readonly brokerId: number };
-type SegmentPlace = ReplicaPlace & { readonly baseOffset: number };
+export type ReplicaLocation = { readonly topic: string; readonly partition: number; readonly brokerId: number };
+type SegmentPlace = ReplicaLocation & { readonly baseOffset: number };
 type BatchPlace = SegmentPlace & { readonly position: number };
 
 export class InspectionError extends Error {
@@ -43,7 +43,7 @@ export class SegmentInspector {
     this.#logDirsOf = logDirsOf;
   }
 
-  replica({ topic, partition, brokerId }: ReplicaPlace): SegmentOutputs['partition.replicas']['replicas'][number] {
+  replica({ topic, partition, brokerId }: ReplicaLocation): SegmentOutputs['partition.replicas']['replicas'][number] {
     const files = this.#filesOf(brokerId, topic, partition);
     const nothing = {
       brokerId,
@@ -63,12 +63,12 @@ export class SegmentInspector {
     }
   }
 
-  segments(place: ReplicaPlace): SegmentOutputs['partition.segments'] {
+  segments(place: ReplicaLocation): SegmentOutputs['partition.segments'] {
     const files = this.#files(place);
     return this.#reading(() => ({ directory: files.directory, segments: files.segments() }));
   }
 
-  async compaction(place: ReplicaPlace): Promise<SegmentOutputs['partition.compaction']> {
+  async compaction(place: ReplicaLocation): Promise<SegmentOutputs['partition.compaction']> {
     await prepareCompression();
     const files = this.#files(place);
     return this.#reading(() => previewCompaction(this.#disk, files, files.cleanedTo()));
@@ -93,7 +93,7 @@ export class SegmentInspector {
     });
   }
 
-  find(place: ReplicaPlace, offset: number): SegmentOutputs['segment.find'] {
+  find(place: ReplicaLocation, offset: number): SegmentOutputs['segment.find'] {
     const files = this.#files(place);
     return this.#reading(() => {
       const bases = files.baseOffsets();
@@ -149,7 +149,7 @@ export class SegmentInspector {
     return present(candidates.find((files) => files.exists) ?? candidates[0], `log directory of broker ${brokerId}`);
   }
 
-  #files({ topic, partition, brokerId }: ReplicaPlace): PartitionFiles {
+  #files({ topic, partition, brokerId }: ReplicaLocation): PartitionFiles {
     // The name is a part of a path: Kafka's own rule for topics lets nothing through that leads elsewhere.
     if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic) || topic === '.' || topic === '..') {
       throw new InspectionError('INVALID_TOPIC_EXCEPTION', `there can be no topic ${topic}`, null);

@@ -3,7 +3,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { pollUntil } from '../client/until-seen.ts';
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';
@@ -20,7 +20,7 @@ export async function firstMessages(
   const reader = new MessageReader(client, clock);
   const firstOf = async (partition: number): Promise<readonly MessageView[]> => {
     let found: readonly MessageView[] | null = null;
-    await untilSeen(
+    await pollUntil(
       clock,
       async () => {
         const { messages, atEnd } = await reader.read({

@@ -7,7 +7,7 @@ import { ErrorCode } from '../../wire/protocol/errors.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError } from '../cluster-error.ts';
-import { askLeaders, listLedOffsets, partitionsOf, withLeader } from '../client/partition-leaders.ts';
+import { sendToLeaders, listLeaderOffsets, partitionsOf, withLeader } from '../client/partition-leaders.ts';
 import { compileFilter, FilterError } from './filter-expression.ts';
 import type { GeneratedMessages } from './generated-messages.ts';
 import { importRecords } from './import-records.ts';
@@ -138,8 +138,8 @@ export class Messages {
   ): Promise<ReadonlyMap<number, number>> {
     const client = this.#client;
     const asked = partitions.map((partition) => ({ topic, partition }));
-    const answers = await askLeaders(client, withLeader(client, asked), (leader, led) =>
-      listLedOffsets(client, leader, led, { timestamp, isolationLevel }).catch(() => []),
+    const answers = await sendToLeaders(client, withLeader(client, asked), (leader, led) =>
+      listLeaderOffsets(client, leader, led, { timestamp, isolationLevel }).catch(() => []),
     );
     const found = answers.flat().filter(({ errorCode }) => errorCode === ErrorCode.NONE);
     return new Map(found.map(({ partition, offset }) => [partition, offset]));

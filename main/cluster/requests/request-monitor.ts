@@ -5,7 +5,7 @@ import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
 import { requestsKeptMax, type ClientView, type RequestsPush, type RequestView } from '../../contract/request-views.ts';
 import type { BrokerReport, CapturedBytes, RequestOutcome, RequestReport } from '../../broker/contract.ts';
-import { answerTree, requestTree, type Explain } from '../inspection/message-tree.ts';
+import { responseTree, requestTree, type FieldExplainer } from '../inspection/message-tree.ts';
 import { ApiKey, findApi } from '../../wire/protocol/api-keys.ts';
 import { errorName, invalidatesMetadata, isRetriable } from '../../wire/protocol/errors.ts';
 import type { Clock, Timer } from '../../runtime/runtime.ts';
@@ -52,7 +52,7 @@ export class RequestMonitor {
   readonly #retries = new RetryLinks();
   /** Oldest first. */
   readonly #stored = new Map<number, Stored>();
-  readonly #underWay = new Map<string, Stored>();
+  readonly #inFlight = new Map<string, Stored>();
   readonly #changed = new Map<number, RequestView>();
   #topicNames: ReadonlyMap<string, string> = new Map();
   #kept = 0;
@@ -89,8 +89,8 @@ export class RequestMonitor {
     this.#timer?.cancel();
     this.#timer = null;
     // What is still open would stay so for ever: nobody reports its end.
-    for (const stored of this.#underWay.values()) this.#forget(stored);
-    this.#underWay.clear();
+    for (const stored of this.#inFlight.values()) this.#forget(stored);
+    this.#inFlight.clear();
     this.#changed.clear();
     this.#traffic.clear();
   }
@@ -106,24 +106,24 @@ export class RequestMonitor {
   /** The broker's process ended: nobody will be answered by it. */
   brokerGone(brokerId: number): void {
     this.#traffic.gone(brokerId);
-    for (const [key, stored] of [...this.#underWay]) {
+    for (const [key, stored] of [...this.#inFlight]) {
       if (stored.view.brokerId !== brokerId) continue;
-      this.#underWay.delete(key);
+      this.#inFlight.delete(key);
       this.#ended(stored, { ...stored.view, state: 'lost' });
     }
   }
 
   #note(brokerId: number, report: RequestReport): void {
     const key = `${brokerId} ${report.number}`;
-    const known = this.#underWay.get(key);
+    const known = this.#inFlight.get(key);
     const stored = known ?? this.#store(brokerId, report);
     if (stored === null) return;
     const { outcome } = report;
     if (outcome === null) {
-      this.#underWay.set(key, stored);
+      this.#inFlight.set(key, stored);
       return;
     }
-    this.#underWay.delete(key);
+    this.#inFlight.delete(key);
     if (this.#stored.has(stored.view.id)) {
       stored.answer = outcome.answer;
       this.#kept += outcome.answer?.bytes.length ?? 0;
@@ -204,11 +204,11 @@ export class RequestMonitor {
     return {
       correlationId,
       request: request && requestTree(api, view.apiVersion, request, this.#explain),
-      answer: answer && answerTree(api, view.apiVersion, answer, this.#explain),
+      answer: answer && responseTree(api, view.apiVersion, answer, this.#explain),
     };
   }
 
-  readonly #explain: Explain = (name, value) => {
+  readonly #explain: FieldExplainer = (name, value) => {
     if (name !== 'topicId') return null;
     if (!this.#topicNames.has(value)) this.#topicNames = this.#options.topicNames();
     return this.#topicNames.get(value) ?? null;

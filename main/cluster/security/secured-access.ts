@@ -118,7 +118,10 @@ export function defaultSuperUsers(secured: SecuredAccess | undefined): string {
 }
 
 /** True: the brokers show certificates of `highwater`'s making. */
-export function usesMadeCertificates(secured: SecuredAccess | undefined, configs: Readonly<Record<string, string>>) {
+export function usesGeneratedCertificates(
+  secured: SecuredAccess | undefined,
+  configs: Readonly<Record<string, string>>,
+) {
   return secured?.tls !== undefined && !usesOwn(configs, 'ssl.keystore');
 }
 

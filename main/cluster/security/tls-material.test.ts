@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { addClients, filesInTheWay, makeMaterial, provideMaterial, TlsDirectory } from './tls-material.ts';
+import { addClients, conflictingFiles, createCertificates, ensureCertificates, TlsDirectory } from './tls-material.ts';
 
 test('a client’s key is never written over that of another whose name differs in case only', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk, clock } = world.runtimeFor(1);
   const directory = new TlsDirectory('/tls');
   const options = { disk, clock, directory };
-  await makeMaterial({ ...options, clients: ['Alice'] });
+  await createCertificates({ ...options, clients: ['Alice'] });
   const own = disk.readFile('/tls/client-Alice.pem');
   world.disk(1).ignoresCase = true;
-  await expect(makeMaterial({ ...options, clients: ['alice'] })).rejects.toThrow(
+  await expect(createCertificates({ ...options, clients: ['alice'] })).rejects.toThrow(
     'the certificate of "alice" can\'t lie beside client-Alice.pem',
   );
   await expect(addClients({ ...options, clients: ['alice'] })).rejects.toThrow('takes both names for the same');
@@ -23,12 +23,12 @@ test('an authority whose key lies elsewhere stays the one that clients trust', a
   const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/tls');
   const options = { disk, clock, directory };
-  await makeMaterial(options);
+  await createCertificates(options);
   const trusted = disk.readFile(directory.authorityFile);
   disk.remove(directory.authorityKeyFile);
-  expect(await provideMaterial(options)).toMatchObject({ outcome: 'kept' });
+  expect(await ensureCertificates(options)).toMatchObject({ outcome: 'kept' });
   // A further host needs a signature.
-  await expect(provideMaterial({ ...options, hosts: ['kafka.example'] })).rejects.toMatchObject({
+  await expect(ensureCertificates({ ...options, hosts: ['kafka.example'] })).rejects.toMatchObject({
     code: 'CERTIFICATE_KEY_MISSING',
   });
   expect(disk.readFile(directory.authorityFile)).toEqual(trusted);
@@ -38,7 +38,7 @@ test('a certificate that somebody else has put there is in the way', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/certs');
   disk.makeDirectory(directory.path);
-  expect(filesInTheWay({ disk, directory })).toEqual([]);
+  expect(conflictingFiles({ disk, directory })).toEqual([]);
   disk.writeFileAtomic('/certs/ca.pem', Buffer.from('of our company'));
-  expect(filesInTheWay({ disk, directory })).toEqual(['/certs/ca.pem']);
+  expect(conflictingFiles({ disk, directory })).toEqual(['/certs/ca.pem']);
 });

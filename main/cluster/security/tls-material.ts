@@ -68,14 +68,14 @@ export type Material = {
 };
 
 /** Makes what is not there, and anew what soon expires, by the same authority: clients trust it on. */
-export async function provideMaterial(options: MaterialOptions): Promise<Material> {
+export async function ensureCertificates(options: MaterialOptions): Promise<Material> {
   const { disk, clock, directory } = options;
   // Careful people keep the authority's key elsewhere: it is needed when something is to be signed.
-  if (!disk.exists(directory.authorityFile)) return await makeMaterial(options);
+  if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + renewalDays * dayMs;
   if (factsOf(disk, directory.authorityFile, certificates.readCertificate).endsMs < soonMs) {
-    return await makeMaterial(options);
+    return await createCertificates(options);
   }
   const broker = disk.exists(directory.brokerFile)
     ? factsOf(disk, directory.brokerFile, certificates.readCertificate)
@@ -94,7 +94,7 @@ export async function provideMaterial(options: MaterialOptions): Promise<Materia
 /** Further clients, signed by the authority that is there; those that have a certificate keep it. */
 export async function addClients(options: MaterialOptions): Promise<string[]> {
   const { disk, clock, directory, clients = [] } = options;
-  for (const name of clients) refuseOtherLetters(disk, directory, name);
+  for (const name of clients) rejectCaseCollision(disk, directory, name);
   const missing = clients.filter((name) => !disk.exists(directory.clientFile(name)));
   const authority = authorityOf(disk, directory);
   for (const name of missing) await issueClient(options, authority, name, validity(clock, certificateDays));
@@ -115,8 +115,8 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
   };
 }
 
-/** Files that `makeMaterial` would write over. */
-export function filesInTheWay({ disk, directory, clients = [] }: Omit<MaterialOptions, 'clock'>): readonly string[] {
+/** Files that `createCertificates` would write over. */
+export function conflictingFiles({ disk, directory, clients = [] }: Omit<MaterialOptions, 'clock'>): readonly string[] {
   const names = new Set([defaultClient, ...clients]);
   const { authorityFile, authorityKeyFile, brokerFile } = directory;
   const made = [authorityFile, authorityKeyFile, brokerFile, ...[...names].map((name) => directory.clientFile(name))];
@@ -124,7 +124,7 @@ export function filesInTheWay({ disk, directory, clients = [] }: Omit<MaterialOp
 }
 
 /** A new authority and everything below it. What was there is written over: clients no longer trust it. */
-export async function makeMaterial(options: MaterialOptions): Promise<Material> {
+export async function createCertificates(options: MaterialOptions): Promise<Material> {
   const { disk, clock, directory } = options;
   const { createAuthority } = await import('./certificates.ts');
   disk.makeDirectory(directory.path);
@@ -152,13 +152,13 @@ async function issueClient(
   valid: Validity,
 ): Promise<void> {
   const { issueCertificate } = await import('./certificates.ts');
-  refuseOtherLetters(disk, directory, name);
+  rejectCaseCollision(disk, directory, name);
   const client = await issueCertificate(authority, { subject: `CN=${name}`, hosts: [], ...valid });
   write(disk, directory.clientFile(name), client.privateKey + client.certificate + authority.certificate);
 }
 
 /** A file system that ignores letter case would put the key of `alice` in the place of that of `Alice`. */
-function refuseOtherLetters(disk: Disk, directory: TlsDirectory, name: string): void {
+function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string): void {
   const file = directory.clientFile(name);
   if (!disk.exists(file)) return;
   const own = file.slice(directory.path.length + 1);

@@ -9,7 +9,7 @@ import { DiskError, type Clock, type Disk } from '../../runtime/runtime.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import { ClusterError } from '../cluster-error.ts';
 import { offsetChangesSchema, type OffsetChange } from '../groups/offset-changes.ts';
-import { readMarker, removeEphemeral, removeMarker, survey, writeMarker } from './ephemeral-marker.ts';
+import { readMarker, removeEphemeral, removeMarker, planEphemeralMarker, writeMarker } from './ephemeral-marker.ts';
 import { brokerLogs, logDirectories, removeHighwaterFolder, removeIfEmpty } from './own-files.ts';
 import type { CordonRecord } from './fleet/leaving-cordon.ts';
 import type { ThrottleRecord } from '../topics/move-throttle.ts';
@@ -79,7 +79,7 @@ const throttleSchema = v.union([
 const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 
 /** Who runs this directory now, and how `highwater broker …` reaches it. */
-export type Running = Readonly<v.InferOutput<typeof runningSchema>>;
+export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
 /** A process that was sent SIGKILL is gone within this time, unless its disk hangs. */
 const killedWithinMs = 2000;
@@ -126,7 +126,7 @@ export class ClusterDirectory {
    * unless the directory already holds one that is to be kept.
    */
   async take(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
-    const marker = ephemeral ? survey(this.#disk, this.path) : null;
+    const marker = ephemeral ? planEphemeralMarker(this.#disk, this.path) : null;
     this.#prepare();
     this.#lock = this.#takeLock();
     await this.#endOrphanedBrokers(processes, clock);
@@ -150,7 +150,7 @@ export class ClusterDirectory {
   }
 
   /** A damaged file from a supervisor that is gone must not block a start. It is replaced when the brokers start. */
-  #readAbandonedRunning(): Running | null {
+  #readAbandonedRunning(): RunningSupervisor | null {
     try {
       return this.readRunning();
     } catch (error) {
@@ -210,19 +210,19 @@ export class ClusterDirectory {
     this.#writeJson('cluster.json', topology);
   }
 
-  readRunning(): Running | null {
+  readRunning(): RunningSupervisor | null {
     const stored = this.#readJson('running.json');
     return stored === undefined ? null : this.#checked('running.json', runningSchema, stored);
   }
 
   /** Who runs it at this moment. One that was killed leaves its file behind, and its process id to any other program. */
-  readRunner(processes: Pick<Processes, 'lockHolder'>): Running | null {
+  readRunner(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
     const running = holder === null ? null : this.readRunning();
     return running?.supervisorPid === holder ? running : null;
   }
 
-  writeRunning(running: Running): void {
+  writeRunning(running: RunningSupervisor): void {
     this.#writeJson('running.json', running);
   }
 

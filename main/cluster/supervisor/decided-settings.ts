@@ -3,7 +3,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 
-export const decidedSettings: Readonly<Record<string, string>> = {
+export const managedSettings: Readonly<Record<string, string>> = {
   'process.roles': 'every broker is a controller, too',
   'node.id': 'brokers are numbered from 1',
   'controller.quorum.voters': 'it follows from the ports',
@@ -17,9 +17,9 @@ export const decidedSettings: Readonly<Record<string, string>> = {
 };
 
 /** Throws ClusterError naming the first of them. */
-export function requireUndecided(configs: Readonly<Record<string, string>>): void {
+export function rejectManagedSettings(configs: Readonly<Record<string, string>>): void {
   for (const name of Object.keys(configs)) {
-    const reason = Object.hasOwn(decidedSettings, name) ? decidedSettings[name] : undefined;
+    const reason = Object.hasOwn(managedSettings, name) ? managedSettings[name] : undefined;
     if (reason !== undefined) throw new ClusterError('SETTING_DECIDED', `${name} can't be set: ${reason}`);
   }
 }

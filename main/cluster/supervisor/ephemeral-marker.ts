@@ -50,7 +50,7 @@ export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
 }
 
 /** What a run finds before it makes anything. Null: the directory holds a cluster, Highwater's or Kafka's, that stays. */
-export function survey(disk: Disk, path: string): EphemeralMarker | null {
+export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   const marker = readMarker(disk, path);
   if (marker !== null) return marker;
   if (!disk.isDirectory(path)) return ownDirectory;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { NetworkError, type Clock, type Network } from '../../runtime/runtime.ts';
 import { FreePorts } from './free-ports.ts';
-import { placeBrokers, placeRegistry, placeSecured } from './places.ts';
+import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './places.ts';
 import type { Topology } from './topology.ts';
 
 /** A machine on which `listening` are in use, with a clock that stands still until it is set. */
@@ -53,12 +53,12 @@ test('a cluster that is stopped finds its ports free when it comes back, though 
 test('a cluster that was resumed holds its ports as one that is new', async () => {
   const { open, network } = machine();
   const first = open();
-  const places = await placeBrokers({ network, free: first }, 3, 0, null);
+  const places = await assignBrokerPorts({ network, free: first }, 3, 0, null);
   await first.close();
   const topology = { brokers: places } as unknown as Topology;
-  expect(await placeBrokers({ network, free: open() }, 3, undefined, topology)).toEqual(places);
+  expect(await assignBrokerPorts({ network, free: open() }, 3, undefined, topology)).toEqual(places);
   // At the same moment, so that the same ports would be its turn.
-  const ofAnother = await placeBrokers({ network, free: open() }, 3, 0, null);
+  const ofAnother = await assignBrokerPorts({ network, free: open() }, 3, 0, null);
   const portsOf = (of: typeof places) => of.flatMap((each) => [each.port, each.controllerPort]);
   expect(shared(portsOf(ofAnother), portsOf(places))).toEqual([]);
 });
@@ -66,8 +66,12 @@ test('a cluster that was resumed holds its ports as one that is new', async () =
 test('all listeners of a cluster have ports of their own, from one group while it has some', async () => {
   const { open, network, listening } = machine();
   const free = open();
-  const brokers = await placeSecured({ network, free }, await placeBrokers({ network, free }, 3, 0, null), true);
-  const registry = await placeRegistry({ network, free }, brokers, { picksFree: true, known: undefined });
+  const brokers = await assignSecuredPorts(
+    { network, free },
+    await assignBrokerPorts({ network, free }, 3, 0, null),
+    true,
+  );
+  const registry = await assignRegistryPort({ network, free }, brokers, { picksFree: true, known: undefined });
   const ports = brokers.flatMap((each) => [each.port, each.controllerPort, each.metricsPort, each.securedPort]);
   expect(new Set([...ports, registry]).size).toBe(13);
   expect(listening.size).toBe(1);

@@ -7,13 +7,20 @@ import type { Random, Runtime } from '../../runtime/runtime.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
-import { mergedAccess, usesMadeCertificates, type SecuredAccess } from '../security/secured-access.ts';
-import { requireUndecided } from './decided-settings.ts';
+import { mergedAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
+import { rejectManagedSettings } from './decided-settings.ts';
 import { sweepLeftovers } from './leftovers.ts';
 import { Supervisor, type BrokerEnd } from './supervisor.ts';
-import { provideMaterial } from '../security/tls-material.ts';
+import { ensureCertificates } from '../security/tls-material.ts';
 import { FreePorts } from './free-ports.ts';
-import { host, placeBrokers, placeExternal, placeRegistry, placeSecured, type Surroundings } from './places.ts';
+import {
+  host,
+  assignBrokerPorts,
+  assignExternalPorts,
+  assignRegistryPort,
+  assignSecuredPorts,
+  type PortSources,
+} from './places.ts';
 import { brokersMax, logDirsMax, type Topology } from './topology.ts';
 
 export type LaunchOptions = {
@@ -62,13 +69,13 @@ export async function prepareCluster(
   await directory.take(processes, runtime.clock, { ephemeral: options.ephemeral === true });
   const freePorts = new FreePorts(runtime);
   try {
-    requireUndecided(options.configs ?? {});
+    rejectManagedSettings(options.configs ?? {});
     const topology = await decideTopology(runtime, freePorts, directory, options);
     directory.writeTopology(topology);
     const { disk, clock } = runtime;
     if (topology.secured?.isOnlyWay === true) disk.makeDirectory(options.socketDirectory);
-    const material = usesMadeCertificates(topology.secured, topology.configs)
-      ? await provideMaterial({ disk, clock, directory: directory.tls, ...options.certificates })
+    const material = usesGeneratedCertificates(topology.secured, topology.configs)
+      ? await ensureCertificates({ disk, clock, directory: directory.tls, ...options.certificates })
       : null;
     const supervisor = new Supervisor({
       runtime,
@@ -113,12 +120,14 @@ async function decideTopology(
   const logDirs = decideLogDirs(options.logDirs, stored);
   const secured = decideAccess(runtime.random, stored, options.secured);
   const surroundings = { network: runtime.network, free };
-  const places = await placeBrokers(surroundings, count, options.port, stored);
+  const places = await assignBrokerPorts(surroundings, count, options.port, stored);
   const { advertise } = options;
   const picksFree = options.port === 0;
-  const ofThisMachine = secured === undefined ? places : await placeSecured(surroundings, places, picksFree);
+  const ofThisMachine = secured === undefined ? places : await assignSecuredPorts(surroundings, places, picksFree);
   const brokers =
-    advertise === undefined ? ofThisMachine : await placeExternal(surroundings, ofThisMachine, advertise, picksFree);
+    advertise === undefined
+      ? ofThisMachine
+      : await assignExternalPorts(surroundings, ofThisMachine, advertise, picksFree);
   const configs = { ...stored?.configs, ...options.configs };
   const hasRegistry = options.schemaRegistry ?? stored?.schemaRegistryPort !== undefined;
   const registry = hasRegistry
@@ -140,21 +149,21 @@ async function decideTopology(
 
 /** Behind the same logins and certificates as the brokers, too; certificates that were brought along it can't show. */
 async function decideRegistry(
-  surroundings: Surroundings,
+  surroundings: PortSources,
   port: number | undefined,
   stored: Topology | null,
   { brokers, secured, configs }: Pick<Topology, 'brokers' | 'secured' | 'configs'>,
 ): Promise<Pick<Topology, 'schemaRegistryPort' | 'securedSchemaRegistryPort'>> {
   const picksFree = port === 0;
   const known = port === undefined ? stored : null;
-  const schemaRegistryPort = await placeRegistry(surroundings, brokers, {
+  const schemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
     picksFree,
     known: known?.schemaRegistryPort,
   });
-  if (secured === undefined || (secured.tls !== undefined && !usesMadeCertificates(secured, configs))) {
+  if (secured === undefined || (secured.tls !== undefined && !usesGeneratedCertificates(secured, configs))) {
     return { schemaRegistryPort };
   }
-  const securedSchemaRegistryPort = await placeRegistry(surroundings, brokers, {
+  const securedSchemaRegistryPort = await assignRegistryPort(surroundings, brokers, {
     picksFree,
     known: known?.securedSchemaRegistryPort,
     plain: schemaRegistryPort,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Network } from '../../runtime/runtime.ts';
 import type { FreePorts } from './free-ports.ts';
-import { placeBrokers, placeExternal, placeSecured } from './places.ts';
+import { assignBrokerPorts, assignExternalPorts, assignSecuredPorts } from './places.ts';
 import type { Topology } from './topology.ts';
 
 const stored: Topology = {
@@ -31,8 +31,8 @@ test('another first port moves every listener of a cluster; without one they sta
     free: { keep: () => Promise.resolve() } as unknown as FreePorts,
   };
   const placed = async (port: number | undefined) => {
-    const brokers = await placeBrokers(surroundings, 1, port, stored);
-    return placeExternal(surroundings, await placeSecured(surroundings, brokers, false), 'laptop', false);
+    const brokers = await assignBrokerPorts(surroundings, 1, port, stored);
+    return assignExternalPorts(surroundings, await assignSecuredPorts(surroundings, brokers, false), 'laptop', false);
   };
   expect(await placed(undefined)).toEqual(stored.brokers);
   expect(await placed(21_000)).toEqual([

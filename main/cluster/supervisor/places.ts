@@ -12,21 +12,21 @@ import {
   metricsPortOffset,
   schemaRegistryPortOffset,
   securedPortOffset,
-  type BrokerPlace,
+  type TopologyBroker,
   type Topology,
 } from './topology.ts';
 
 export const host = '127.0.0.1';
 
-export type Surroundings = { readonly network: Network; readonly free: FreePorts };
+export type PortSources = { readonly network: Network; readonly free: FreePorts };
 
 /** `port`: of broker 1; 0 picks free ones, undefined leaves them as they were. Throws ClusterError for one that is taken. */
-export async function placeBrokers(
-  { network, free }: Surroundings,
+export async function assignBrokerPorts(
+  { network, free }: PortSources,
   count: number,
   port: number | undefined,
   stored: Topology | null,
-): Promise<BrokerPlace[]> {
+): Promise<TopologyBroker[]> {
   const known = stored?.brokers ?? Array.from({ length: count }, (_, index) => ({ id: index + 1, rack: null }));
   if (port === 0) {
     const ports = await free.take(known.length * 3);
@@ -48,11 +48,11 @@ export async function placeBrokers(
 }
 
 /** A further broker, without a vote: beside the others where its ports are free, else somewhere. */
-export async function placeFurther(
-  { network, free }: Surroundings,
+export async function assignAddedBrokerPorts(
+  { network, free }: PortSources,
   topology: Topology,
   rack: string | null,
-): Promise<BrokerPlace> {
+): Promise<TopologyBroker> {
   const { brokers, secured, advertise } = topology;
   if (brokers.length >= brokersMax) {
     throw new ClusterError('BAD_OPTION', `a cluster has at most ${brokersMax} brokers`, 'remove one first');
@@ -79,16 +79,16 @@ export async function placeFurther(
 }
 
 /** Those of further listeners follow from the first port, too. */
-function withoutPorts({ id, rack, isObserver }: Pick<BrokerPlace, 'id' | 'rack' | 'isObserver'>) {
+function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver'>) {
   return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
 }
 
-function portsFrom(first: number, id: number): Pick<BrokerPlace, 'port' | 'controllerPort' | 'metricsPort'> {
+function portsFrom(first: number, id: number): Pick<TopologyBroker, 'port' | 'controllerPort' | 'metricsPort'> {
   const port = first + id - 1;
   return { port, controllerPort: port + controllerPortOffset, metricsPort: port + metricsPortOffset };
 }
 
-async function areFree(network: Network, place: BrokerPlace): Promise<boolean> {
+async function areFree(network: Network, place: TopologyBroker): Promise<boolean> {
   try {
     await requireFreePorts(network, place);
     if (place.securedPort !== undefined) await requireFree(network, place.securedPort, 'secured port');
@@ -100,17 +100,17 @@ async function areFree(network: Network, place: BrokerPlace): Promise<boolean> {
   }
 }
 
-async function requireFreePorts(network: Network, { id, port, controllerPort }: BrokerPlace): Promise<void> {
+async function requireFreePorts(network: Network, { id, port, controllerPort }: TopologyBroker): Promise<void> {
   await requireFree(network, port, `client port of broker ${id}`);
   await requireFree(network, controllerPort, `controller port of broker ${id}`);
 }
 
 /** Adds the ports of the listener for clients that authenticate. */
-export async function placeSecured(
-  { network, free }: Surroundings,
-  places: BrokerPlace[],
+export async function assignSecuredPorts(
+  { network, free }: PortSources,
+  places: TopologyBroker[],
   picksFree: boolean,
-): Promise<BrokerPlace[]> {
+): Promise<TopologyBroker[]> {
   const taken = picksFree ? await free.take(places.length) : [];
   const secured = places.map((place, index) => ({
     ...place,
@@ -124,9 +124,9 @@ export async function placeSecured(
  * Where the schema registry of a cluster with these brokers listens. `known`: where it did. `plain`: its other port, when this
  * one is for clients that authenticate.
  */
-export async function placeRegistry(
-  { network, free }: Surroundings,
-  places: readonly BrokerPlace[],
+export async function assignRegistryPort(
+  { network, free }: PortSources,
+  places: readonly TopologyBroker[],
   { picksFree, known, plain }: { picksFree: boolean; known: number | undefined; plain?: number },
 ): Promise<number> {
   const first = places[0]?.port ?? defaultPort;
@@ -138,12 +138,12 @@ export async function placeRegistry(
 }
 
 /** Adds the ports of the listener for clients on other machines and in containers, which know this one as `advertise`. */
-export async function placeExternal(
-  { network, free }: Surroundings,
-  places: BrokerPlace[],
+export async function assignExternalPorts(
+  { network, free }: PortSources,
+  places: TopologyBroker[],
   advertise: string,
   picksFree: boolean,
-): Promise<BrokerPlace[]> {
+): Promise<TopologyBroker[]> {
   const taken = picksFree ? await free.take(places.length) : [];
   const external = places.map((place, index) => ({
     ...place,
@@ -155,7 +155,7 @@ export async function placeExternal(
   return external;
 }
 
-function portsOf({ port, controllerPort, metricsPort, securedPort, externalPort }: BrokerPlace): number[] {
+function portsOf({ port, controllerPort, metricsPort, securedPort, externalPort }: TopologyBroker): number[] {
   return [port, controllerPort, metricsPort, securedPort, externalPort].filter((each) => each !== undefined);
 }
 

@@ -1,7 +1,7 @@
 // What screens and commands say of the listener beside the plaintext one.
 
 import type { SecuredView } from '../../contract/views.ts';
-import { securedProtocol, usesMadeCertificates } from '../security/secured-access.ts';
+import { securedProtocol, usesGeneratedCertificates } from '../security/secured-access.ts';
 import { defaultClient, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapOf, type Topology } from './topology.ts';
 
@@ -27,7 +27,7 @@ export function securedView(
         ? null
         : {
             clientAuth: tls.clientAuth ?? 'none',
-            files: usesMadeCertificates(secured, configs) ? files : null,
+            files: usesGeneratedCertificates(secured, configs) ? files : null,
             certificateEndsMs,
           },
   };

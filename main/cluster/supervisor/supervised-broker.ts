@@ -9,7 +9,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { BrokerStatus } from '../view/known-broker.ts';
 import { BrokerProcess, type ProcessState } from './broker-process.ts';
-import type { BrokerPlace } from './topology.ts';
+import type { TopologyBroker } from './topology.ts';
 
 type AboutItself = 'listening' | 'phase' | 'failed' | 'powerLost';
 export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
@@ -30,7 +30,7 @@ export type BrokerSupervisor = {
 };
 
 export type SupervisedBrokerOptions = {
-  readonly place: BrokerPlace;
+  readonly place: TopologyBroker;
   readonly clock: Clock;
   readonly processes: Processes;
   /** Path of the bundled broker process. */
@@ -58,7 +58,7 @@ export class SupervisedBroker {
     this.#options = options;
   }
 
-  get place(): BrokerPlace {
+  get place(): TopologyBroker {
     return this.#options.place;
   }
 

@@ -19,7 +19,7 @@ import { brokersSeeEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
 import { securedView } from './secured-view.ts';
 import type { FreePorts } from './free-ports.ts';
-import { placeFurther } from './places.ts';
+import { assignAddedBrokerPorts } from './places.ts';
 import {
   brokerProperties,
   clientBootstrapOf,
@@ -27,7 +27,7 @@ import {
   schemaRegistryUrlOf,
   securedSchemaRegistryUrlOf,
   votersOf,
-  type BrokerPlace,
+  type TopologyBroker,
   type Topology,
 } from './topology.ts';
 
@@ -168,8 +168,8 @@ export class Supervisor implements ClusterControl {
    */
   async addBroker(rack: string | null): Promise<{ readonly brokerId: number; readonly serving: Promise<void> }> {
     const { runtime, freePorts } = this.#options;
-    const place = await placeFurther({ network: runtime.network, free: freePorts }, this.#topology, rack);
-    this.#requireGoingOn();
+    const place = await assignAddedBrokerPorts({ network: runtime.network, free: freePorts }, this.#topology, rack);
+    this.#requireNotStopping();
     const broker = this.#supervised(place);
     this.#brokers.set(place.id, broker);
     this.#changeTopology([...this.#topology.brokers, place]);
@@ -207,7 +207,7 @@ export class Supervisor implements ClusterControl {
     this.#changed();
   }
 
-  #changeTopology(brokers: readonly BrokerPlace[]): void {
+  #changeTopology(brokers: readonly TopologyBroker[]): void {
     this.#topology = { ...this.#topology, brokers };
     this.#options.directory.writeTopology(this.#topology);
     this.view.setFacts({ bootstrap: clientBootstrapOf(this.#topology) });
@@ -219,7 +219,7 @@ export class Supervisor implements ClusterControl {
 
   async start(brokerId: number): Promise<void> {
     const broker = this.#broker(brokerId);
-    this.#requireGoingOn();
+    this.#requireNotStopping();
     if (broker.isAlive) {
       throw new ClusterError('BROKER_RUNNING', `broker ${brokerId} is already running with pid ${broker.process?.pid}`);
     }
@@ -322,7 +322,7 @@ export class Supervisor implements ClusterControl {
     return event.id;
   }
 
-  #supervised(place: BrokerPlace): SupervisedBroker {
+  #supervised(place: TopologyBroker): SupervisedBroker {
     const { runtime, processes, brokerScript, onBrokerEnd } = this.#options;
     const brokerId = place.id;
     const broker = new SupervisedBroker({
@@ -353,7 +353,7 @@ export class Supervisor implements ClusterControl {
     return broker;
   }
 
-  #logFile({ id }: BrokerPlace): string {
+  #logFile({ id }: TopologyBroker): string {
     return this.#options.directory.file(`logs/broker-${id}.log`);
   }
 
@@ -398,7 +398,7 @@ export class Supervisor implements ClusterControl {
   }
 
   /** A broker that starts now would outlive the cluster: nobody stops it any more, and its directory is given back. */
-  #requireGoingOn(): void {
+  #requireNotStopping(): void {
     if (this.#stopping) throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped', 'start it first');
   }
 

@@ -10,7 +10,7 @@ import {
 } from '../security/secured-access.ts';
 import { profiles, type ProfileName } from './profiles.ts';
 
-export type BrokerPlace = {
+export type TopologyBroker = {
   readonly id: number;
   readonly port: number;
   readonly controllerPort: number;
@@ -31,7 +31,7 @@ export type Topology = {
   readonly clusterId: string;
   readonly profile: ProfileName;
   readonly host: string;
-  readonly brokers: readonly BrokerPlace[];
+  readonly brokers: readonly TopologyBroker[];
   /** Log directories of each broker; absent: one. */
   readonly logDirs?: number | undefined;
   /** Properties given with --config; they win over the profile. */
@@ -63,7 +63,7 @@ export const logDirsMax = 16;
 /** Kafka properties of one broker, as they would stand in server.properties. Later entries win. */
 export function brokerProperties(
   topology: Topology,
-  broker: BrokerPlace,
+  broker: TopologyBroker,
   logDirs: readonly string[],
   tlsFiles: TlsFiles,
 ): Record<string, string> {
@@ -106,7 +106,7 @@ export function brokerProperties(
 }
 
 /** Those that the cluster began with. */
-export function votersOf({ brokers }: Topology): readonly BrokerPlace[] {
+export function votersOf({ brokers }: Topology): readonly TopologyBroker[] {
   return brokers.filter((each) => each.isObserver !== true);
 }
 
@@ -146,7 +146,10 @@ export function securedSchemaRegistryUrlOf({ host, secured, securedSchemaRegistr
 }
 
 /** Of the listener for clients that authenticate; null: the cluster has none. */
-function securedListener(topology: Topology, { securedPort }: BrokerPlace): { name: string; address: string } | null {
+function securedListener(
+  topology: Topology,
+  { securedPort }: TopologyBroker,
+): { name: string; address: string } | null {
   if (topology.secured === undefined || securedPort === undefined) return null;
   return { name: securedProtocol(topology.secured), address: `${topology.host}:${securedPort}` };
 }
@@ -160,7 +163,7 @@ export function securedBootstrapOf(topology: Topology): string | null {
 /** Parts of Kafka's settings for the listener of clients elsewhere; null: the cluster has none. */
 function externalListener(
   { advertise, secured }: Topology,
-  { externalPort }: BrokerPlace,
+  { externalPort }: TopologyBroker,
 ): Readonly<Record<'name' | 'listener' | 'advertised' | 'protocol', string>> | null {
   if (advertise === undefined || externalPort === undefined) return null;
   const name = 'EXTERNAL';

@@ -14,13 +14,13 @@ const latest = -1;
 const timeoutMs = 5000;
 
 /** High watermark when it was last told; null: never. */
-export type LastEndOf = (topic: string, partition: number) => number | null;
+export type LastHighWatermarkLookup = (topic: string, partition: number) => number | null;
 
 /** Of the partitions of a topic that have no leader. Throws ClusterError. */
 export async function electionLosses(
   client: ClusterClient,
   topic: string,
-  lastEndOf: LastEndOf,
+  lastEndOf: LastHighWatermarkLookup,
 ): Promise<readonly ElectionLoss[]> {
   const { topics, brokers } = await client.sendToAny(metadataApi, {
     topics: [{ name: topic }],

@@ -4,8 +4,8 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
-import { untilAllKnow } from '../client/until-all-know.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { waitForTopicPropagation } from '../client/until-all-know.ts';
+import { pollUntil } from '../client/until-seen.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { FirstTopic } from './first-topic.ts';
 
@@ -34,10 +34,10 @@ export async function createFirstTopics(
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater' });
   try {
     if (topics.length > 0) await create(client, topics);
-    if (offsetsTopic) await untilSeen(runtime.clock, () => hasCoordinator(client), timeoutMs);
+    if (offsetsTopic) await pollUntil(runtime.clock, () => hasCoordinator(client), timeoutMs);
     const names = [...topics.map(({ name }) => name), ...(offsetsTopic ? ['__consumer_offsets'] : [])];
-    await untilSeen(runtime.clock, () => haveLeaders(client, names), timeoutMs);
-    await untilAllKnow(client, runtime.clock, names);
+    await pollUntil(runtime.clock, () => haveLeaders(client, names), timeoutMs);
+    await waitForTopicPropagation(client, runtime.clock, names);
   } finally {
     client.close();
   }

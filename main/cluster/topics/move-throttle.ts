@@ -18,7 +18,7 @@ export type ThrottleRecord = {
   readonly rates?: Readonly<Record<string, string>> | undefined;
 };
 
-export type ThrottleMemory = {
+export type ThrottleStore = {
   read(): ThrottleRecord;
   write(record: ThrottleRecord): void;
 };
@@ -36,10 +36,10 @@ const every = '*';
 
 export class MoveThrottle {
   readonly #client: ClusterClient;
-  readonly #memory: ThrottleMemory;
+  readonly #memory: ThrottleStore;
   #record: ThrottleRecord;
 
-  constructor(client: ClusterClient, memory: ThrottleMemory) {
+  constructor(client: ClusterClient, memory: ThrottleStore) {
     this.#client = client;
     this.#memory = memory;
     this.#record = memory.read();

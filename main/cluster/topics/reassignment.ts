@@ -6,8 +6,8 @@ import type { EndpointHandlers } from '../../contract/host.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { MoveThrottle, type ThrottleMemory } from './move-throttle.ts';
-import { askForReplicas, movesUnderWay, type WantedReplicas } from './reassignments.ts';
+import { MoveThrottle, type ThrottleStore } from './move-throttle.ts';
+import { alterReassignments, listReassignments, type ReassignmentTarget } from './reassignments.ts';
 import { ThrottleRelease } from './throttle-release.ts';
 
 export class Reassignment {
@@ -15,13 +15,13 @@ export class Reassignment {
   readonly #throttle: MoveThrottle;
   readonly #release: ThrottleRelease;
 
-  constructor(client: ClusterClient, clock: Clock, memory: ThrottleMemory) {
+  constructor(client: ClusterClient, clock: Clock, memory: ThrottleStore) {
     this.#client = client;
     this.#throttle = new MoveThrottle(client, memory);
     this.#release = new ThrottleRelease({
       clock,
       remembered: this.#throttle.topics,
-      underWay: async () => new Set((await movesUnderWay(client, null)).map(({ name }) => name)),
+      underWay: async () => new Set((await listReassignments(client, null)).map(({ name }) => name)),
       release: (topic, moving) => this.#throttle.release(topic, moving),
     });
   }
@@ -35,7 +35,7 @@ export class Reassignment {
   }
 
   async #move(
-    moves: readonly WantedReplicas[],
+    moves: readonly ReassignmentTarget[],
     bytesPerSecond: number | null,
   ): Promise<MoveOutputs['partitions.move']> {
     const topics = [...new Set(moves.map(({ topic }) => topic))];
@@ -44,7 +44,7 @@ export class Reassignment {
       for (const topic of topics) this.#release.throttled(topic);
       limits = await this.#throttle.set(topics, bytesPerSecond);
     }
-    const answers = await askForReplicas(this.#client, moves);
+    const answers = await alterReassignments(this.#client, moves);
     for (const topic of topics) this.#release.moved(topic);
     return {
       refused: answers

@@ -12,14 +12,14 @@ import { requireOk } from '../cluster-error.ts';
 
 const timeoutMs = 10_000;
 
-export type WantedReplicas = {
+export type ReassignmentTarget = {
   readonly topic: string;
   readonly partition: number;
   /** The preferred leader first; null: a move under way ends, and what was there stays. */
   readonly replicas: readonly number[] | null;
 };
 
-export type ReassignmentAnswer = {
+export type ReassignmentResult = {
   readonly topic: string;
   readonly partition: number;
   readonly errorCode: number;
@@ -27,11 +27,11 @@ export type ReassignmentAnswer = {
 };
 
 /** One answer a partition. Throws ClusterError where the request as a whole is refused. */
-export async function askForReplicas(
+export async function alterReassignments(
   client: ClusterClient,
-  wanted: readonly WantedReplicas[],
+  wanted: readonly ReassignmentTarget[],
   { allowReplicationFactorChange = true } = {},
-): Promise<readonly ReassignmentAnswer[]> {
+): Promise<readonly ReassignmentResult[]> {
   const topics = [...groupBy(wanted, ({ topic }) => topic)].map(([name, partitions]) => ({
     name,
     partitions: partitions.map(({ partition, replicas }) => ({
@@ -53,7 +53,7 @@ export async function askForReplicas(
 }
 
 /** Of some partitions of one topic, or with null of all topics. Throws ClusterError. */
-export async function movesUnderWay(
+export async function listReassignments(
   client: ClusterClient,
   topics: readonly { readonly name: string; readonly partitionIndexes: number[] }[] | null,
 ): Promise<ListPartitionReassignmentsResponse['topics']> {

@@ -13,7 +13,7 @@ export type ThrottleReleaseOptions = {
   release(topic: string, moving: ReadonlySet<string>): Promise<void>;
 };
 
-const lookEveryMs = 1000;
+const pollIntervalMs = 1000;
 /** A throttle whose move never came (it was refused, or the app ended between the two) goes after this. */
 const moveWithinMs = 30_000;
 
@@ -28,13 +28,13 @@ export class ThrottleRelease {
   constructor(options: ThrottleReleaseOptions) {
     this.#options = options;
     for (const topic of options.remembered) this.#throttles.set(topic, { sinceMs: -Infinity, isAsked: true });
-    this.#lookLater();
+    this.#schedulePoll();
   }
 
   /** To be called before the throttle is set: what fails on the way is taken off again. */
   throttled(topic: string): void {
     this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isAsked: false });
-    this.#lookLater();
+    this.#schedulePoll();
   }
 
   /** The move was asked for: from now on the throttle goes as soon as nothing moves. */
@@ -48,18 +48,18 @@ export class ThrottleRelease {
     this.#timer?.cancel();
   }
 
-  #lookLater(): void {
+  #schedulePoll(): void {
     if (this.#throttles.size === 0 || this.#timer !== null || this.#isClosed) return;
     const { clock } = this.#options;
-    this.#timer = clock.at(clock.monotonicMs() + lookEveryMs, () => {
-      void this.#look().finally(() => {
+    this.#timer = clock.at(clock.monotonicMs() + pollIntervalMs, () => {
+      void this.#poll().finally(() => {
         this.#timer = null;
-        this.#lookLater();
+        this.#schedulePoll();
       });
     });
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     try {
       const waiting = [...this.#throttles].filter(([, throttle]) => this.#isDue(throttle));
       if (waiting.length === 0) return;

@@ -15,12 +15,12 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { allConfigsOf, configView, resourceType } from '../admin/config-views.ts';
-import { silenceOf } from '../client/open-producers.ts';
-import { askLeaders, listOffsets, partitionsOf } from '../client/partition-leaders.ts';
-import { electionLosses, type LastEndOf } from './election-losses.ts';
-import type { ThrottleMemory } from './move-throttle.ts';
+import { brokerFailureText } from '../client/open-producers.ts';
+import { sendToLeaders, listOffsets, partitionsOf } from '../client/partition-leaders.ts';
+import { electionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
+import type { ThrottleStore } from './move-throttle.ts';
 import { Reassignment } from './reassignment.ts';
-import { untilSeen } from '../client/until-seen.ts';
+import { pollUntil } from '../client/until-seen.ts';
 
 const timeoutMs = 10_000;
 const unknownOffset = -1;
@@ -35,20 +35,20 @@ function deletion(answer: DeleteRecordsResponse['topics'][number]['partitions'][
 }
 
 function unanswered(partition: number, leader: number, error: unknown): Deletion {
-  return { partition, code: 'NO_ANSWER', message: silenceOf(leader, error), logStartOffset: unknownOffset };
+  return { partition, code: 'NO_ANSWER', message: brokerFailureText(leader, error), logStartOffset: unknownOffset };
 }
 
 export type TopicAdminOptions = {
   readonly client: ClusterClient;
   readonly clock: Clock;
-  readonly throttles: ThrottleMemory;
-  readonly lastEndOf: LastEndOf;
+  readonly throttles: ThrottleStore;
+  readonly lastEndOf: LastHighWatermarkLookup;
 };
 
 export class TopicAdmin {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #lastEndOf: LastEndOf;
+  readonly #lastEndOf: LastHighWatermarkLookup;
   readonly #reassignment: Reassignment;
 
   constructor({ client, clock, throttles, lastEndOf }: TopicAdminOptions) {
@@ -145,7 +145,7 @@ export class TopicAdmin {
   }
 
   #seen({ topic, set, unset }: { topic: string; set: Record<string, string>; unset: string[] }): Promise<void> {
-    return untilSeen(this.#clock, async () => {
+    return pollUntil(this.#clock, async () => {
       const { configs } = await this.#configs(topic);
       const own = new Map(configs.flatMap(({ name, value, source }) => (source === 'topic' ? [[name, value]] : [])));
       const isSet = Object.entries(set).every(([name, value]) => own.get(name) === value);
@@ -210,7 +210,7 @@ export class TopicAdmin {
     await partitionsOf(this.#client, topic);
     const wanted = new Map(before.map(({ partition, offset }) => [partition, offset]));
     const asked = [...wanted.keys()].map((partition) => ({ topic, partition }));
-    const answers = await askLeaders(this.#client, asked, (leader, led) => {
+    const answers = await sendToLeaders(this.#client, asked, (leader, led) => {
       const topics = led.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map((partitionIndex) => ({ partitionIndex, offset: wanted.get(partitionIndex) ?? -1 })),

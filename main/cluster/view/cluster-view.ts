@@ -21,7 +21,7 @@ import { groupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, SeenGroup, SeenReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { KeptEvents, type RareFamily } from './kept-events.ts';
+import { EventBuffer, type RareEventCategory } from './kept-events.ts';
 import { KnownBroker, type BrokerFacts, type BrokerStatus } from './known-broker.ts';
 import { lastKnownEndOf, partitionView, readableEndOf, type KnownPartition } from './partition-view.ts';
 import { activeControllerOf, quorumView } from './quorum-view.ts';
@@ -60,7 +60,7 @@ export class ClusterViewState {
   readonly #topics = new Map<string, TopicReport>();
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
-  readonly #events = new KeptEvents();
+  readonly #events = new EventBuffer();
   /** What a quorum elsewhere says of itself; null: its nodes' own reports are put together. */
   #describedQuorum: QuorumView | null = null;
   /** null: leaders or assignments changed since they were counted. */
@@ -126,7 +126,7 @@ export class ClusterViewState {
   }
 
   /** What was said in elections and rebalances, also long ago; oldest first. */
-  rareEvents(family: RareFamily): readonly JournalEvent[] {
+  rareEvents(family: RareEventCategory): readonly JournalEvent[] {
     return this.#events.rare(family);
   }
 
@@ -344,7 +344,7 @@ export class ClusterViewState {
       removedPartitions: [...partitions.gone],
       groups: known(this.#groups, groups.changed).map((each) => this.#groupView(each)),
       removedGroups: [...groups.gone],
-      events: this.#events.takeUntold(),
+      events: this.#events.takePending(),
     };
     const isSame = Object.values(lists).every(({ length }) => length === 0);
     if (isSame && !this.#factsChanged && !this.#quorumChanged) return null;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { eventsMax, type JournalEvent } from '../../contract/views.ts';
-import { KeptEvents } from './kept-events.ts';
+import { EventBuffer } from './kept-events.ts';
 
 const ready = (sequence: number): JournalEvent => ({
   id: `supervisor:${sequence}`,
@@ -13,7 +13,7 @@ const ready = (sequence: number): JournalEvent => ({
 });
 
 test('an election is kept when thousands of other events have pushed it out', () => {
-  const events = new KeptEvents();
+  const events = new EventBuffer();
   const election: JournalEvent = {
     ...ready(1),
     entry: { kind: 'quorum.leaderElected', epoch: 4, leader: 2 },
@@ -27,10 +27,10 @@ test('an election is kept when thousands of other events have pushed it out', ()
 });
 
 test('each event is told once, and of very many the newest', () => {
-  const events = new KeptEvents();
+  const events = new EventBuffer();
   events.add([ready(1)]);
-  expect(events.takeUntold().map(({ sequence }) => sequence)).toEqual([1]);
-  expect(events.takeUntold()).toEqual([]);
+  expect(events.takePending().map(({ sequence }) => sequence)).toEqual([1]);
+  expect(events.takePending()).toEqual([]);
   events.add(Array.from({ length: 501 }, (_, index) => ready(2 + index)));
-  expect(events.takeUntold()[0]?.sequence).toBe(3);
+  expect(events.takePending()[0]?.sequence).toBe(3);
 });

@@ -5,7 +5,7 @@ import {
   controllerPortOffset,
   metricsPortOffset,
   securedPortOffset,
-  type BrokerPlace,
+  type TopologyBroker,
   type Topology,
 } from '../../cluster/supervisor/topology.ts';
 
@@ -13,11 +13,11 @@ import {
  * `known`: the cluster as it was; null: a new one. Its brokers keep their ids and what they are in the quorum: their data have
  * them. They keep their ports, too, unless another first port was chosen.
  */
-export function placesFrom(
+export function topologyBrokersFrom(
   first: number,
   { brokers, racks }: Pick<LocalSettings, 'brokers' | 'racks'>,
   known: Topology | null,
-): readonly BrokerPlace[] {
+): readonly TopologyBroker[] {
   const same = known?.brokers.length === brokers ? known.brokers : [];
   const hasMoved = same[0]?.port !== first;
   return Array.from({ length: brokers }, (_, index) => {

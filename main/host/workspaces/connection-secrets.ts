@@ -43,9 +43,9 @@ export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: C
 type Changed<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
 
 /** A connection as it is kept. */
-export type KeptConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
+export type SavedConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
 /** A registry as it is kept with a connection, which may be another one that shares it. */
-export type KeptRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
+export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
  * What a changed connection may use: what a form gave, and of what is kept only what was saved for the same addresses.
@@ -54,7 +54,7 @@ export type KeptRegistry = { readonly settings: RegistrySettings; readonly secre
 export function secretsFor(
   now: ExternalSettings,
   given: Changed<ConnectionSecrets>,
-  { kept, registry }: { readonly kept: KeptConnection | null; readonly registry: KeptRegistry | null },
+  { kept, registry }: { readonly kept: SavedConnection | null; readonly registry: SavedRegistry | null },
   isWithoutTlsAgreed: boolean,
 ): ConnectionSecrets {
   const ofRegistry = registrySecrets(now, given, registry);
@@ -76,7 +76,7 @@ export function secretsFor(
 function registrySecrets(
   { registry }: ExternalSettings,
   given: Changed<ConnectionSecrets>,
-  kept: KeptRegistry | null,
+  kept: SavedRegistry | null,
 ): Partial<ConnectionSecrets> {
   const isSame = registry && kept && leadsToSameRegistry(kept.settings, registry);
   const use = (name: 'registryPassword' | 'registryKey', what: string, isUsed: boolean): string | null => {

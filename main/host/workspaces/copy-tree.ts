@@ -4,18 +4,30 @@ import type { Clock, Disk } from '../../runtime/runtime.ts';
 
 const pieceBytes = 4 * 1024 * 1024;
 
-/** `goOn` is called after each step, and ends the copy by throwing. */
-export async function copyTree(disk: Disk, clock: Clock, from: string, to: string, goOn: () => void): Promise<void> {
+/** `throwIfCancelled` is called after each step, and ends the copy by throwing. */
+export async function copyTree(
+  disk: Disk,
+  clock: Clock,
+  from: string,
+  to: string,
+  throwIfCancelled: () => void,
+): Promise<void> {
   disk.makeDirectory(to);
   for (const name of disk.list(from)) {
     const [source, target] = [`${from}/${name}`, `${to}/${name}`];
-    if (disk.isDirectory(source)) await copyTree(disk, clock, source, target, goOn);
-    else await copyFile(disk, clock, source, target, goOn);
+    if (disk.isDirectory(source)) await copyTree(disk, clock, source, target, throwIfCancelled);
+    else await copyFile(disk, clock, source, target, throwIfCancelled);
   }
   disk.syncDirectory(to);
 }
 
-async function copyFile(disk: Disk, clock: Clock, from: string, to: string, goOn: () => void): Promise<void> {
+async function copyFile(
+  disk: Disk,
+  clock: Clock,
+  from: string,
+  to: string,
+  throwIfCancelled: () => void,
+): Promise<void> {
   const source = disk.open(from, 'read');
   const target = disk.open(to, 'create');
   try {
@@ -27,7 +39,7 @@ async function copyFile(disk: Disk, clock: Clock, from: string, to: string, goOn
       target.write(piece.subarray(0, count), position);
       position += count;
       await new Promise<void>((resolve) => clock.soon(resolve));
-      goOn();
+      throwIfCancelled();
     }
     target.syncNow();
   } finally {

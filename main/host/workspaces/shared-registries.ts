@@ -3,7 +3,7 @@
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { registrySecretsOf, type KeptRegistry } from './connection-secrets.ts';
+import { registrySecretsOf, type SavedRegistry } from './connection-secrets.ts';
 import type { WorkspaceFile } from './workspace-file.ts';
 import type { WorkspaceStore } from './workspace-store.ts';
 
@@ -21,7 +21,7 @@ export class SharedRegistries {
    * What is kept for the registry of a connection: its own, or that of those whom it joins. `id` null: a new one. Throws
    * ClusterError when the name belongs to another registry.
    */
-  keptFor(id: string | null, { registry }: ExternalSettings): KeptRegistry | null {
+  keptFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#keptBy(id);
     if (registry?.name === undefined || own?.settings.name === registry.name) return own;
     const [other] = this.#sharers(registry.name, id);
@@ -68,7 +68,7 @@ export class SharedRegistries {
       );
   }
 
-  #keptBy(id: string): KeptRegistry | null {
+  #keptBy(id: string): SavedRegistry | null {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry === undefined) return null;
     return { settings: settings.registry, secrets: this.#store.secretsOf(id) };

@@ -19,7 +19,7 @@ import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
-import { placesFrom } from './broker-places.ts';
+import { topologyBrokersFrom } from './broker-places.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyTree, treeBytes } from './copy-tree.ts';
 import { freePortRange, portsOf } from './port-ranges.ts';
@@ -196,15 +196,15 @@ export class WorkspaceStore {
 
   async #copyData(from: string, copy: string, clusterId: string): Promise<void> {
     const { disk, clock } = this.#runtime;
-    const goOn = (): void => {
+    const throwIfCancelled = (): void => {
       if (this.#isClosed)
         throw new ClusterError('COPY_ENDED', 'the app ended before the copy was whole', 'copy it again');
     };
     const nodes = logDirectories(disk, from);
     try {
-      goOn();
+      throwIfCancelled();
       for (const node of nodes) {
-        await copyTree(disk, clock, `${from}/${node}`, `${this.pathOf(copy)}/${node}`, goOn);
+        await copyTree(disk, clock, `${from}/${node}`, `${this.pathOf(copy)}/${node}`, throwIfCancelled);
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
@@ -345,7 +345,7 @@ export class WorkspaceStore {
       ...(schemaRegistry === true && securedRegistryPort !== undefined
         ? { securedSchemaRegistryPort: securedRegistryPort }
         : {}),
-      brokers: placesFrom(first, { brokers, racks }, known),
+      brokers: topologyBrokersFrom(first, { brokers, racks }, known),
     };
   }
 

@@ -322,7 +322,7 @@ export class Workspaces implements AppApi {
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextBeat(clock.monotonicMs(), figuresIntervalMs), () => {
-      if ([...this.#hosted.values()].some(({ cluster }) => cluster !== null)) this.#tell();
+      if ([...this.#hosted.values()].some(({ cluster }) => cluster !== null)) this.#publishList();
       this.#tick();
     });
   }
@@ -332,11 +332,11 @@ export class Workspaces implements AppApi {
     const { clock } = this.#options.runtime;
     this.#soon = clock.at(clock.monotonicMs() + coalesceMs, () => {
       this.#soon = null;
-      this.#tell();
+      this.#publishList();
     });
   }
 
-  #tell(): void {
+  #publishList(): void {
     if (this.#pushes.hasReceivers('workspaces.changed')) this.#pushes.push('workspaces.changed', this.list());
   }
 }

@@ -6,7 +6,7 @@ import type { HttpTls } from '../../runtime/node/node-http.ts';
 import { platformAuthorities } from '../../runtime/node/system-authorities.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 import { certificateRefused, type Cause } from '../../cluster/external/causes.ts';
-import { shakeHands } from '../../cluster/external/tls-handshake.ts';
+import { tlsHandshake } from '../../cluster/external/tls-handshake.ts';
 
 export type { Cause } from '../../cluster/external/causes.ts';
 
@@ -41,7 +41,7 @@ async function whoseCertificate({ hostname, port }: URL, tls: HttpTls, message: 
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');
   try {
-    const met = await shakeHands({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
+    const met = await tlsHandshake({ host, port: Number(port || 443), timeoutMs }, { ...tls, trusted });
     met.socket.on('error', () => undefined);
     met.socket.destroy();
     if (met.problem === null) return { message, advice: 'try again' };

@@ -3,7 +3,7 @@
 // so it can not do a preset truthfully. Not here: transactions.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { untilSeen } from '../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../cluster/client/until-seen.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';
@@ -66,7 +66,7 @@ export class ClientProducer {
   async start(topics: readonly string[]): Promise<void> {
     await prepareCompression(this.#options.settings.compressionType);
     // One that was just made is not known to every broker at once.
-    await untilSeen(this.#options.runtime.clock, async () => {
+    await pollUntil(this.#options.runtime.clock, async () => {
       await this.#client.refresh(topics);
       return topics.every((topic) => this.#client.topic(topic) !== null);
     });

@@ -2,7 +2,7 @@
 // such a topic, nor a demo consumer into such a group and past records that nobody has read.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { untilAllKnow } from '../../cluster/client/until-all-know.ts';
+import { waitForTopicPropagation } from '../../cluster/client/until-all-know.ts';
 import { firstMessages } from '../../cluster/messages/first-messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';
@@ -42,7 +42,7 @@ export async function untilDemoTopicIsKnown(
 ): Promise<void> {
   const client = new ClusterClient({ runtime, bootstrap, clientId: 'highwater-demo' });
   try {
-    await untilAllKnow(client, runtime.clock, [topic]);
+    await waitForTopicPropagation(client, runtime.clock, [topic]);
   } finally {
     client.close();
   }

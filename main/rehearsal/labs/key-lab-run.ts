@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, Layout } from '../../contract/lab-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { untilSeen } from '../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../cluster/client/until-seen.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { createTopic, removeTopicIfThere } from '../drills/drill-admin.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -144,7 +144,7 @@ export class KeyLabRun {
     const plan = { name: topic, partitions, replicationFactor, configs: {}, leadBy: null, without: null };
     await removeTopicIfThere(this.#client, topic);
     await createTopic(this.#client, topic, plan, null);
-    await untilSeen(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
+    await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(partitions));
     for (let count = 0; count < members; count++) this.#group.addMember();
     const deadlineMs = this.#elapsedMs + readyMs;
     while (this.#state === 'preparing' && this.#group.readings().filter(({ owner }) => owner).length < partitions) {
@@ -184,7 +184,7 @@ export class KeyLabRun {
     const before = this.#layout;
     if (layout.partitions > before.partitions) {
       await growTopic(this.#client, topic, layout.partitions);
-      await untilSeen(this.#options.runtime.clock, () => this.#hasLeaders(layout.partitions));
+      await pollUntil(this.#options.runtime.clock, () => this.#hasLeaders(layout.partitions));
       this.#group.refreshTopic();
     }
     for (let count = before.members; count < layout.members; count++) this.#group.addMember();

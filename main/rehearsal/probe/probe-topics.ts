@@ -3,8 +3,8 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets, type ListedOffset, type TopicPartition } from '../../cluster/client/partition-leaders.ts';
-import { untilAllKnow } from '../../cluster/client/until-all-know.ts';
-import { untilSeen } from '../../cluster/client/until-seen.ts';
+import { waitForTopicPropagation } from '../../cluster/client/until-all-know.ts';
+import { pollUntil } from '../../cluster/client/until-seen.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';
@@ -48,7 +48,7 @@ export async function makeProbeTopics(
       const plan = { name, partitions, replicationFactor, leadBy: null, without: null, configs };
       await createTopic(client, name, plan, null);
     }
-    await untilAllKnow(client, runtime.clock, names);
+    await waitForTopicPropagation(client, runtime.clock, names);
   } finally {
     client.close();
   }
@@ -62,7 +62,7 @@ async function requireUnused(client: ClusterClient, clock: Clock, places: readon
     ends = await listOffsets(client, places, { timestamp: latest });
     return ends.every(isRead);
   };
-  await untilSeen(clock, look, patienceMs);
+  await pollUntil(clock, look, patienceMs);
   const used = ends.find(({ offset }) => offset > 0);
   const advice = 'a probe needs two topics of its own';
   if (used !== undefined) throw new ClusterError('TOPIC_HAS_RECORDS', `${used.topic} has records`, advice);

@@ -14,7 +14,7 @@ import type { AwsCredentials } from './sigv4.ts';
 import { tokenSource } from './token-endpoint.ts';
 
 /** Access to the credential sources outside the form: environment variables and files. */
-export type LoginPlaces = {
+export type CredentialSources = {
   readonly clock: Clock;
   variable(name: string): string | undefined;
   /** Throws if the file cannot be read. */
@@ -29,7 +29,7 @@ export function credentialsOf(
   secrets: ConnectionSecrets,
   /** The first bootstrap host, and the connection's CA certificates in addition to the platform's. */
   { host, trusted }: { readonly host: string; readonly trusted: string | null },
-  places: LoginPlaces,
+  places: CredentialSources,
 ): SaslCredentials | null {
   const { protocol, mechanism } = settings;
   if (!usesSasl(protocol)) return null;
@@ -45,7 +45,7 @@ export function credentialsOf(
   return { mechanism, user, token: async () => ({ value: await next(), extensions }) };
 }
 
-function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, places: LoginPlaces): Login {
+function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, places: CredentialSources): Login {
   const { protocol, mechanism, loginFrom, token } = settings;
   const { user, password } = givenLogin(settings, secrets, places);
   const isFixedToken = mechanism === 'OAUTHBEARER' && (token?.url ?? '') === '';
@@ -57,7 +57,11 @@ function loginOf(settings: ExternalSettings, secrets: ConnectionSecrets, places:
   throw new ClusterError('NO_LOGIN', `${protocol} needs ${what}${where}`, way);
 }
 
-function givenLogin({ user, loginFrom }: ExternalSettings, secrets: ConnectionSecrets, places: LoginPlaces): Login {
+function givenLogin(
+  { user, loginFrom }: ExternalSettings,
+  secrets: ConnectionSecrets,
+  places: CredentialSources,
+): Login {
   if (loginFrom?.from === 'environment') return { user, password: places.variable(loginFrom.variable) ?? '' };
   if (loginFrom?.from !== 'file') return { user, password: secrets.password ?? '' };
   const text = textFrom(loginFrom.path, places);
@@ -71,7 +75,7 @@ function awsLogin(
   settings: ExternalSettings,
   secrets: ConnectionSecrets,
   host: string,
-  places: LoginPlaces,
+  places: CredentialSources,
 ): SaslCredentials {
   const region = settings.awsRegion?.trim() || regionOf(host);
   if (region === null) {
@@ -90,7 +94,7 @@ function awsLogin(
 function awsCredentials(
   { user, loginFrom }: ExternalSettings,
   { password, sessionToken = null }: ConnectionSecrets,
-  places: LoginPlaces,
+  places: CredentialSources,
 ): AwsCredentials {
   const found =
     loginFrom?.from === 'environment'
@@ -107,7 +111,7 @@ function awsCredentials(
   throw new ClusterError('NO_LOGIN', 'AWS needs an access key id and its secret', `set ${where}`);
 }
 
-function textFrom(path: string, places: LoginPlaces): string {
+function textFrom(path: string, places: CredentialSources): string {
   try {
     return textOfFile(places.readFile(path));
   } catch (error) {

@@ -9,7 +9,7 @@ export type AwsCredentials = {
   readonly sessionToken: string | null;
 };
 
-export type Presigned = {
+export type PresignOptions = {
   /** The URL to sign, including its own query parameters. */
   readonly url: URL;
   readonly region: string;
@@ -24,7 +24,7 @@ export type Presigned = {
 const algorithm = 'AWS4-HMAC-SHA256';
 
 /** Returns the signed URL for a GET request. `host` is the only signed header. */
-export function presign({ url, region, service, credentials, atMs, expiresSeconds, payloadHash }: Presigned): URL {
+export function presign({ url, region, service, credentials, atMs, expiresSeconds, payloadHash }: PresignOptions): URL {
   const time = `${new Date(atMs).toISOString().replaceAll(/[-:]|\.\d+/g, '')}`;
   const date = time.slice(0, 8);
   const scope = `${date}/${region}/${service}/aws4_request`;

@@ -11,12 +11,12 @@ import { describeClusterApi } from '../../../wire/protocol/messages/describe-clu
 import { unregisterBrokerApi } from '../../../wire/protocol/messages/unregister-broker.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { untilSeen } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/until-seen.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';
-import { LeavingCordon, type CordonMemory } from './leaving-cordon.ts';
-import { keepsReceiving, ReplicaHandover, roundsMax, type HandoverWatch } from './replica-handover.ts';
+import { LeavingCordon, type CordonStore } from './leaving-cordon.ts';
+import { brokerNotEmptyError, ReplicaHandover, roundsMax, type HandoverWatch } from './replica-handover.ts';
 
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
@@ -30,7 +30,7 @@ type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelle
 export type BrokerFleetOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
-  readonly cordons: CordonMemory;
+  readonly cordons: CordonStore;
   /** A process came or went. */
   readonly onProcess: () => void;
   readonly onChange: (change: FleetChange | null) => void;
@@ -157,7 +157,7 @@ export class BrokerFleet {
       await this.#empty(brokerId, move);
       if (await this.#retire(brokerId)) return;
     }
-    throw keepsReceiving(brokerId);
+    throw brokerNotEmptyError(brokerId);
   }
 
   /**
@@ -200,7 +200,7 @@ export class BrokerFleet {
       const { brokers } = await this.#client.sendToAny(describeClusterApi, { endpointType: 1, ...which });
       return !brokers.some((each) => each.brokerId === brokerId);
     };
-    return untilSeen(this.#options.runtime.clock, isGone, fencedWithinMs);
+    return pollUntil(this.#options.runtime.clock, isGone, fencedWithinMs);
   }
 
   #requireRemovable(brokerId: number): void {

@@ -6,14 +6,14 @@ import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incr
 import { alterBrokerConfig, findBroker } from '../../admin/alter-broker-config.ts';
 import { configView, resourceType } from '../../admin/config-views.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
-import { untilSeen } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/until-seen.ts';
 import { requireOk } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
 /** By broker: the setting as it was; null: not set. */
 export type CordonRecord = Readonly<Record<string, string | null>>;
 
-export type CordonMemory = {
+export type CordonStore = {
   read(): CordonRecord;
   write(record: CordonRecord): void;
 };
@@ -25,9 +25,9 @@ const deleteOperation = 1;
 export class LeavingCordon {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
-  readonly #memory: CordonMemory;
+  readonly #memory: CordonStore;
 
-  constructor(client: ClusterClient, clock: Clock, memory: CordonMemory) {
+  constructor(client: ClusterClient, clock: Clock, memory: CordonStore) {
     this.#client = client;
     this.#clock = clock;
     this.#memory = memory;
@@ -46,7 +46,7 @@ export class LeavingCordon {
       this.#memory.write({ ...record, [brokerId]: before });
     }
     await alterBrokerConfig(this.#client, brokerId, { name: setting, value: all });
-    await untilSeen(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
+    await pollUntil(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
   }
 
   /** Of a broker that stays. Whoever has changed the setting meanwhile keeps their value. Throws ClusterError. */

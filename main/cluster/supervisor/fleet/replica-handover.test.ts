@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.test-kit.ts';
 import { createTopicsApi } from '../../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { askForReplicas } from '../../topics/reassignments.ts';
+import { alterReassignments } from '../../topics/reassignments.ts';
 import { ReplicaHandover } from './replica-handover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
@@ -30,7 +30,7 @@ async function started(...placed: number[][]) {
     handover: new ReplicaHandover(client, runtime.clock),
     watch: { isCancelled: () => user.hasCancelled, onProgress: () => undefined },
     async move(replicas: number[], partition = 0) {
-      await settle(askForReplicas(client, [{ topic: 'orders', partition, replicas }]));
+      await settle(alterReassignments(client, [{ topic: 'orders', partition, replicas }]));
       await cluster.world.runFor(1000);
     },
     async replicas() {

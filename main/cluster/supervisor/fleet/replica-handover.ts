@@ -8,12 +8,12 @@ import { pause } from '../../../runtime/pause.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
-import { untilSeen } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/until-seen.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
-import { askForReplicas, movesUnderWay, type WantedReplicas } from '../../topics/reassignments.ts';
+import { alterReassignments, listReassignments, type ReassignmentTarget } from '../../topics/reassignments.ts';
 
 const timeoutMs = 10_000;
-const lookMs = 200;
+const pollIntervalMs = 200;
 /** On the move at once: more only take each other's bandwidth. */
 const movesAtOnceMax = 200;
 /** Somebody may make topics while a broker empties; after so many rounds it is their turn to stop. */
@@ -77,7 +77,7 @@ export class ReplicaHandover {
       const awaited = [...leaving, ...redirected];
       if (awaited.length > 0) await this.#untilArrived(awaited, watch, (done) => ({ done, of: awaited.length }));
     }
-    throw keepsReceiving(brokerId);
+    throw brokerNotEmptyError(brokerId);
   }
 
   async hasReplicas(brokerId: number): Promise<boolean> {
@@ -106,12 +106,12 @@ export class ReplicaHandover {
   }
 
   /** Returns the requests that the controller accepted. */
-  async #reassign<Wanted extends WantedReplicas>(
+  async #reassign<Wanted extends ReassignmentTarget>(
     wanted: readonly Wanted[],
     terms = { allowReplicationFactorChange: false },
   ): Promise<readonly Wanted[]> {
     if (wanted.length === 0) return [];
-    const answers = await askForReplicas(this.#client, wanted, terms);
+    const answers = await alterReassignments(this.#client, wanted, terms);
     const refused = answers.filter(({ errorCode }) => errorCode !== ErrorCode.NONE);
     for (const { errorCode, errorMessage } of refused) {
       if (!outdated.includes(errorCode)) requireOk(errorCode, errorMessage);
@@ -131,18 +131,18 @@ export class ReplicaHandover {
       watch.onProgress(progressOf(done));
       if (watch.isCancelled()) throw new ClusterError('CANCELLED', 'cancelled: the remaining replicas were not moved');
       if (done === moves.length) break;
-      await pause(this.#clock, lookMs);
+      await pause(this.#clock, pollIntervalMs);
     }
     // A broker hears of the end after the controller, and until then it tells both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const isAsWanted = (each: PlacedPartition): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
-    await untilSeen(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
+    await pollUntil(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
   }
 
   /** By partition name. */
   async #moving(): Promise<ReadonlyMap<string, MovingPartition>> {
-    const partitions = (await movesUnderWay(this.#client, null)).flatMap(({ name: topic, partitions }) =>
+    const partitions = (await listReassignments(this.#client, null)).flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, replicas, removingReplicas: removing }) => {
         return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)), removing };
       }),
@@ -168,8 +168,8 @@ export class ReplicaHandover {
 const nameOf = ({ topic, partition }: Pick<PlacedPartition, 'topic' | 'partition'>): string =>
   partitionName(topic, partition);
 
-const cancelling = (move: PlacedPartition): WantedReplicas => ({ ...move, replicas: null });
+const cancelling = (move: PlacedPartition): ReassignmentTarget => ({ ...move, replicas: null });
 
-export function keepsReceiving(brokerId: number): ClusterError {
+export function brokerNotEmptyError(brokerId: number): ClusterError {
   return new ClusterError('BROKER_NOT_EMPTY', `broker ${brokerId} keeps receiving new replicas`, 'try again');
 }

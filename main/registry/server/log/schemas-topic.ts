@@ -1,7 +1,7 @@
 // The topic that holds a registry's state: one partition, compacted. Made when it is missing; one that is there is taken over.
 
 import { resourceType } from '../../../cluster/admin/config-views.ts';
-import { untilSeen } from '../../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../../cluster/client/until-seen.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../../cluster/cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -20,7 +20,7 @@ export async function provideSchemasTopic(client: ClusterClient, clock: Clock): 
   await client.refresh([schemasTopic]);
   if (client.topic(schemasTopic) === null) await create(client);
   else await requireCompaction(client);
-  await untilSeen(clock, async () => {
+  await pollUntil(clock, async () => {
     if (client.leaderOf(schemasTopic, 0) >= 0) return true;
     await client.refresh([schemasTopic]);
     return client.leaderOf(schemasTopic, 0) >= 0;
