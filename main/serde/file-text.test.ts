@@ -14,11 +14,11 @@ test.each([
   ['UTF-16 without a mark', utf16(text)],
   ['UTF-16 without a mark, big end first', swapped(utf16(text))],
   ['Windows-1252', [...text].map((letter) => letter.charCodeAt(0))],
-])('%s is read', (_, bytes) => {
+])('decodes %s', (_, bytes) => {
   expect(textOfFile(Uint8Array.from(bytes))).toBe(text);
 });
 
-test('an empty file and a file with a zero in it are what they are', () => {
+test('reads an empty file, and does not mistake a single zero byte for UTF-16', () => {
   expect(textOfFile(new Uint8Array())).toBe('');
   expect(textOfFile(Uint8Array.from([0x61, 0, 0x62, 0x63]))).toBe('a\0bc');
 });

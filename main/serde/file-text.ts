@@ -1,13 +1,15 @@
-// Text out of the bytes of a file, as people's programs write them: UTF-8 with or without a byte-order mark, UTF-16 from
-// Excel and PowerShell, and the older one-byte encodings of Windows. Pure.
+// Decodes text files in the encodings that common programs write: UTF-8 with or without a byte-order mark, UTF-16 from
+// Excel and PowerShell, and Windows-1252. Pure.
 
 export const textEncodings = ['utf-8', 'utf-16le', 'utf-16be', 'windows-1252'] as const;
 export type TextEncoding = (typeof textEncodings)[number];
 
-/** Enough to tell UTF-16 without a mark from text that holds a zero byte now and then. */
+/** Enough to distinguish UTF-16 without a byte-order mark from text with an occasional zero byte. */
 const sampleBytes = 4096;
 
-/** A file's text without its byte-order mark. Bytes that are no UTF-8 are read as Windows-1252, which refuses nothing. */
+/**
+ * Returns a file's text without its byte-order mark. Invalid UTF-8 is decoded as Windows-1252, which accepts any bytes.
+ */
 export function textOfFile(bytes: Uint8Array): string {
   const encoding = wideEncoding(bytes);
   if (encoding !== null) return new TextDecoder(encoding).decode(bytes);
@@ -18,7 +20,10 @@ export function textOfFile(bytes: Uint8Array): string {
   }
 }
 
-/** UTF-16, by the mark at its beginning, or by the zero beside nearly every letter of Western text. Null: one-byte text. */
+/**
+ * Detects UTF-16 by its byte-order mark, or by the zero byte in nearly every character of Western text. Returns null
+ * for other encodings.
+ */
 export function wideEncoding(beginning: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = beginning;
   if (first === 0xff && second === 0xfe) return 'utf-16le';

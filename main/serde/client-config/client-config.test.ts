@@ -1,10 +1,10 @@
-// Configurations as clouds and libraries hand them out, with names and secrets of nobody.
+// The sample configurations follow those of cloud providers and client libraries. All names and secrets are fake.
 
 import { expect, test } from 'vitest';
 import { readClientConfig } from './client-config.ts';
 import { readSettings } from './read-settings.ts';
 
-test('Confluent Cloud’s client.properties, with its registry', () => {
+test('reads Confluent Cloud’s client.properties, including the schema registry', () => {
   const text = `# Required connection configs for Kafka producer, consumer, and admin
 bootstrap.servers=pkc-12345.eu-west-1.aws.confluent.cloud:9092
 security.protocol=SASL_SSL
@@ -33,7 +33,7 @@ basic.auth.user.info=RKEY:RSECRET`;
   });
 });
 
-test('a registry’s own login and certificates are not the brokers’', () => {
+test('keeps the registry’s credentials and certificates separate from the brokers’', () => {
   const registry = (text: string) =>
     readClientConfig(`sasl.mechanism=PLAIN
 sasl.username=eve
@@ -73,7 +73,7 @@ schema.registry.ssl.truststore.password=changeit`);
   expect(inAddress?.registry).toMatchObject({ url: 'https://one.example.com', user: 'K', password: 's/x' });
 });
 
-test('what is still to be filled in is named, not taken for a password', () => {
+test('reports placeholders instead of using them as credentials', () => {
   const text = `security.protocol=SASL_SSL
 sasl.mechanisms=PLAIN
 sasl.username={{ CLUSTER_API_KEY }}
@@ -85,7 +85,7 @@ sasl.password=<CLUSTER_API_SECRET>`;
   });
 });
 
-test('Aiven’s key stores, and a host name that nobody was to check', () => {
+test('reads Aiven’s key stores and reports disabled host name verification as unsupported', () => {
   const text = `security.protocol=SSL
 ssl.protocol=TLS
 ssl.endpoint.identification.algorithm=
@@ -105,7 +105,7 @@ ssl.key.password=changeit`;
   });
 });
 
-test('AWS MSK with IAM, by a profile', () => {
+test('reads an AWS MSK IAM configuration with a named profile', () => {
   const text = `security.protocol = SASL_SSL
 sasl.mechanism = AWS_MSK_IAM
 sasl.jaas.config = software.amazon.msk.auth.iam.IAMLoginModule required awsProfileName="team";
@@ -118,7 +118,7 @@ sasl.client.callback.handler.class = software.amazon.msk.auth.iam.IAMClientCallb
   });
 });
 
-test('access keys as AWS’s console gives them for a shell', () => {
+test('reads AWS access keys from shell export statements', () => {
   const text = `export AWS_ACCESS_KEY_ID="ASIAEXAMPLE"
 export AWS_SECRET_ACCESS_KEY="abc/def"
 export AWS_SESSION_TOKEN="IQoJ=="`;
@@ -130,7 +130,7 @@ export AWS_SESSION_TOKEN="IQoJ=="`;
   });
 });
 
-test('Azure Event Hubs: its connection string, alone or as a password', () => {
+test('reads an Azure Event Hubs connection string, alone or as a password', () => {
   const secret = 'Endpoint=sb://shop.servicebus.windows.net/;SharedAccessKeyName=Root;SharedAccessKey=a+b/c=';
   const wanted = { user: '$ConnectionString', password: secret, mechanism: 'PLAIN', protocol: 'SASL_SSL' };
   expect(readClientConfig(` ${secret}\n`)).toMatchObject({ ...wanted, bootstrap: 'shop.servicebus.windows.net:9093' });
@@ -141,7 +141,7 @@ sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule require
   expect(readClientConfig(text)).toMatchObject(wanted);
 });
 
-test('tokens by client credentials, in Kafka’s words and in librdkafka’s', () => {
+test('reads OAuth client credentials in Java and librdkafka syntax', () => {
   const wanted = {
     mechanism: 'OAUTHBEARER',
     user: 'app',
@@ -174,7 +174,7 @@ sasl.jaas.config=org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginMo
   expect(readClientConfig(python)).toMatchObject({ ...wanted, bootstrap: 'a:9092,b:9092' });
 });
 
-test('Spring’s YAML, variables of an environment, and quotes within a password', () => {
+test('reads Spring YAML, environment variables, and passwords that contain quotes', () => {
   const yaml = `spring:
   kafka:
     bootstrap-servers: kafka.example.com:9094
@@ -195,7 +195,7 @@ KAFKA_SASL_JAAS_CONFIG=org.x.PlainLoginModule required username="eve" password="
   expect(readClientConfig(variables)).toMatchObject({ protocol: 'SASL_PLAINTEXT', password: 'pa,ss=w"ord' });
 });
 
-test('what can’t be followed is named, and what is no configuration is left alone', () => {
+test('reports unsupported settings, and returns null for text that is not a configuration', () => {
   const text = `sasl.mechanism=GSSAPI
 sasl.kerberos.service.name=kafka
 enable.ssl.certificate.verification=false
@@ -212,7 +212,7 @@ sasl.login.callback.handler.class=com.example.MyHandler`;
     expect(readClientConfig(plain)).toBeNull();
 });
 
-test('a comment behind a protocol does not turn encryption off, and a protocol that nobody knows is named', () => {
+test('keeps TLS on when the protocol has a trailing comment or is unknown', () => {
   const login = 'sasl.mechanism: PLAIN # for now\nsasl.username: ann\nsasl.password: secret';
   expect(readClientConfig(`security.protocol: SASL_SSL # production\n${login}`)).toMatchObject({
     protocol: 'SASL_SSL',
@@ -225,7 +225,7 @@ test('a comment behind a protocol does not turn encryption off, and a protocol t
   });
 });
 
-test('a line goes on after one backslash, not after two, and not after a comment', () => {
+test('continues a line after one backslash, but not after two or in a comment', () => {
   const text = [
     '# the store is in C:\\stores\\',
     'sasl.username=ann',
@@ -241,7 +241,7 @@ test('a line goes on after one backslash, not after two, and not after a comment
   expect(settings.get('sasl.jaas.config')).toMatch(/required username="bob" password="b";$/);
 });
 
-test('several settings in a line are read one by one, and no password becomes part of a name', () => {
+test('splits several settings on one line without treating a password as part of a name', () => {
   const wanted = { bootstrap: 'a:9092', protocol: 'SASL_SSL', mechanism: 'PLAIN', user: 'ann', password: 'a, "b": c' };
   const json = {
     'bootstrap.servers': wanted.bootstrap,

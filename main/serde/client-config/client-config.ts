@@ -1,29 +1,29 @@
-// The way to a cluster as a client's configuration says it: Kafka's own, librdkafka's, and what AWS, Azure, Confluent and
-// Aiven hand out. What can't be followed here is named. Pure.
+// Extracts connection settings from a Kafka client configuration: Java and librdkafka properties, and the snippets that
+// AWS, Azure, Confluent and Aiven provide. Unsupported settings are reported. Pure.
 
 import { readCertificates, type ConfiguredCertificates } from './read-certificates.ts';
 import { readRegistry, type RegistryConfig } from './read-registry.ts';
 import { readLoginModule, readSettings } from './read-settings.ts';
 
 export type ClientConfig = ConfiguredCertificates & {
-  /** Null here and below: it does not say. */
+  /** This and the following fields are null when the configuration does not set them. */
   readonly bootstrap: string | null;
   readonly protocol: 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL' | null;
   readonly mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER' | 'AWS_MSK_IAM' | null;
-  /** User, client id or access key id; with its password or secret. */
+  /** The user name, OAuth client id or AWS access key id. `password` holds the matching secret. */
   readonly user: string | null;
   readonly password: string | null;
   readonly sessionToken: string | null;
   readonly tokenUrl: string | null;
   readonly scope: string | null;
-  /** SASL extensions, as Confluent Cloud wants them. */
+  /** SASL extensions, which Confluent Cloud requires for OAuth. */
   readonly extensions: Readonly<Record<string, string>>;
   readonly awsProfile: string | null;
   readonly region: string | null;
   readonly registry: RegistryConfig | null;
-  /** Settings that change the way and can't be followed, each with what happens instead. */
+  /** Connection settings that are not supported, each with a note on what happens instead. */
   readonly unsupported: readonly string[];
-  /** Settings with a placeholder where the person's own value belongs. */
+  /** Names of settings whose value is a placeholder that the user still has to fill in. */
   readonly placeholders: readonly string[];
 };
 
@@ -51,17 +51,17 @@ const nothing: ClientConfig = {
 
 const protocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER', 'AWS_MSK_IAM'] as const;
-/** Of a module that a configuration names without a mechanism. */
+/** The SASL mechanism to assume when a configuration names only a JAAS login module. */
 const modules: Readonly<Record<string, ClientConfig['mechanism']>> = {
   PlainLoginModule: 'PLAIN',
   ScramLoginModule: 'SCRAM-SHA-512',
   OAuthBearerLoginModule: 'OAUTHBEARER',
   IAMLoginModule: 'AWS_MSK_IAM',
 };
-/** `{{ CLUSTER_API_KEY }}`, `<password>`, `${env.PASSWORD}`, `YOUR_API_KEY`. */
+/** Matches placeholders such as `{{ CLUSTER_API_KEY }}`, `<password>`, `${env.PASSWORD}` and `YOUR_API_KEY`. */
 const placeholder = /^(?:\{\{.*\}\}|<[^<>]+>(?::<[^<>]+>)?|\$\{.*\}|(?:YOUR|MY)[_-][A-Z_-]+|x{4,}|\*{3,})$/i;
 
-/** Null: there is nothing of a client's configuration in it but addresses at most. */
+/** Returns null if the text contains no known client settings other than bootstrap addresses. */
 export function readClientConfig(text: string): ClientConfig | null {
   const azure = readEventHubs(text);
   if (azure !== null) return azure;
@@ -71,7 +71,10 @@ export function readClientConfig(text: string): ClientConfig | null {
   return new ConfigReader(settings).read();
 }
 
-/** `Endpoint=sb://NAME.servicebus.windows.net/;SharedAccessKeyName=…;SharedAccessKey=…` alone is all that Azure gives. */
+/**
+ * Azure provides only a connection string:
+ * `Endpoint=sb://NAME.servicebus.windows.net/;SharedAccessKeyName=…;SharedAccessKey=…`
+ */
 function readEventHubs(text: string): ClientConfig | null {
   const given = text.trim();
   const host = /^Endpoint=sb:\/\/([\w.-]+)\/?;[^\n]*SharedAccessKey=/i.exec(given)?.[1];
@@ -140,13 +143,13 @@ class ConfigReader {
     };
   }
 
-  /** The first of these that is set; a placeholder is noted and left out. */
+  /** Returns the value of the first of these settings that is set. A placeholder is recorded and yields null. */
   #value(...names: readonly string[]): string | null {
     const name = names.find((each) => (this.#settings.get(each) ?? '') !== '');
     return name === undefined ? null : this.#own(name, this.#settings.get(name) ?? null);
   }
 
-  /** Of settings whose value is one word: in YAML and in programs a comment may follow it. */
+  /** Reads a single-word setting in upper case, dropping any trailing YAML or source code comment. */
   #word(...names: readonly string[]): string | null {
     return (
       this.#value(...names)
@@ -167,12 +170,12 @@ class ConfigReader {
     const known = protocols.find((each) => each === given);
     if (known !== undefined) return known;
     if (given !== null) {
-      // Whatever is meant: nothing is sent in the clear because of a slip.
+      // Assume TLS for an unknown protocol, so that a typo never sends data in plain text.
       const safe = mechanism === null ? 'SSL' : 'SASL_SSL';
       this.#unsupported.push(`security.protocol=${given}: taken for ${safe}`);
       return safe;
     }
-    // The clouds' own logins are taken over TLS only; of others Kafka's default stands.
+    // MSK accepts IAM authentication only over TLS. For other mechanisms, assume no TLS, as Kafka does by default.
     if (mechanism === 'AWS_MSK_IAM') return 'SASL_SSL';
     return mechanism === null ? null : 'SASL_PLAINTEXT';
   }
@@ -185,7 +188,7 @@ class ConfigReader {
     return known ?? (given === null ? (modules[moduleName?.split('.').at(-1) ?? ''] ?? null) : null);
   }
 
-  /** In the login module as `extension_NAME`, in librdkafka as `NAME=value,NAME=value`. */
+  /** Extensions appear as `extension_NAME` options in a JAAS module, and as `NAME=value,NAME=value` in librdkafka. */
   #extensions(options: ReadonlyMap<string, string>): Readonly<Record<string, string>> {
     const listed = (this.#value('sasl.oauthbearer.extensions') ?? '').split(',').flatMap((each) => {
       const [name = '', value] = each.split('=').map((part) => part.trim());

@@ -1,21 +1,21 @@
-// Certificates and keys as they reach us: PEM that was indented, joined into one line, escaped for JSON or encoded for a
-// Kubernetes secret, and DER files. All of it becomes plain PEM. Does not look into certificates. Pure.
+// Normalizes certificates and keys to plain PEM. Accepts DER files and PEM that was indented, joined into one line,
+// escaped for JSON or Base64-encoded for a Kubernetes secret. Does not validate certificates. Pure.
 
 import { textOfFile } from '../file-text.ts';
 
 const block = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;
 const lineLetters = 64;
 
-/** Null: there is neither PEM nor DER in it. */
+/** Returns null if the file contains neither PEM nor DER. */
 export function pemOfFile(bytes: Uint8Array): string | null {
   const label = derLabel(bytes);
   return label === null ? pemOfText(textOfFile(bytes)) : pemBlock(label, base64Of(bytes));
 }
 
-/** Null: no certificate and no key is in it. */
+/** Returns null if the text contains no certificate or key. */
 export function pemOfText(text: string): string | null {
   const blocks = Array.from(text.replaceAll(/\\r|\\n/g, '\n').matchAll(block), ([, label = '', body = '']) =>
-    // Old encrypted keys have head lines (`DEK-Info: …`) that belong to them.
+    // Legacy encrypted keys have header lines (`DEK-Info: …`) that must be preserved.
     body.includes(':') ? framed(label, body.replaceAll(/^[ \t]+/gm, '').trim()) : pemBlock(label, body),
   );
   if (blocks.length > 0) return blocks.join('');
@@ -30,13 +30,13 @@ function pemBlock(label: string, base64: string): string {
 
 const framed = (label: string, body: string): string => `-----BEGIN ${label}-----\n${body}\n-----END ${label}-----\n`;
 
-/** What a DER file holds, by its first elements. Null: it is no certificate and no key. */
+/** Infers the PEM label of a DER file from its first elements. Returns null if it is not a certificate or key. */
 function derLabel(bytes: Uint8Array): string | null {
   const inner = contentOf(bytes, 0);
   if (bytes[0] !== 0x30 || inner?.end !== bytes.length) return null;
   const first = bytes[inner.begin];
   if (first === 0x30) return 'CERTIFICATE';
-  // Keys begin with a version of one byte; the third kind of element tells which form it is.
+  // Keys start with a one-byte version. The tag of the next element identifies the key format.
   if (first !== 0x02 || bytes[inner.begin + 1] !== 1) return null;
   const version = bytes[inner.begin + 2];
   const next = bytes[inner.begin + 3];
@@ -45,7 +45,7 @@ function derLabel(bytes: Uint8Array): string | null {
   return version === 1 && next === 0x04 ? 'EC PRIVATE KEY' : null;
 }
 
-/** Where the content of a DER element begins and ends. */
+/** Returns the byte range of a DER element's content. */
 function contentOf(bytes: Uint8Array, at: number): { readonly begin: number; readonly end: number } | null {
   const short = bytes[at + 1];
   if (short === undefined) return null;

@@ -1,11 +1,12 @@
-// Whom a client trusts and what it shows, as its configuration says it: PEM texts, or the files that hold them. Pure.
+// Reads the trusted authorities and the client certificate from a client configuration, as PEM text or file paths.
+// Pure.
 
 import { pemOfText } from './pem.ts';
 
-/** The first of these settings that has a value. */
+/** Returns the value of the first of these settings that is set. */
 export type ValueOf = (...names: readonly string[]) => string | null;
 
-/** PEM, PKCS #12 or JKS; `keyPath` where the key lies in a file of its own. */
+/** A PEM, PKCS #12 or JKS file. `keyPath` is set when the private key is in a separate file. */
 export type StoreFile = {
   readonly path: string;
   readonly password: string | null;
@@ -14,16 +15,16 @@ export type StoreFile = {
 };
 
 export type ConfiguredCertificates = {
-  /** PEM texts. */
+  /** Inline PEM text. */
   readonly authority: string | null;
   readonly certificate: string | null;
   readonly privateKey: string | null;
-  /** Files that hold them instead. */
+  /** Files to load the certificates and key from, as an alternative to inline PEM. */
   readonly trustStore: StoreFile | null;
   readonly keyStore: StoreFile | null;
 };
 
-/** `prefix`: of settings that are not for the brokers. */
+/** `prefix` selects the schema registry's settings instead of the brokers'. */
 export function readCertificates(valueOf: ValueOf, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
   const value: ValueOf = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
   const pem: ValueOf = (...names) => pemOfText(value(...names) ?? '');

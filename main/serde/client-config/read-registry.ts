@@ -1,23 +1,23 @@
-// The way to a schema registry as Confluent's serializers are told it. Pure.
+// Reads the schema registry connection settings of Confluent's serializers. Pure.
 
 import { readCertificates, type ConfiguredCertificates, type ValueOf } from './read-certificates.ts';
 
 export type RegistryConfig = {
   readonly url: string;
   readonly login: 'none' | 'basic' | 'bearer' | 'oauth';
-  /** Or client id. */
+  /** The user name, or the OAuth client id. */
   readonly user: string;
-  /** Or token, or client secret. */
+  /** The password, bearer token or OAuth client secret. */
   readonly password: string;
   readonly tokenUrl: string;
   readonly scope: string;
   readonly logicalCluster: string;
   readonly identityPool: string;
-  /** Null: it has none of its own. */
+  /** Null if no registry-specific certificates are configured. */
   readonly certificates: ConfiguredCertificates | null;
 };
 
-/** As whom the client goes to the brokers: registries may take the same login. */
+/** The broker credentials, which a registry configuration can inherit. */
 type BrokerLogin = {
   readonly user: string | null;
   readonly password: string | null;
@@ -25,7 +25,7 @@ type BrokerLogin = {
   readonly scope: string | null;
 };
 
-/** Null: none is named. `unsupported` is told what can't be followed. */
+/** Returns null if no registry URL is set. Calls `unsupported` for each setting that is not supported. */
 export function readRegistry(
   value: ValueOf,
   broker: BrokerLogin,
@@ -78,7 +78,7 @@ export function readRegistry(
   }
 }
 
-/** Addresses are shown and saved: what they hold of a login goes into its own fields. */
+/** Moves credentials out of the URLs into separate fields, because URLs are displayed and saved. */
 export function withoutLogin(text: string): { readonly url: string; readonly user: string; readonly password: string } {
   const login = { user: '', password: '' };
   const urls = text.split(',').map((each) => {

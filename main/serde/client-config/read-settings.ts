@@ -1,7 +1,7 @@
-// A Kafka client's settings out of whatever text holds them: `client.properties`, the dictionary of a Python or Node
-// program, JSON, a Spring `application.yaml`, environment variables, options of a command. Pure.
+// Extracts Kafka client settings from `client.properties`, a Python or JavaScript dictionary, JSON, a Spring
+// `application.yaml`, environment variables or command-line options. Pure.
 
-/** Settings that say how a cluster is reached, longest first where one ends like another. */
+/** The connection settings that are recognized. Sorted longest first, because one name can be a suffix of another. */
 const knownNames = [
   'bootstrap.servers',
   'metadata.broker.list',
@@ -74,10 +74,10 @@ const knownNames = [
   'aws.region',
 ].toSorted((a, b) => b.length - a.length);
 
-/** By Kafka's names, whatever stands before them and however they are spelt. */
+/** Returns the settings under their Kafka names, ignoring prefixes, case and the choice of `.`, `-` or `_`. */
 export function readSettings(text: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
-  /** Of YAML: the names above, by how far they are indented. */
+  /** The enclosing YAML keys and their indentation. */
   const above: { readonly indent: number; readonly name: string }[] = [];
   for (const line of wholeLines(onePerLine(text))) {
     const parts =
@@ -90,15 +90,15 @@ export function readSettings(text: string): ReadonlyMap<string, string> {
     const path = [...above.map((each) => each.name), name].join('.');
     const known = knownName(path);
     if (value.trim() === '' && known === null) above.push({ indent: indent.length, name });
-    // What comes last counts, as in a properties file.
+    // The last value wins, as in a properties file.
     else if (known !== null) found.set(known, plainValue(value));
   }
   return found;
 }
 
 /**
- * Programs and JSON may have several in a line. Each has its own from here on, so that no password is taken for a part of the name
- * before it.
+ * Source code and JSON can have several settings on one line. Puts each on its own line, so that a password is never
+ * read as part of the preceding setting.
  */
 function onePerLine(text: string): string {
   return text.replaceAll(/[{(,]\s*(?=["'](?<name>[\w.-]+)["']\s*(?:=>|[:=]))/g, (border: string, name: string) =>
@@ -108,7 +108,7 @@ function onePerLine(text: string): string {
 
 const comment = /^\s*(?:#|!|\/\/)/;
 
-/** Lines that go on after a backslash are one. Two of them are a backslash at the end, and comments don't go on. */
+/** Joins lines that end in a backslash. A double backslash is a literal one, and comments do not continue. */
 function wholeLines(text: string): readonly string[] {
   const lines: string[] = [];
   let begun: string | null = null;
@@ -127,7 +127,7 @@ function knownName(path: string): string | null {
   return knownNames.find((name) => spelt === name || spelt.endsWith(`.${name}`)) ?? null;
 }
 
-/** Without the quotes, commas and brackets of a program, and with what backslashes stand for. */
+/** Strips the quotes, commas and brackets of source code and resolves backslash escapes. */
 function plainValue(text: string): string {
   const value = text.trim();
   const quoted = /^(?<quote>["'`])(?<inside>(?:\\.|(?!\k<quote>).)*)\k<quote>[\s,;)}\]]*(?:#.*)?$/.exec(value)?.groups;
@@ -144,7 +144,9 @@ function unescaped(text: string): string {
 
 export type LoginModule = { readonly name: string; readonly options: ReadonlyMap<string, string> };
 
-/** `org…PlainLoginModule required username="…" password="…";` Null: it is no such thing. */
+/**
+ * Parses a JAAS entry such as `org…PlainLoginModule required username="…" password="…";`. Returns null for other text.
+ */
 export function readLoginModule(text: string): LoginModule | null {
   const parts =
     /^\s*(?:KafkaClient\s*\{\s*)?(?<name>[\w.$]+)\s+(?:required|requisite|sufficient|optional)\b(?<rest>[\s\S]*)/.exec(

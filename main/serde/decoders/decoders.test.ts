@@ -3,7 +3,7 @@ import { decode, encode, pretty } from './decoders.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-test('auto reads text as text, JSON as JSON, short binary as numbers and the rest as hex', () => {
+test('auto detects text and JSON, reads 4 or 8 binary bytes as a number, and falls back to hex', () => {
   expect(decode(bytes('héllo'), 'auto')).toMatchObject({ text: 'héllo', kind: 'text' });
   expect(decode(bytes('{"a":1}'), 'auto').kind).toBe('json');
   expect(decode(bytes('{"a":'), 'auto').kind).toBe('text');
@@ -12,19 +12,19 @@ test('auto reads text as text, JSON as JSON, short binary as numbers and the res
   expect(decode(Uint8Array.of(0xff, 0xfe, 1), 'auto')).toMatchObject({ text: 'fffe01', kind: 'hex', problem: null });
 });
 
-test('a decoder that can not, says why and shows the bytes', () => {
+test('a decoder that fails reports the reason and shows the bytes as hex', () => {
   expect(decode(bytes('abc'), 'int64')).toEqual({ text: '616263', kind: 'hex', problem: 'needs 8 bytes, has 3' });
   expect(decode(Uint8Array.of(0xff), 'text').problem).toBe('not UTF-8 text');
   expect(decode(bytes('{a}'), 'json').problem).toContain('JSON');
   expect(pretty('{"a":')).toBe('{"a":');
 });
 
-test('text in older encodings is read when it is asked for', () => {
+test('decodes Windows-1252 and UTF-16 when selected', () => {
   expect(decode(Uint8Array.from(Buffer.from('Zürich', 'latin1')), 'windows-1252').text).toBe('Zürich');
   expect(decode(Uint8Array.from(Buffer.from('北京', 'utf16le')), 'utf-16le').text).toBe('北京');
 });
 
-test('what was encoded is decoded to the same', () => {
+test('round-trips encoded values and rejects invalid input', () => {
   expect(decode(encode('-9223372036854775808', 'int64'), 'int64').text).toBe('-9223372036854775808');
   expect(decode(encode('0x00 ff', 'hex'), 'hex').text).toBe('00ff');
   expect(decode(encode('AP8=', 'base64'), 'base64').text).toBe('AP8=');
@@ -32,14 +32,14 @@ test('what was encoded is decoded to the same', () => {
   expect(() => encode('abc', 'hex')).toThrow('pairs');
 });
 
-test('a preview that cuts a character in two is still text', () => {
+test('decodes a preview that is truncated in the middle of a character as text', () => {
   const whole = bytes(`x${'é'.repeat(600)}`);
   expect(decode(whole.subarray(0, 400), 'auto', true)).toMatchObject({ text: `x${'é'.repeat(199)}`, kind: 'text' });
   expect(decode(whole.subarray(0, 400), 'text', true).problem).toBeNull();
   expect(decode(bytes('{"a":"é').subarray(0, 7), 'json', true).problem).toBeNull();
 });
 
-test('FIX, coloured logs and JSON behind a schema’s id are read as text', () => {
+test('reads FIX, logs with ANSI colors, and JSON after a schema id as text', () => {
   const fix = '8=FIX.4.4\u00019=112\u000135=A\u000149=SENDER\u000156=TARGET\u000110=062\u0001';
   expect(decode(bytes(fix), 'auto')).toMatchObject({ text: fix, kind: 'text' });
   const log = '\u001b[31mERROR\u001b[0m disk is full';
@@ -50,7 +50,7 @@ test('FIX, coloured logs and JSON behind a schema’s id are read as text', () =
   expect(decode(framed, 'json')).toMatchObject({ text: '{"a":1.10}', note: 'schema id 258' });
 });
 
-test('JSON is indented as it stands: digits, order, and characters as people read them', () => {
+test('pretty-printing keeps digits and key order, and unescapes readable characters', () => {
   const text =
     '{"id":1669859068457630241,"2":1.10,"1":[],"city":"\\u5317\\u4eac \\ud83c\\udf0a","odd":"\\\\u0041\\u0000"}';
   expect(pretty(text)).toBe(`{

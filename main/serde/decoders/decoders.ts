@@ -1,9 +1,10 @@
-// Bytes as people read them. Each decoder says why it can't, instead of guessing. Pure.
+// Built-in decoders that turn bytes into readable text. A decoder that fails reports the reason instead of guessing.
+// Pure.
 
 import { base64Of, bytesOfBase64, hexOf, readableText, utf8Of } from '../../core/bytes.ts';
 import { indentJson, isJson, plainCharacters } from '../json/exact-json.ts';
 
-/** Confluent's framing: a zero and the id of the schema. */
+/** Length of Confluent's framing: a zero byte and the 4-byte schema id. */
 export const framingBytes = 5;
 
 export const decoderNames = [
@@ -38,18 +39,18 @@ export const decoderLabels: Readonly<Record<DecoderName, string>> = {
 export type Decoded = {
   readonly text: string;
   readonly kind: DecoderName;
-  /** Why it could not be read as chosen; the text is then the bytes. */
+  /** Why the chosen decoder failed. `text` then holds the raw content, usually as hex. */
   readonly problem: string | null;
-  /** What else the bytes said, as the id of their schema. */
+  /** Extra information found in the bytes, such as the schema id. */
   readonly note?: string | null;
   /**
-   * The text for people: with the type of each value in a union that would look like one of another type without it. What is
-   * filtered, copied and exported is `text`. Absent where the schema has no such union.
+   * Returns the text for display, with union values labeled by type where they would otherwise be ambiguous. Filters,
+   * copying and export use `text`. Absent if the schema has no ambiguous union.
    */
   readonly typed?: () => string;
 };
 
-/** `isCut`: the bytes are the beginning of longer ones. */
+/** `isCut` means that the bytes are a truncated prefix of the value. */
 export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): Decoded {
   switch (decoder) {
     case 'auto':
@@ -80,7 +81,7 @@ export function decode(bytes: Uint8Array, decoder: DecoderName, isCut = false): 
   }
 }
 
-/** Text where it is text (JSON when it is JSON), a number where its length says so, else hex. */
+/** Tries text and JSON first, then an integer if there are 4 or 8 bytes, and falls back to hex. */
 function automatic(bytes: Uint8Array, isCut: boolean): Decoded {
   const text = readableText(bytes, isCut);
   if (text !== null) return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? 'json' : 'text', problem: null };
@@ -105,7 +106,7 @@ function json(bytes: Uint8Array, isCut: boolean): Decoded {
   }
 }
 
-/** JSON behind the id of its schema, as Confluent's serializers for JSON Schema write it: a zero and four bytes. */
+/** Decodes JSON that follows a zero byte and a schema id, as Confluent's JSON Schema serializers write it. */
 function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
   if (bytes[0] !== 0 || bytes.length <= framingBytes) return null;
   const text = readableText(bytes.subarray(framingBytes), isCut);
@@ -116,7 +117,7 @@ function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
   return { text, kind: isWholeJson ? 'json' : 'text', problem: null, note: `schema id ${id}` };
 }
 
-/** Indented for reading; the text itself when it is not JSON. Numbers and order stay as they are. */
+/** Indents JSON without changing numbers or key order. Other text is not reformatted. */
 export function pretty(text: string): string {
   return plainCharacters(indentJson(text));
 }
@@ -132,7 +133,7 @@ function failed(bytes: Uint8Array, problem: string): Decoded {
 
 export type EncoderName = 'text' | 'hex' | 'base64' | 'int32' | 'int64';
 
-/** Throws with the reason when the text does not fit. */
+/** Throws an error with the reason if the text is not valid for the encoder. */
 export function encode(text: string, encoder: EncoderName): Uint8Array {
   switch (encoder) {
     case 'text':

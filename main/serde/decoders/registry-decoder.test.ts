@@ -35,7 +35,7 @@ test.each([
   ['JSON', '0000000003' + '7b7d', '{}'],
   ['an Avro record without fields', '0000000005', '{}'],
   ['an empty Protobuf message of kafkajs’ client', '0000000004', '{}'],
-])('%s is read by the schema that it names', (_name, hex, text) => {
+])('decodes by the schema id in the payload: %s', (_name, hex, text) => {
   expect(read(hex)).toMatchObject({
     text,
     kind: 'json',
@@ -47,7 +47,7 @@ test.each([
 test.each([
   ['its GUID', '01' + '20a526964ec5ece28763134a96fa1a48' + '0202'],
   ['its id', '0000000002' + '0202'],
-])('a header that has %s stands for what else is in front of the bytes', (_name, header) => {
+])('uses a header that identifies the schema by %s in place of the payload prefix', (_name, header) => {
   const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
   const decoder = readingById(
     decoderNamed('auto', []),
@@ -60,7 +60,7 @@ test.each([
   expect(decoder.withHeader?.(bytesOf('0a'), bytesOf('01ff'))).toEqual(bytesOf('0a'));
 });
 
-test('of several headers that name a schema the last one counts, as for Confluent’s deserializers', () => {
+test('uses the last of several schema headers, as Confluent’s deserializers do', () => {
   const headers = [
     { key: '__value_schema_id', value: 'old' },
     { key: '__value_schema_id', value: 'new' },
@@ -74,6 +74,6 @@ test.each([
   ['a schema that nobody knows', '00000000090a'],
   ['a number that begins like an id', '0000000001000000'],
   ['text', '7b7d'],
-])('%s is read as without a registry', (_name, hex) => {
+])('falls back to automatic decoding for %s', (_name, hex) => {
   expect(read(hex)).toEqual(decoderNamed('auto', []).decode(Uint8Array.from(Buffer.from(hex, 'hex'))));
 });

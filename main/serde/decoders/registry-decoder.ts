@@ -1,5 +1,5 @@
-// Reads messages by the schema that they name: a zero and the schema's id stand in front of them (Confluent's framing). Which
-// schema that is, a registry knows. Pure.
+// Decodes messages with the registry schema identified by their Confluent framing (a zero byte and the schema id).
+// Pure.
 
 import { hexOf } from '../../core/bytes.ts';
 import type { Decoded } from './decoders.ts';
@@ -8,7 +8,7 @@ import { allDecoders, type Decoder, type SavedSchema } from './schema-decoders.t
 
 export type RegisteredSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
-  /** With all that it refers to. */
+  /** The schema text, including all referenced schemas. */
   readonly text: string;
   readonly subject: string;
   readonly version: number;
@@ -16,10 +16,10 @@ export type RegisteredSchema = {
 
 const guidBytes = 16;
 
-/** In which clients name the schema that keep the bytes bare. */
+/** The headers that identify the schema when a client writes the payload without framing. */
 export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
-/** Of several, clients read the last one; null: there is none. */
+/** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
 export function headerNaming<Value>(
   part: 'key' | 'value',
   headers: readonly { readonly key: string; readonly value: Value | null }[],
@@ -27,7 +27,10 @@ export function headerNaming<Value>(
   return headers.findLast(({ key }) => key === schemaHeaders[part])?.value ?? null;
 }
 
-/** The decoder that reads by itself also reads what names a schema; `find` answers null for one that is not known, or not yet. */
+/**
+ * Extends the automatic decoder to decode framed messages with their registry schema. Other decoders are returned
+ * unchanged. `find` returns null for a schema that is unknown or not loaded yet.
+ */
 export function readingById(
   decoder: Decoder,
   find: (id: number) => RegisteredSchema | null,
@@ -36,13 +39,13 @@ export function readingById(
   if (decoder.id !== 'auto') return decoder;
   return {
     ...decoder,
-    // Not the id of a decoder that reads text: text may be cut before it is read.
+    // Use a distinct id, because input for text decoders may be truncated before it is decoded.
     id: 'registry',
     decode: (bytes, isCut) => {
       const id = schemaIdOf(bytes);
       const schema = id === null ? null : find(id);
       const read = schema && readWith(schema, bytes);
-      // A number may begin with a zero, too, and with what looks like an id.
+      // Fall back on failure: a plain number can also start with a zero byte and resemble a schema id.
       return read === null || read.problem !== null ? decoder.decode(bytes, isCut) : read;
     },
     withHeader: (bytes, header) => {
@@ -52,7 +55,10 @@ export function readingById(
   };
 }
 
-/** A header has the schema's GUID instead of its id; null: it is another header, or nobody knows the schema. */
+/**
+ * Converts a schema header, which holds an id or a GUID, to framing bytes. Returns null if the header is malformed or
+ * the GUID is unknown.
+ */
 function framingOf(header: Uint8Array, idOfGuid: (guid: string) => number | null): readonly number[] | null {
   if (header[0] === 0 && header.length >= framingBytes) return [...header];
   const guid = guidOf(header);
@@ -61,7 +67,7 @@ function framingOf(header: Uint8Array, idOfGuid: (guid: string) => number | null
   return [0, id >>> 24, (id >>> 16) & 0xff, (id >>> 8) & 0xff, id & 0xff, ...header.subarray(1 + guidBytes)];
 }
 
-/** Null: the header names none. */
+/** Returns null if the header does not contain a GUID. */
 export function guidOf(header: Uint8Array): string | null {
   if (header[0] !== 1 || header.length <= guidBytes) return null;
   const digits = hexOf(header.subarray(1, 1 + guidBytes));
@@ -87,7 +93,7 @@ function decoderOf(schema: RegisteredSchema): Decoder {
   return made;
 }
 
-/** Null: the bytes don't begin like those that name a schema. */
+/** Returns null if the bytes do not start with Confluent's framing. */
 export function schemaIdOf(bytes: Uint8Array): number | null {
   return bytes[0] === 0 && bytes.length >= framingBytes ? idOf(bytes) : null;
 }

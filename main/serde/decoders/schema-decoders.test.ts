@@ -1,4 +1,4 @@
-// Bytes that avsc 5.7 and protobufjs 7.5 wrote, read by their schemas.
+// The test bytes were written by avsc 5.7 and protobufjs 7.5.
 
 import { expect, test } from 'vitest';
 import { decoderNamed, checkSchema } from './schema-decoders.ts';
@@ -106,17 +106,17 @@ const schemas = [
 ];
 const read = (id: string, hex: string) => decoderNamed(id, schemas).decode(bytes(hex));
 
-test('Avro: every type, a type within itself, logical types', () => {
+test('Avro: decodes all types, including recursive and logical types', () => {
   const decoded = read('schema:order', avroBytes);
   expect(decoded.problem).toBeNull();
   expect(JSON.parse(decoded.text)).toEqual({ ...avroValue, parent: { ...avroValue, parent: null } });
 });
 
-test('Avro: Confluent’s framing is known and its schema id said', () => {
+test('Avro: detects Confluent’s framing and reports the schema id', () => {
   expect(read('schema:order', `000000002a${one}00`)).toMatchObject({ problem: null, note: 'schema id 42' });
 });
 
-test('Avro: bytes that do not fit say where', () => {
+test('Avro: reports where the bytes do not match the schema', () => {
   expect(read('schema:order', one.slice(0, 40)).problem).toMatch(/at byte \d+ in items\[0\]\.\w+: .* needs/);
   expect(read('schema:order', `${one}00ff`).problem).toContain('1 bytes are left over');
   expect(read('schema:order', `${one}0e`).problem).toContain('in parent: the union has 2 branches, no number 7');
@@ -126,26 +126,26 @@ test('Avro: bytes that do not fit say where', () => {
   expect(checkSchema('avro', '{').problem).toContain('not JSON');
 });
 
-test('Protobuf: scalars, nesting, maps, packed lists, enums, oneof', () => {
+test('Protobuf: decodes scalars, nested messages, maps, packed lists, enums and oneofs', () => {
   const decoded = read('schema:order-proto', protoBytes);
   expect(decoded.problem).toBeNull();
-  // Number by number as it was written: 64 bits are more than JSON.parse keeps.
+  // Compare the text, because JSON.parse loses precision on 64-bit integers.
   expect(decoded.text).toContain('"big":18446744073709551615');
   expect(JSON.parse(decoded.text.replace(/1844\d+/, '"$&"'))).toEqual(protoValue);
 });
 
-test('Protobuf: framing names the message, nested ones too; fields the schema does not know are kept', () => {
-  // Schema 1, places [1]: message Other.
+test('Protobuf: selects the message by the framing’s indexes and keeps unknown fields', () => {
+  // Schema 1 with message indexes [1] selects Other.
   expect(read('schema:order-proto', '000000000102020a0168')).toMatchObject({
     text: '{"only":"h"}',
     note: 'schema id 1',
   });
-  // Places [0, 1]: Order.Place.
+  // Message indexes [0, 1] select Order.Place.
   expect(read('schema:order-proto', '00000000010400020811').text).toBe('{"x":-9}');
   expect(read('schema:order-proto', '00000000010202f80101').text).toBe('{"unknown 31":[1]}');
 });
 
-test('Protobuf: what does not fit says where; without a schema the bytes tell what they can', () => {
+test('Protobuf: reports the location of errors, and decodes by field number without a schema', () => {
   expect(read('schema:order-proto', '1a04').problem).toBe('at byte 2 in customer: a field needs 4 bytes, 0 are left');
   expect(read('schema:order-proto', '0a00').problem).toBe(
     'at byte 1 in id: int64 is written as varint, here is length and bytes',
@@ -159,7 +159,7 @@ test('Protobuf: what does not fit says where; without a schema the bytes tell wh
 const textOf = (kind: 'avro' | 'protobuf', text: string, hex: string): string =>
   decoderNamed('schema:s', [{ name: 's', kind, text, message: null }]).decode(bytes(hex)).text;
 
-test('Protobuf: files pasted before or after the main one do not count for the framing', () => {
+test('Protobuf: message indexes ignore files pasted before or after the main file', () => {
   const dep = 'syntax = "proto3";\npackage dep;\nmessage Dep { string s = 1; int32 x = 2; }\n';
   const main =
     'syntax = "proto3";\npackage app;\nmessage Main { string id = 1; int32 n = 2; dep.Dep d = 3; }\nmessage Two { int32 t = 1; }\n';
@@ -169,7 +169,7 @@ test('Protobuf: files pasted before or after the main one do not count for the f
   }
 });
 
-test('Protobuf: wrappers around defaults, Struct, and moments to the nanosecond', () => {
+test('Protobuf: decodes wrappers of default values, Struct, and nanosecond timestamps', () => {
   const importing = 'syntax = "proto3"; import "google/protobuf/wrappers.proto"; package a;';
   const m = (fields: string): string => `${importing} message M { ${fields} }`;
   expect(textOf('protobuf', m('google.protobuf.BoolValue paid = 1;'), '0a00')).toBe('{"paid":false}');
@@ -185,7 +185,7 @@ test('Protobuf: wrappers around defaults, Struct, and moments to the nanosecond'
   );
 });
 
-test('Protobuf: options of every form are passed over', () => {
+test('Protobuf: skips options in every syntax', () => {
   const text = `syntax = "proto2";
     option (my.file) = { a: "x;}" b { c: 1 } };
     message M {
@@ -197,7 +197,7 @@ test('Protobuf: options of every form are passed over', () => {
   expect(textOf('protobuf', text, '08071000')).toBe('{"a":7,"e":"Z"}');
 });
 
-test('the schema inside of what a registry answers', () => {
+test('extracts the schema from a pasted registry response', () => {
   const schema = '{"type":"record","name":"R","fields":[{"name":"x","type":"int"}]}';
   const answer = { subject: 'orders-value', version: 1, id: 3, schema };
   for (const text of [JSON.stringify(answer), JSON.stringify({ schema }), JSON.stringify(schema)]) {
@@ -208,7 +208,7 @@ test('the schema inside of what a registry answers', () => {
   expect(checkSchema('avro', other).problem).toBe('this is a schema of Protobuf: choose that language');
 });
 
-test('Avro: a schema and those that it refers to, in either order; what is missing is named', () => {
+test('Avro: accepts a schema and its references in either order, and names missing references', () => {
   const money = '{"type":"record","name":"Money","namespace":"shop","fields":[{"name":"cents","type":"long"}]}';
   const order = '{"type":"record","name":"Order","namespace":"shop","fields":[{"name":"total","type":"Money"}]}';
   const answer = JSON.stringify({ schema: order, references: [{ name: 'shop.Money', subject: 'money', version: 1 }] });
@@ -219,11 +219,11 @@ test('Avro: a schema and those that it refers to, in either order; what is missi
   expect(checkSchema('avro', answer).problem).toContain('the schema refers to shop.Money: paste it, too');
 });
 
-test('a schema that is gone reads automatically', () => {
+test('falls back to automatic decoding when the saved schema no longer exists', () => {
   expect(read('schema:gone', '6869').text).toBe('hi');
 });
 
-test('Avro: a record of a union says for people which it is, where another would look the same', () => {
+test('Avro: the display text names the branch of an ambiguous union', () => {
   const event = (name: string) => ({ type: 'record', name, namespace: 'shop', fields: [{ name: 'id', type: 'long' }] });
   const text = JSON.stringify({
     type: 'record',

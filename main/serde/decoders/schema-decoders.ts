@@ -1,5 +1,6 @@
-// A decoder by the id that stands in the address: a built-in one, or a saved schema. Knows Confluent's framing (a zero,
-// the schema's id, for Protobuf the message's place), which most producers of Avro and Protobuf put first. Pure.
+// Looks up a decoder by the id used in the page URL: a built-in decoder or a saved schema. Handles Confluent's framing
+// (a zero byte, the schema id and, for Protobuf, the message indexes), which most Avro and Protobuf producers write.
+// Pure.
 
 import { hexOf } from '../../core/bytes.ts';
 import { errorMessage } from '../../core/error-message.ts';
@@ -14,23 +15,23 @@ import { readWithoutSchema } from '../schemas/protobuf/proto-guess.ts';
 import { ProtoReader } from '../schemas/protobuf/proto-reader.ts';
 import { jsonOfValue } from '../schemas/value-json.ts';
 
-/** What a person pasted or loaded, to read and write messages with. */
+/** A schema that the user pasted or loaded in order to decode and encode messages. */
 export type SavedSchema = {
   readonly name: string;
   readonly kind: 'avro' | 'protobuf' | 'json';
   readonly text: string;
-  /** Which message of a .proto file; null is its first, or the one that Confluent's framing names. */
+  /** The message type of a .proto file. Null selects the type given by Confluent's framing, or else the first one. */
   readonly message: string | null;
-  /** Of several .proto files the first is what messages are written with, as a registry's are. */
+  /** Whether the first of several .proto files is the main one, as in schemas from a registry. */
   readonly isMainFirst?: boolean;
 };
 
 export type Decoder = {
   readonly id: string;
   readonly label: string;
-  /** `isCut`: the bytes are the beginning of longer ones. */
+  /** `isCut` means that the bytes are a truncated prefix of the value. */
   decode(bytes: Uint8Array, isCut?: boolean): Decoded;
-  /** As if the schema that a header names stood in front of the bytes. */
+  /** Returns the bytes prefixed with the framing for the schema that `header` identifies. */
   readonly withHeader?: (bytes: Uint8Array, header: Uint8Array) => Uint8Array;
 };
 
@@ -56,12 +57,15 @@ export function allDecoders(schemas: readonly SavedSchema[]): readonly Decoder[]
   return [...builtIn, ...schemas.map(decoderOfSchema)];
 }
 
-/** What is not there (any more) reads automatically. */
+/** Falls back to the automatic decoder if the id is unknown. */
 export function decoderNamed(id: string, schemas: readonly SavedSchema[]): Decoder {
   return allDecoders(schemas).find((decoder) => decoder.id === id) ?? automatic;
 }
 
-/** A decoder as a page names it to the engine, which keeps no schemas. */
+/**
+ * A decoder as the page sends it to the engine. It includes the schema, because the engine does not store saved
+ * schemas.
+ */
 export type DecoderChoice = { readonly id: string; readonly schema: SavedSchema | null };
 
 export function decoderOf({ id, schema }: DecoderChoice): Decoder {
@@ -72,13 +76,13 @@ export function choiceOf(decoder: Decoder, schemas: readonly SavedSchema[]): Dec
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
-/** Of a file. A registry's answer says what it holds. */
+/** Infers the schema format from a file's name and content, including the `schemaType` of a registry response. */
 export function savedKindOf(fileName: string, text: string): SavedSchema['kind'] {
   if (/\.proto$/i.test(fileName) || /"schemaType"\s*:\s*"PROTOBUF"/.test(text)) return 'protobuf';
   return /"schemaType"\s*:\s*"JSON"|"\$schema"\s*:|"properties"\s*:/.test(text) ? 'json' : 'avro';
 }
 
-/** Why a schema can't be used, and which messages it offers. */
+/** Validates a schema and, for Protobuf, lists its message types. */
 export function checkSchema(
   kind: SavedSchema['kind'],
   text: string,
@@ -142,7 +146,7 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
   });
   return (bytes) => {
     if (bytes[0] !== 0 || bytes.length < framingBytes) return reading(bytes, 0, null);
-    // A value may begin with a zero itself: framed is tried first, since most are.
+    // An unframed value can also start with a zero byte. Try the framed form first, since it is more common.
     try {
       return reading(bytes, framingBytes, `schema id ${schemaId(bytes)}`);
     } catch (framed) {
@@ -150,7 +154,7 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
       try {
         return reading(bytes, 0, null);
       } catch {
-        // Both ways fail: the likelier one says why.
+        // Both attempts failed. Report the error of the more likely, framed form.
         throw framed;
       }
     }
@@ -163,7 +167,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
   const readFramed = (bytes: Uint8Array): Reading => {
     const { from, places } = protobufStart(bytes);
     const named = places === null ? null : types.nameAt(places);
-    // A pasted schema may have its messages in another order than the one that the message was written with.
+    // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
     if (places !== null && named === null && schema.isMainFirst === true) {
       throw new SchemaProblem(`${schema.name} has no message at the place ${places.join('.')}`);
     }
@@ -176,7 +180,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
     } catch (framed) {
       if (!(framed instanceof SchemaProblem || framed instanceof InvalidSchema) || bytes[0] !== 0) throw framed;
       try {
-        // kafkajs' registry client leaves out the message's place: it is the first one then.
+        // The kafkajs registry client omits the message indexes. Use the selected or first message type.
         const value = reader.read(bytes, framingBytes, types.find(schema.message));
         return { value, note: `schema id ${schemaId(bytes)}` };
       } catch {
@@ -187,8 +191,8 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
 }
 
 /**
- * No Protobuf message begins with a zero byte, so that framing is known by it. An empty message may lack its place, too: kafkajs'
- * registry client leaves it out.
+ * Parses the framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing. An
+ * empty message may have no message indexes, because the kafkajs registry client omits them.
  */
 export function protobufStart(bytes: Uint8Array): { from: number; places: readonly number[] | null } {
   if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };

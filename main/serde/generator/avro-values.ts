@@ -1,4 +1,4 @@
-// A value of an Avro schema, as readers show it. Pure.
+// Generates a value for an Avro schema, in the JSON form that the readers produce. Pure.
 
 import { JsonNumber, type Json } from '../json/json-tree.ts';
 import { typeOf, type AvroType } from '../schemas/avro/avro-types.ts';
@@ -8,7 +8,7 @@ import { hexText } from '../schemas/byte-reader.ts';
 import { isoOfNanoseconds } from '../schemas/moments.ts';
 import type { FieldValues } from './field-values.ts';
 
-/** Below this nothing is repeated any more, and what may be null is. */
+/** Beyond this depth, arrays and maps are empty and nullable values are null. */
 const depthMax = 4;
 const nullShare = 0.1;
 const integerLimits = { int: 2 ** 31 - 1, long: Number.MAX_SAFE_INTEGER } as const;
@@ -60,7 +60,7 @@ export function avroValue(type: AvroType, values: FieldValues, name = '', depth 
   }
 }
 
-/** `itemIds` holds one `itemId` after another. */
+/** Derives an item name from a collection name, such as `itemId` from `itemIds`. */
 export function singular(name: string): string {
   return name.replace(/ies$/, 'y').replace(/([^s])s$/, '$1');
 }

@@ -1,5 +1,5 @@
-// Values that look like what a field's name says: an address for `email`, a price for `amount`. The same random numbers give the
-// same values, so that a run can be repeated. Pure.
+// Generates plausible values from field names: an address for `email`, a price for `amount`. The same random sequence
+// produces the same values, so that a run is reproducible. Pure.
 
 import { isoOfNanoseconds } from '../schemas/moments.ts';
 import {
@@ -24,11 +24,11 @@ export type NumberLimits = { readonly isWhole: boolean; readonly min: number; re
 
 type Range = readonly [min: number, max: number, digits: number];
 
-/** All moments are of this year: those of the clock would be others in each run. */
+/** Generated times are based on the fixed year 2026. Using the clock would make runs irreproducible. */
 const yearStartMs = 1_767_225_600_000;
 const yearMs = 365 * 86_400_000;
 
-/** What one message is about: a person and a place that belong together in all its fields. */
+/** Generates the field values of one message. All its fields describe the same person and place. */
 export class FieldValues {
   readonly random: Random;
   readonly #first: string;
@@ -58,7 +58,7 @@ export class FieldValues {
     return this.pick(plainWords);
   }
 
-  /** As a text, with all its digits. */
+  /** Returns the number as text, to preserve its digits. */
   number(name: string, { isWhole, min, max }: NumberLimits): string {
     const words = wordsOf(name);
     const moment = isWhole && momentNames.test(words) ? this.moment(name) : null;
@@ -76,7 +76,7 @@ export class FieldValues {
     return Number(value) < min || Number(value) > max ? String(start) : value;
   }
 
-  /** Milliseconds. */
+  /** Returns a time in epoch milliseconds. */
   moment(name: string): number {
     const isBirthday = /birth/.test(wordsOf(name));
     const startMs = yearStartMs - (isBirthday ? (20 + this.random.below(50)) * yearMs : 0);
@@ -109,7 +109,7 @@ export class FieldValues {
   }
 }
 
-/** `createdAt`, `created_at` and `CREATED-AT` are "created at". */
+/** Normalizes a field name: `createdAt`, `created_at` and `CREATED-AT` all become "created at". */
 export function wordsOf(name: string): string {
   return name
     .replace(/([a-z\d])([A-Z])/g, '$1 $2')
@@ -126,7 +126,7 @@ const momentNames =
   /\b(?:at|on|date|timestamp|created|updated)(?: millis| ms| seconds?)?$|^time$|\b(?:event|create|update|start|end|order) time$/;
 const ascii = (text: string): string => text.toLowerCase().replaceAll(/[^a-z]/g, '');
 
-/** The first that fits counts. */
+/** The first matching pattern wins. */
 const texts: readonly (readonly [names: RegExp, make: MakeText])[] = [
   [/\b(?:uuid|guid)$|\b(?:trace|correlation|session|request|event|message|transaction) id$|^id$/, (_, it) => it.uuid()],
   [/\be ?mail\b/, ({ first, last }, it) => `${ascii(first)}.${ascii(last)}@example.${it.pick(['com', 'org', 'net'])}`],

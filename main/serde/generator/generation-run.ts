@@ -1,8 +1,8 @@
-// Keeps the rate of made-up messages: how many are asked for next, and how long their answer should take. The engine waits with its
-// answer, so that no timer of a hidden tab slows a run down. Pure but for what it is given.
+// Paces message generation: decides the size of each batch and the minimum duration of its request. The engine delays
+// its response, so that the throttled timers of a hidden tab do not slow the run. All I/O is injected.
 
 export type Portion = {
-  /** Number of the first message; each has one of its own. */
+  /** The sequence number of the first message in the batch. */
   readonly from: number;
   readonly count: number;
   readonly atLeastMs: number;
@@ -10,11 +10,11 @@ export type Portion = {
 
 export type GenerationPace = {
   readonly perSecond: number;
-  /** null: until somebody stops it. */
+  /** Null to run until stopped. */
   readonly forMs: number | null;
-  /** Of messages, whatever the time; null: no limit. */
+  /** The maximum number of messages, regardless of duration, or null for no limit. */
   readonly total: number | null;
-  /** Messages that were asked for before. */
+  /** The number of messages already requested before this run. */
   readonly from: number;
 };
 
@@ -22,16 +22,16 @@ type Around = {
   readonly nowMs: () => number;
   readonly pause: (ms: number) => Promise<void>;
   readonly isRunning: () => boolean;
-  /** Throws when the cluster refuses the portion. */
+  /** Throws if the cluster rejects the batch. */
   readonly ask: (portion: Portion) => Promise<void>;
   readonly onRefused: (portion: Portion, error: unknown) => void;
   readonly onPortion: (tookMs: number) => void;
 };
 
 const portionMs = 500;
-/** A cluster that was slow is not flooded afterwards. */
+/** Catch up on at most this much delay, so that a slow cluster is not flooded afterwards. */
 const madeUpForMs = 1000;
-/** Brokers come back. */
+/** Keep going through failures for this long, since brokers may be restarting. */
 const refusedForMsMax = 60_000;
 export const portionMax = 20_000;
 
@@ -44,7 +44,7 @@ export async function runGeneration({ perSecond, forMs, total, from }: Generatio
   const end = Math.min(byTime, total ?? Infinity);
   while (around.isRunning() && asked < end) {
     const nowMs = around.nowMs();
-    // A cluster that is too slow gets fewer, not longer.
+    // End on time: a slow cluster receives fewer messages instead of a longer run.
     if (forMs !== null && nowMs - startedMs > forMs + portionMs) return;
     const count = Math.min(portionMax, Math.max(1, Math.round((perSecond * portionMs) / 1000)), end - asked);
     nextMs = Math.max(nextMs, nowMs - madeUpForMs) + (count / perSecond) * 1000;

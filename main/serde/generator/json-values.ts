@@ -1,4 +1,5 @@
-// A value of a JSON Schema. What its keywords say together is not worked out in full: who asks checks the value, and asks again. Pure.
+// Generates a candidate value for a JSON Schema. Combinations of keywords are not fully solved, so the caller validates
+// the value and retries. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../json/json-tree.ts';
 import { merged, referredTo } from '../schemas/json/json-parts.ts';
@@ -7,7 +8,7 @@ import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
 import { textMatching } from './pattern-text.ts';
 
-/** Below this only what is required is there. */
+/** Beyond this depth, only required properties and items are generated. */
 const depthMax = 4;
 const nullShare = 0.1;
 
@@ -47,7 +48,7 @@ export class JsonValues {
     }
   }
 
-  /** With what it refers to, all that must hold, and one of the alternatives. */
+  /** Merges the schema with its `$ref`, its `allOf` parts and one randomly chosen branch of `anyOf` and `oneOf`. */
   #resolved(schema: Json, values: FieldValues, depth: number, steps = 0): JsonObject {
     if (!isObject(schema) || steps > 50) return new Map();
     const { allOf, anyOf, oneOf, $ref } = Object.fromEntries(schema) as Readonly<Record<string, Json | undefined>>;
@@ -119,7 +120,7 @@ function limitOf(schema: JsonObject, keyword: string): number | null {
 function numberFor(schema: JsonObject, values: FieldValues, name: string, isWhole: boolean): Json {
   const step = limitOf(schema, 'multipleOf');
   const edge = isWhole ? 1 : 0.01;
-  // Draft 4 has `exclusiveMinimum: true` beside the minimum.
+  // Draft 4 uses a boolean `exclusiveMinimum` together with `minimum`.
   const isOpen = (keyword: string): boolean => schema.get(keyword) === true;
   const above = limitOf(schema, 'exclusiveMinimum') ?? (isOpen('exclusiveMinimum') ? limitOf(schema, 'minimum') : null);
   const below = limitOf(schema, 'exclusiveMaximum') ?? (isOpen('exclusiveMaximum') ? limitOf(schema, 'maximum') : null);

@@ -24,14 +24,14 @@ const plan: MessagePlan = {
 };
 const textOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('latin1');
 
-test('the same seed makes the same messages, from any number on', () => {
+test('generates the same message for the same seed and index, in any order', () => {
   const first = messageGenerator(plan, seededRandom);
   const second = messageGenerator(plan, seededRandom);
   for (const index of [5, 3, 900]) expect(first(index)).toEqual(second(index));
   expect(messageGenerator({ ...plan, seed: 'b' }, seededRandom)(5)).not.toEqual(first(5));
 });
 
-test('the key is the field of its value', () => {
+test('takes the key from the chosen field of the value', () => {
   const make = messageGenerator(plan, seededRandom);
   for (let index = 0; index < 50; index++) {
     const { key, value } = make(index);
@@ -41,7 +41,7 @@ test('the key is the field of its value', () => {
   }
 });
 
-test('a field for the key that no value has is refused, naming those that there are', () => {
+test('rejects an unknown key field and lists the available fields', () => {
   const slip = { kind: 'field', field: 'customerid' } as const;
   expect(() => messageGenerator({ ...plan, key: slip }, seededRandom)).toThrow('there are customerId, amount');
   const value = { kind: 'template', template: '{"customerId":"{{uuid}}"}' } as const;
@@ -49,7 +49,7 @@ test('a field for the key that no value has is refused, naming those that there 
   expect(textOf(messageGenerator({ ...plan, value }, seededRandom)(0).key)).toHaveLength(36);
 });
 
-test('keys of a schema without fields are told apart', () => {
+test('generates distinct keys for a primitive key schema', () => {
   const key = { kind: 'schema', schema: { kind: 'AVRO', id: 1, text: '"string"' }, message: null } as const;
   const make = messageGenerator({ ...plan, key }, seededRandom);
   const keys = new Set(Array.from({ length: 1000 }, (_, index) => textOf(make(index).key)));
@@ -61,7 +61,7 @@ test.each<[KeySkew, number, number]>([
   ['even', 0, 0.05],
   ['some', 0.1, 0.25],
   ['one', 0.75, 0.85],
-])('with the skew "%s" the most frequent key has %d to %d of all', (skew, least, most) => {
+])('with skew "%s", the most frequent key has a share of %d to %d', (skew, least, most) => {
   const value = { kind: 'template', template: 'of {{key}}' } as const;
   const make = messageGenerator(
     { ...plan, value, key: { kind: 'template', template: 'k-{{uuid}}' }, skew },

@@ -1,5 +1,5 @@
-// Messages one after another by a plan: what keys and values are made of, and how often which key comes. A message follows from the seed
-// and its number alone, so that a run can be repeated and gone on with. Pure.
+// Generates messages from a plan that describes keys, values and the key distribution. Each message depends only on the
+// seed and its index, so that a run can be repeated or resumed. Pure.
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { isObject, JsonProblem, parseJson, printJson, type Json } from '../json/json-tree.ts';
@@ -11,11 +11,11 @@ import { hotKeys, hotShare, type KeySkew } from './key-skews.ts';
 import { filledTemplate } from './text-template.ts';
 import { valueGenerator } from './value-generator.ts';
 
-/** By a schema of the registry, or a text with places in it. */
+/** How to generate a key or value: from a schema, or from a template with placeholders. */
 export type PartPlan =
   | {
       readonly kind: 'schema';
-      /** Messages by a schema without an id are bare. */
+      /** If the schema has no id, messages are written without framing. */
       readonly schema: WritingSchema & { readonly id: number | null };
       readonly message: string | null;
     }
@@ -23,7 +23,7 @@ export type PartPlan =
 
 export type MessagePlan = {
   readonly value: PartPlan;
-  /** `field`: the same as that field of the value. `number`: key-1, key-2 and so on. */
+  /** `field` copies the key from that field of the value. `number` generates key-1, key-2 and so on. */
   readonly key: PartPlan | { readonly kind: 'field'; readonly field: string } | { readonly kind: 'number' | 'none' };
   readonly keyCount: number;
   readonly skew: KeySkew;
@@ -32,7 +32,7 @@ export type MessagePlan = {
 
 export type MadeMessage = { readonly key: Uint8Array | null; readonly value: Uint8Array };
 
-/** Optional fields are in some messages only. */
+/** How many values to sample when looking for the key field, since optional fields appear only in some. */
 const samples = 20;
 
 type MakePart = (
@@ -41,8 +41,8 @@ type MakePart = (
 ) => { readonly value: Json; readonly bytes: (value: Json) => Uint8Array };
 
 /**
- * `randomOf` gives other numbers for other words, and the same for the same. Throws InvalidSchema; so does what it returns, and
- * ValueProblem.
+ * `randomOf` must return a deterministic random source for its arguments. Throws InvalidSchema. The returned function
+ * throws InvalidSchema or ValueProblem.
  */
 export function messageGenerator(
   plan: MessagePlan,
@@ -68,14 +68,14 @@ export function messageGenerator(
     if (key.kind !== 'field') {
       return { key: madeKey && madeKey.bytes(madeKey.value), value: made.bytes(made.value) };
     }
-    // The field that is the key is the same in all messages of that key.
+    // Derive the key field from the key number, so that it is identical in all messages with that key.
     const own = memberOf(makeValue(randomOfKey(), null).value, key.field);
     const value = own === undefined || !isObject(made.value) ? made.value : new Map([...made.value, [key.field, own]]);
     return { key: own === undefined || own === null ? null : bytesOfUtf8(textOf(own)), value: made.bytes(value) };
   };
 }
 
-/** A template may be one of JSON. */
+/** Parses a template's output as JSON if possible, so that a field can be used as the key. */
 function withFields(made: ReturnType<MakePart>): ReturnType<MakePart> {
   if (typeof made.value !== 'string') return made;
   try {
@@ -86,7 +86,7 @@ function withFields(made: ReturnType<MakePart>): ReturnType<MakePart> {
   }
 }
 
-/** Some messages may lack it; where all do, a slip in its name would send every message without a key. */
+/** Throws if no sampled value has the field. Otherwise a typo in its name would send every message without a key. */
 function requireField(field: string, values: readonly Json[]): void {
   if (values.some((value) => memberOf(value, field) !== undefined)) return;
   const names = new Set(values.flatMap((value) => (isObject(value) ? [...value.keys()] : [])));

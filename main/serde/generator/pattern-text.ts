@@ -1,11 +1,12 @@
-// A text that a regular expression matches, for the usual ones: characters, classes, groups, alternatives, repetitions. Pure.
+// Generates a string that matches a regular expression. Supports literals, classes, groups, alternatives and
+// quantifiers. Pure.
 
 import type { Random } from './field-values.ts';
 
-/** `*` and `+` go on for so long at most. */
+/** The maximum number of repetitions for `*` and `+`. */
 const repeatsMax = 5;
 
-/** Null: the expression has something else in it, as a look ahead. */
+/** Returns null if the pattern uses unsupported syntax, such as a lookahead, or the result does not match. */
 export function textMatching(pattern: string, random: Random): string | null {
   try {
     const text = new PatternReader(pattern, random).text();
@@ -85,7 +86,7 @@ class PatternReader {
       const min = Number(counted[1]);
       range = [min, counted[2] === undefined ? min : counted[3] ? Number(counted[3]) : min + repeatsMax];
     } else return make;
-    // A lazy one matches the same texts.
+    // Skip the lazy modifier, which does not change the set of matching strings.
     this.#takes('?');
     const [min, max] = range;
     return () => Array.from({ length: min + this.#random.below(max - min + 1) }, make).join('');
@@ -102,7 +103,7 @@ class PatternReader {
     return () => characters[this.#random.below(characters.length)] ?? '';
   }
 
-  /** What one sign may stand for. */
+  /** Reads one literal or escape and returns the characters that it can match. */
   #character(): string {
     const sign = this.#next();
     if (sign !== '\\') return sign;

@@ -1,4 +1,4 @@
-// Whom and where made-up messages are about. Addresses are those that are kept free for examples: nobody gets mail at them. Pure.
+// Fictional names, places and words for generated messages. Pure.
 
 export const firstNames = [
   ...[

@@ -1,4 +1,4 @@
-// A message of a .proto file, as readers show it. Pure.
+// Generates a Protobuf message, in the JSON form that the readers produce. Pure.
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { hexText } from '../schemas/byte-reader.ts';
@@ -8,14 +8,14 @@ import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
 import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
 
-/** Below this only what is required is there. */
+/** Beyond this depth, nested messages are generated only if they are required. */
 const depthMax = 4;
 
 export function protoValue(type: MessageType, values: FieldValues, name = '', depth = 0): Json {
   const plain = wellKnownValue(type.fullName, values, name);
   if (plain !== undefined) return plain;
   const fields = [...type.fields.values()];
-  // One of each oneof, and nothing that holds itself for ever.
+  // Choose one field of each oneof.
   const oneofs = new Map<string, MessageField>();
   for (const name of new Set(fields.flatMap(({ oneof }) => oneof ?? []))) {
     oneofs.set(name, values.pick(fields.filter(({ oneof }) => oneof === name)));
@@ -42,7 +42,7 @@ function fieldValue({ name, type, mapKey, isRepeated }: MessageField, values: Fi
 function oneValue(type: ValueType, values: FieldValues, name: string, depth: number): Json {
   if (type.kind === 'message') return protoValue(type, values, name, depth);
   if (type.kind === 'scalar') return scalarValue(type.name, values, name);
-  // The first one says that nobody chose.
+  // Skip enum value 0, which by convention means "unspecified".
   const names = [...type.names].filter(([number]) => number !== 0).map(([, each]) => each);
   return names.length === 0 ? (type.names.get(0) ?? new JsonNumber('0')) : values.pick(names);
 }
@@ -66,7 +66,7 @@ function scalarValue(type: ScalarName, values: FieldValues, name: string): Json 
   }
 }
 
-/** undefined: it is made of its fields. */
+/** Returns undefined if the type has no special JSON form and must be generated field by field. */
 function wellKnownValue(fullName: string, values: FieldValues, name: string): Json | undefined {
   const wrapped = wrappedScalar(fullName);
   if (wrapped !== null) return scalarValue(wrapped, values, name);

@@ -1,5 +1,6 @@
-// Messages without a schema: a text with places in double braces, each filled like a field of that name. Also {{1..100}} for a number
-// between both, {{a|b|c}} for one of them, and {{key}} for the key of the message. Pure.
+// Generates messages without a schema from a text template. Each placeholder in double braces is filled like a field of
+// that name. In addition, {{1..100}} is a number in that range, {{a|b|c}} is one of the choices, and {{key}} is the
+// message key. Pure.
 
 import { FieldValues, type Random } from './field-values.ts';
 
@@ -15,7 +16,7 @@ export const templateExample = `{
 
 const placePattern = /\{\{\s*(.*?)\s*\}\}/g;
 
-/** `key` null: the message has none. */
+/** `key` is null for a message without a key. */
 export function filledTemplate(template: string, random: Random, key: string | null): string {
   const values = new FieldValues(random);
   return template.replace(placePattern, (_place, inside: string) => {

@@ -8,14 +8,14 @@ import { filledTemplate, templateExample } from './text-template.ts';
 import { textMatching } from './pattern-text.ts';
 import { valueGenerator } from './value-generator.ts';
 
-/** Throws for values that are not valid. */
+/** Generates a value and throws if it is not valid for the schema. */
 function generated(schema: WritingSchema, seed: number): string {
   const value = valueGenerator(schema, null)(seededRandom('values', seed));
   messageWriter(schema).writing(null).write(value);
   return printJson(value);
 }
 
-test('values are valid, whatever the schema', () => {
+test('generates valid values for random Avro and Protobuf schemas', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const avro = randomAvro(seededRandom('avro', seed));
     expect(() => generated({ kind: 'AVRO', text: JSON.stringify(avro.schema) }, seed), `avro ${seed}`).not.toThrow();
@@ -41,7 +41,7 @@ const customer: WritingSchema = {
   }),
 };
 
-test('values look like what the fields are called, and belong together', () => {
+test('generates values that suit the field names and are consistent with each other', () => {
   const value = JSON.parse(generated(customer, 1)) as Readonly<Record<string, string | number>>;
   const mail = `${value['first_name']}.${value['lastName']}`.toLowerCase().replaceAll(/[^a-z.]/g, '');
   expect(value['email']).toMatch(new RegExp(`^${mail}@example\\.(com|org|net)$`));
@@ -52,7 +52,7 @@ test('values look like what the fields are called, and belong together', () => {
   expect(new Date(Number(value['updated_at'])).getUTCFullYear()).toBe(2026);
 });
 
-test('records of a union are all written, also where their fields are the same', () => {
+test('generates every record of a union, even when their fields are identical', () => {
   const text = JSON.stringify(['Placed', 'Cancelled'].map((name) => ({ type: 'record', name, fields: fields('id') })));
   const firstBytes = Array.from({ length: 20 }, (_, seed) => {
     const value = valueGenerator({ kind: 'AVRO', text }, null)(seededRandom('values', seed));
@@ -61,12 +61,12 @@ test('records of a union are all written, also where their fields are the same',
   expect(new Set(firstBytes)).toEqual(new Set([0, 2]));
 });
 
-test('the same seed makes the same values, another one others', () => {
+test('generates the same value for the same seed and a different one for another seed', () => {
   expect(generated(customer, 7)).toBe(generated(customer, 7));
   expect(generated(customer, 7)).not.toBe(generated(customer, 8));
 });
 
-test('JSON Schema: limits, formats, patterns, references and alternatives are kept', () => {
+test('JSON Schema: respects limits, formats, patterns, references and alternatives', () => {
   const schema = {
     type: 'object',
     required: ['id', 'code', 'lines'],
@@ -86,19 +86,19 @@ test('JSON Schema: limits, formats, patterns, references and alternatives are ke
   for (let seed = 1; seed <= 50; seed++) generated({ kind: 'JSON', text: JSON.stringify(schema) }, seed);
 });
 
-test('a JSON Schema that allows nothing says so', () => {
+test('reports a JSON Schema that no value satisfies', () => {
   const text = JSON.stringify({ type: 'object', properties: { a: { type: 'string', not: {} } }, required: ['a'] });
   expect(() => generated({ kind: 'JSON', text }, 1)).toThrow('no value was found that fits (a: ');
 });
 
-test('a template is filled, and the rest of its text stays', () => {
+test('fills the placeholders of a template and keeps the other text', () => {
   const random = seededRandom('template');
   expect(JSON.parse(filledTemplate(templateExample, random, null))).toMatchObject({ status: expect.any(String) });
   expect(filledTemplate('{{key}};{{5..5}};{{ a | a }};é', random, 'k')).toBe('k;5;a;é');
 });
 
 test.each(['^[a-f0-9]{8}$', 'ab?c+(de|f[^x])*', '\\w+@\\w+\\.(com|org)', '^(?:\\+\\d{1,3} )?\\d{5,}$', '[-_.]'])(
-  'a text is found for /%s/',
+  'generates a string that matches /%s/',
   (pattern) => {
     for (let seed = 1; seed <= 20; seed++) {
       expect(textMatching(pattern, seededRandom('pattern', seed))).toMatch(new RegExp(pattern, 'u'));

@@ -1,5 +1,5 @@
-// The door to made-up data: values that are valid by a schema and look like what its fields are called. The same random numbers make the
-// same values. Pure.
+// Generates values that conform to a schema and suit its field names. The same random sequence produces the same
+// values. Pure.
 
 import { parseJson, type Json } from '../json/json-tree.ts';
 import { avroDocument } from '../schemas/avro/avro-document.ts';
@@ -14,12 +14,12 @@ import { protoValue } from './proto-values.ts';
 
 export type GenerateValue = (random: Random) => Json;
 
-/** What keywords of a JSON Schema say together may need luck. */
+/** Candidates for a JSON Schema can violate combinations of keywords, so generation is retried. */
 const attemptsMax = 20;
 
 /**
- * `message`: of Protobuf, null for the first one. `name`: what a value without fields is called. Throws InvalidSchema; so does what it returns
- * when it finds no value.
+ * `message` is the Protobuf message type, or null for the first one. `name` serves as the field name of a top-level
+ * primitive. Throws InvalidSchema, as does the returned function if it finds no valid value.
  */
 export function valueGenerator(schema: WritingSchema, message: string | null, name = ''): GenerateValue {
   const { kind, text } = schema;

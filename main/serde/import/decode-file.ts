@@ -1,8 +1,9 @@
-// The text of a file piece by piece, so that memory does not grow with it. UTF-8 unless its bytes say otherwise.
+// Decodes a file in chunks, so that memory use does not grow with its size. Assumes UTF-8 unless the bytes indicate
+// otherwise.
 
 import { wideEncoding } from '../file-text.ts';
 
-/** `utf-8-damaged`: mostly UTF-8, with bytes in between that are not; they are shown as U+FFFD. */
+/** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
 export const fileEncodings = {
   'utf-8': 'UTF-8',
   'utf-8-damaged': 'UTF-8, damaged',
@@ -18,10 +19,10 @@ export const fileEncodings = {
 } as const;
 export type FileEncoding = keyof typeof fileEncodings;
 
-/** The file is not in UTF-8 as was thought. */
+/** Thrown when a file that was assumed to be UTF-8 is not. */
 export class EncodingError extends Error {
   override readonly name = 'EncodingError';
-  /** What it is instead, as far as the bytes tell. */
+  /** The most likely encoding, judging by the bytes read so far. */
   readonly likely: FileEncoding;
   constructor(likely: FileEncoding) {
     super(`the file is not UTF-8 but ${fileEncodings[likely]}`);
@@ -37,7 +38,7 @@ export async function guessEncoding(source: Blob): Promise<FileEncoding> {
   return wideEncoding(new Uint8Array(await source.slice(0, 4096).arrayBuffer())) ?? 'utf-8';
 }
 
-/** Throws EncodingError at the first byte that is not UTF-8, when that is what was asked for. */
+/** If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
 export async function* decodeFile(
   source: Blob,
   encoding: FileEncoding,
@@ -56,7 +57,8 @@ export async function* decodeFile(
       text = decoder.decode(bytes, { stream: !isLast });
     } catch (error) {
       if (!isStrict || !(error instanceof TypeError)) throw error;
-      // Text of one byte a letter is hardly ever valid UTF-8 by chance: what was valid before really is.
+      // Non-ASCII text in a single-byte encoding is rarely valid UTF-8 by chance. Any valid multi-byte character
+      // therefore indicates damaged UTF-8.
       const before = new TextDecoder('utf-8').decode(bytes).replaceAll('\ufffd', '');
       throw new EncodingError(hasOtherLetters || /[^\0-\u007f]/.test(before) ? 'utf-8-damaged' : 'windows-1252');
     }

@@ -1,4 +1,4 @@
-// Files as people have them, through the whole way that the worker takes: from bytes to what would be written.
+// Runs realistic files through the import worker's whole pipeline, from bytes to the records that would be produced.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -21,7 +21,7 @@ async function found(source: Source, choices: FileChoices = {}): Promise<Found> 
   return last;
 }
 
-/** All that is sent, in small portions. */
+/** Returns all records that would be sent, using small batches. */
 async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRecord[]> {
   const { view } = await found(source, choices);
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
@@ -81,7 +81,7 @@ test.each<[string, Written[]]>([
   ['own-export.jsonl', exported],
   [
     'own-export.csv',
-    // This older form has one sign for null and for an empty text.
+    // This older format does not distinguish null from an empty string.
     exported.map((record) =>
       record.key === 'd'
         ? { ...record, value: '{"id":12345678901234567890,"x":1.0}' }
@@ -179,35 +179,35 @@ test.each<[string, Written[]]>([
     ],
   ],
   ['times.csv', [{ key: null, value: 'v', at }]],
-])('%s', async (name, records) => {
+])('imports %s', async (name, records) => {
   expect(await written(file(name))).toEqual(records);
 });
 
-test('a quote that never closes spoils its own line, which is named', async () => {
+test('an unclosed quote invalidates only its own line, which is reported', async () => {
   expect(await problemsOf(file('open-quote.csv'))).toEqual([
     expect.stringMatching(/^2: a quote that opens in this line/),
   ]);
 });
 
-test('a single column asks whether its first line is a name, and loses none', async () => {
+test('asks whether the first line of a single column is a header, and loses no line', async () => {
   const source = file('one-column.csv');
   expect((await found(source)).view).toMatchObject({ questions: ['head'], firstLine: 'value' });
   expect((await written(source, { head: true })).map(({ value }) => value)).toEqual(['hello', 'world']);
   expect((await written(source, { head: false })).map(({ value }) => value)).toEqual(['value', 'hello', 'world']);
 });
 
-test('a date that can be read in two ways is asked about, and what is no time is named', async () => {
+test('asks about ambiguous dates and reports invalid times', async () => {
   const source = file('times.csv');
   expect((await found(source)).view).toMatchObject({ questions: ['dates'], unclearDate: '02.01.2026' });
   const second = new Date(2026, 0, 2).toISOString();
   expect((await written(source, { dateOrder: 'day-first' })).map(({ at: when }) => when)).toEqual([at, second]);
   expect(await problemsOf(source, { dateOrder: 'day-first' })).toEqual(['4: "order-5" is not a time']);
-  // One date that has only one reading answers for all.
+  // One unambiguous date determines the order for the whole column.
   const known = pasted('value,time\nv,02.01.2026\nv,13.01.2026\n');
   expect((await found(known)).view).toMatchObject({ questions: [], dateOrder: 'day-first' });
 });
 
-test('Kafka’s own timestamps are kept, dates or not', async () => {
+test('keeps Kafka timestamps unchanged, even if they are not plausible dates', async () => {
   const timestampsOf = async (text: string) => (await sent(pasted(text))).map(({ timestamp }) => timestamp);
   const odd = [-1, 5, '1767225600123456789', null];
   const exports = ['-1', '5', '1767225600123456789', 'null'].map(
@@ -219,7 +219,7 @@ test('Kafka’s own timestamps are kept, dates or not', async () => {
   expect(await timestampsOf('CreateTime:-1\ta\tb\nCreateTime:1767225600123456789\ta\tb\n')).toEqual([odd[0], odd[2]]);
 });
 
-test('a broken line of JSON says why and spoils no other', async () => {
+test('reports an invalid JSON line and imports the others', async () => {
   const source = pasted('{"key":"a","value":{"n":1}}\n\n{"key":\n{"key":"b","value":null}\n');
   expect(await problemsOf(source)).toEqual([expect.stringMatching(/^3: not valid JSON/)]);
   expect(await written(source)).toEqual([
@@ -228,13 +228,13 @@ test('a broken line of JSON says why and spoils no other', async () => {
   ]);
 });
 
-test('a note above lines of JSON is told and left out', async () => {
+test('reports and skips a comment above JSON lines', async () => {
   const source = pasted('// exported today\n{"key":"a","value":1}\n{"key":"b","value":2}\n');
   expect((await written(source)).map(({ key }) => key)).toEqual(['a', 'b']);
   expect(await problemsOf(source)).toEqual([expect.stringMatching(/^1: not valid JSON/)]);
 });
 
-test('a broken record of indented JSON is named, and the next ones are read', async () => {
+test('reports an invalid record in indented JSON and reads the following ones', async () => {
   const list = JSON.stringify(
     [
       { key: 'a', value: 1 },
@@ -250,7 +250,7 @@ test('a broken record of indented JSON is named, and the next ones are read', as
   expect((await written(pasted(list)))[1]).toEqual({ key: 'b', value: '{"c":[2]}' });
 });
 
-test('cells hold separators, quotes and line ends; in quotes nothing is an empty text', async () => {
+test('quoted cells can contain separators, quotes and newlines, and "" is an empty string', async () => {
   const source = pasted('key;value\r\n1;"two\nlines; ""quoted"""\r\n2;""\r\n3;\r\n4;a;b\r\n');
   expect(await written(source)).toEqual([
     { key: '1', value: 'two\nlines; "quoted"' },
@@ -270,7 +270,7 @@ test.each([
     ['1: it stands above the table', expect.stringMatching(/^5: it has 1 cell /)],
   ],
   ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
-])('%s', async (_, text, problems) => {
+])('imports a table with %s', async (_, text, problems) => {
   expect(await written(pasted(text))).toEqual([
     { key: 'a', value: '1' },
     { key: 'b', value: '2' },
@@ -278,12 +278,12 @@ test.each([
   expect(await problemsOf(pasted(text))).toEqual(problems);
 });
 
-test('a table with a head alone holds no records', async () => {
+test('finds no records in a table that has only a header', async () => {
   expect(await found(pasted('key,value\n'))).toMatchObject({ records: 0, leftOut: 0 });
   expect((await found({ ...pasted('name,city\n'), fileName: 'a.csv' })).view.questions).toEqual(['head']);
 });
 
-test('kcat -J and a console consumer that prints everything', async () => {
+test('imports the output of kcat -J and of a console consumer that prints all fields', async () => {
   const kcat =
     '{"topic":"t","partition":0,"offset":5,"tstype":"create","ts":1767225600000,"broker":1,"headers":["h","1","h","2"],"key":"a","payload":"{\\"x\\":1.0}"}\n';
   expect(await written(pasted(kcat + kcat))).toEqual(
@@ -293,7 +293,7 @@ test('kcat -J and a console consumer that prints everything', async () => {
   expect(await written(pasted(console))).toEqual([{ key: null, value: 'hello\tworld', at }]);
 });
 
-test('rpk leaves out what a record has not, also where the first ones have none of it', async () => {
+test('imports rpk fields that are absent from the first records', async () => {
   const line = (parts: object, offset: number): string =>
     `${JSON.stringify({ topic: 't', ...parts, timestamp: 1767225600000, partition: 0, offset })}\n`;
   const plain = Array.from({ length: 2000 }, (_, offset) => line({ value: 'v' }, offset)).join('');
@@ -307,19 +307,19 @@ test('rpk leaves out what a record has not, also where the first ones have none 
   ]);
 });
 
-test('a table of one column with quotes inside takes time by its length alone', () => {
+test('parses a single-column table with embedded quotes in linear time', () => {
   const text = 'he said "hi" to me all day long\n'.repeat(200_000);
   expect(new TableReader(',', '\n').take(text, true)).toHaveLength(200_000);
 });
 
-test('records beside other fields are whole values: a reading has more than its "value"', async () => {
+test('uses the whole object as the value when it has non-record fields', async () => {
   const reading = '{"sensor":7,"value":3,"unit":"C"}';
   expect(await written(pasted(`${reading}\n${reading}\n`))).toEqual(Array(2).fill({ key: null, value: reading }));
   const position = '{"topic":"t","partition":3,"offset":7}';
   expect(await written(pasted(`${position}\n`))).toEqual([{ key: null, value: position }]);
 });
 
-test('a letter far into the file decides its encoding; a few damaged bytes do not', async () => {
+test('detects the encoding from a character late in the file, but tolerates a few corrupted bytes', async () => {
   const lines = Buffer.from('key,value\n' + `a,${'plain '.repeat(20)}\n`.repeat(10_000));
   const ansi = { fileName: 'a.csv', blob: new Blob([lines, Buffer.from('b,Z\u00fcrich\n', 'latin1')]) };
   const { view, records } = await found(ansi);
@@ -330,14 +330,14 @@ test('a letter far into the file decides its encoding; a few damaged bytes do no
   expect(await problemsOf(source)).toEqual(['3: it holds bytes that are not UTF-8 text']);
 });
 
-test('a first record of many megabytes is read like others', async () => {
+test('imports a first record of several megabytes', async () => {
   const value = `{"text":"${'x'.repeat(3_000_000)}"}`;
   for (const text of [`{"key":"a","value":${value}}\n{"key":"b","value":1}\n`, `[\n{"key":"a","value":${value}}]`]) {
     expect((await written(pasted(text)))[0]).toEqual({ key: 'a', value });
   }
 });
 
-test('records without a key go to one partition after another, across portions; a stop goes on behind what was written', async () => {
+test('assigns keyless records round-robin across batches, and resumes from a given index', async () => {
   const text = 'a\n\nb\nc\nd\ne\n';
   const { view } = await found(pasted(text), { kind: 'lines' });
   const portions: unknown[] = [];

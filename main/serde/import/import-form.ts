@@ -1,5 +1,5 @@
-// How a text of records is written, by its beginning: JSON, a table, what Kafka's command-line tools print, or plain lines.
-// A first line is never taken for names of columns without a sign of it; where it could be either, a person is asked. Pure.
+// Detects a file's format from its beginning: JSON, a table, the output of Kafka's command-line tools, or plain lines.
+// The first line is treated as a header only if there is evidence for it. If it is ambiguous, the user is asked. Pure.
 
 import { isExportHead } from '../records/record-text.ts';
 import { JsonReader, jsonRow } from './json-rows.ts';
@@ -7,11 +7,11 @@ import { lineEndOf, LineReader, noCells, type LineEnd, type Row, type RowReader 
 import { columnNames, TableReader, TableRows, type TableLine, type TableShape } from './table-rows.ts';
 
 export type ImportForm =
-  /** `byLine`: a value in each line, so that a broken one spoils no other. */
+  /** `byLine` means one value per line, so that an invalid value does not affect the others. */
   | { readonly kind: 'json'; readonly byLine: boolean }
-  /** `head` null: it can't be told whether the first line names the columns. */
+  /** `head` says whether the first line is a header, and is null if that is ambiguous. */
   | { readonly kind: 'table'; readonly separator: string; readonly head: boolean | null }
-  /** kcat and kafka-console-consumer: the key, a separator, and the rest of the line is the value. */
+  /** Output of kcat and kafka-console-consumer: the key, a separator, and then the value up to the end of the line. */
   | { readonly kind: 'keyed'; readonly separator: string }
   | { readonly kind: 'lines' };
 export type FormKind = ImportForm['kind'];
@@ -19,13 +19,13 @@ export type FormKind = ImportForm['kind'];
 export type Layout = {
   readonly lineEnd: LineEnd;
   readonly table: TableShape;
-  /** Cells hold the signs of Highwater's own export. */
+  /** Whether the table is Highwater's own export, whose cells use its escape markers. */
   readonly isExport: boolean;
 };
 
-/** All of a line as it stands, among the columns. */
+/** Pseudo-column that holds the unmodified line. */
 export const wholeLine = '(whole line)';
-/** A line of a table as a JSON object. */
+/** Pseudo-column that holds a table row as a JSON object. */
 export const wholeRow = '(row as JSON)';
 
 const separators = ['\t', ',', ';', '|'] as const;
@@ -46,7 +46,7 @@ const recordWords = new Set([
 ]);
 export const isRecordWord = (name: string): boolean => recordWords.has(name.trim().toLowerCase());
 
-/** `isWhole`: the file is no longer than its beginning. */
+/** `isWhole` means that `beginning` is the entire file. */
 export function guessForm(beginning: string, isWhole: boolean, fileName: string | null): ImportForm {
   const isTable = /\.(csv|tsv)$/i.test(fileName ?? '');
   const declared = separatorLine.exec(beginning)?.[1];
@@ -68,16 +68,16 @@ export function guessForm(beginning: string, isWhole: boolean, fileName: string 
       : { kind: 'lines' };
   }
   const head = headOf(beginning, separator);
-  // Lines of a log may well have as many commas each.
+  // Log lines can all have the same number of commas without being a table.
   const isText = /\.(log|txt)$/i.test(fileName ?? '') && separator !== '\t';
   if (isTable || head === true || (head === null && !isText)) return { kind: 'table', separator, head };
-  // Text may have as many commas in each line; kcat separates keys and values with a tab.
+  // Prose can have the same number of commas on each line. Two tab-separated cells are kcat's key and value.
   return separator === '\t' && tableOf(beginning, separator).lines[0]?.cells.length === 2
     ? { kind: 'keyed', separator }
     : { kind: 'lines' };
 }
 
-/** Another kind than the guessed one, as a person chose it. */
+/** Builds the format for a kind that the user chose instead of the detected one. */
 export function formOfKind(kind: FormKind, beginning: string, isWhole: boolean): ImportForm {
   const separator = separatorLine.exec(beginning)?.[1] ?? separatorOf(beginning) ?? ',';
   switch (kind) {
@@ -97,7 +97,7 @@ export function layoutOf(form: ImportForm, beginning: string): Layout {
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
   const columns = columnNames((lines[0]?.cells ?? []).map((cell) => (hasHead ? cell : null)));
-  // Of cells in quotes the space is gone already.
+  // Ignore lines with quotes: the reader has already dropped the space before a quoted cell.
   const following = lines.flatMap(({ cells, text }) => (text.includes('"') ? [] : cells.slice(1)));
   const table = {
     columns,
@@ -129,13 +129,13 @@ function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[])
   if (good * 2 > lines.length) return { kind: 'json', byLine: true };
   if (!/^\s*[{[]/.test(beginning)) return null;
   const [value] = new JsonReader().take(beginning, isWhole);
-  // A value that is longer than the beginning looks like JSON as far as it goes.
+  // If the first value extends past the sample, decide by its opening characters.
   const isJson =
     value === undefined ? !isWhole && /^\s*(?:\{\s*["}]|\[\s*[[{"\]])/.test(beginning) : value.problem === null;
   return isJson ? { kind: 'json', byLine: false } : null;
 }
 
-/** What kafka-console-consumer puts before the key when it is asked for it. */
+/** The metadata that kafka-console-consumer optionally prints before the key. */
 const stamped = /^(?:(?:CreateTime|LogAppendTime|Partition|Offset):-?\d+|NoTimestampType|NO_HEADERS)(?:\t|$)/;
 
 function hasJsonBehind(line: string, separator: string): boolean {
@@ -157,7 +157,7 @@ function keyedRow(line: number, text: string, separator: string): Row {
     rest = rest.slice(rest.indexOf('\t') + 1);
   }
   const at = rest.indexOf(separator);
-  // The console consumer prints the word where there is nothing; kcat prints nothing.
+  // For a null key or value, the console consumer prints "null" and kcat prints nothing.
   const part = (one: string): string | null => (isStamped && one === 'null' ? null : one);
   cells.set('key', at <= 0 ? null : part(rest.slice(0, at)));
   cells.set('value', part(rest.slice(at + 1)));
@@ -165,14 +165,14 @@ function keyedRow(line: number, text: string, separator: string): Row {
 }
 
 type Sample = {
-  /** How many lines stand above the table: they fill one cell at most, where others fill several. */
+  /** The number of title lines above the table. They have at most one filled cell, while table rows have several. */
   readonly titles: number;
   readonly lines: readonly TableLine[];
 };
 
 const titlesMax = 10;
 
-/** Without `sep=`, titles, and columns that are empty from head to foot. */
+/** Parses the sample as a table, dropping the `sep=` line, title lines and empty trailing columns. */
 function tableOf(beginning: string, separator: string): Sample {
   const text = beginning.replace(separatorLine, '');
   const all = new TableReader(separator, lineEndOf(beginning)).take(text, true);
@@ -191,14 +191,17 @@ function tableOf(beginning: string, separator: string): Sample {
 const middleOf = (counts: readonly number[]): number =>
   counts.toSorted((a, b) => a - b)[Math.floor(counts.length / 2)] ?? 0;
 
-/** The one that cuts nearly all lines into as many cells. `isTable`: the name of the file says that there is one. */
+/**
+ * Finds the separator that splits nearly all lines into the same number of cells. `isTable` means that the file
+ * extension indicates a table.
+ */
 function separatorOf(beginning: string, isTable = false): string | null {
   const found = separators.flatMap((separator) => {
     const good = tableOf(beginning, separator).lines.filter(({ problem }) => problem === null);
     const counts = good.map(({ cells }) => cells.length);
     const usual = middleOf(counts);
     const alike = counts.filter((count) => count === usual).length;
-    // A head of nothing but words for parts of a record leaves no doubt.
+    // A header made up only of record field names is strong evidence of a table.
     const isHeaded = good[0]?.cells.every((cell) => cell !== null && isRecordWord(cell)) === true;
     const isSure = isHeaded || isTable;
     return usual > 1 && good.length > (isSure ? 0 : 1) && alike >= good.length * (isSure ? 0.5 : 0.9)
@@ -211,7 +214,7 @@ function separatorOf(beginning: string, isTable = false): string | null {
 const isData = (cell: string): boolean =>
   /^\s*(?:[-+]?[\d.,]*\d[\d.,]*\s*%?|[{[].*|true|false|\d{1,4}[-/.]\d.*)\s*$/i.test(cell);
 
-/** Whether the first line names the columns; null: it may or may not. */
+/** Returns whether the first line is a header, or null if that is ambiguous. */
 function headOf(beginning: string, separator: string): boolean | null {
   const [first, ...others] = tableOf(beginning, separator).lines;
   const names = first?.cells ?? [];

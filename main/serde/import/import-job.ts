@@ -1,5 +1,5 @@
-// What the worker does with a file: reads all of it once for what it holds and what can't be read, and once more in
-// portions to be written. Nothing is kept but counts, the first rows and the first problems.
+// The import worker's two passes over a file. The first counts records and finds invalid rows, and the second yields
+// batches to produce. Only the counts, the first rows and the first errors stay in memory.
 
 import { base64Of, hexOf, readableText } from '../../core/bytes.ts';
 import { RecordPacker } from '../records/packed-records.ts';
@@ -8,19 +8,19 @@ import { EncodingError } from './decode-file.ts';
 import { toRecord, type ImportRecord } from './import-records.ts';
 import { look, readRows, type FileChoices, type FileView, type Source } from './read-file.ts';
 
-/** A record for the table of the dialog. */
+/** A record in the import dialog's preview table. */
 export type ShownRecord = {
-  /** Among all that the file holds, from 0. */
+  /** Zero-based index among all rows of the file. */
   readonly index: number;
   readonly line: number;
-  /** Cut to what a cell shows. Null is null. */
+  /** Truncated for display, or null for a null key. */
   readonly key: string | null;
   readonly value: string | null;
   readonly timestamp: Timestamp | null;
   readonly problem: string | null;
 };
 
-/** What moves while a file is read. */
+/** Counters that advance while a file is read. */
 export type Counts = {
   readonly records: number;
   readonly leftOut: number;
@@ -30,10 +30,10 @@ export type Counts = {
   readonly isComplete: boolean;
 };
 
-/** View and rows stay the same objects until they change. */
+/** `view` and `shown` keep their identity until their content changes. */
 export type Found = Counts & {
   readonly view: FileView;
-  /** The first records, then further ones that can't be read. */
+  /** The first records, followed by later rows that are invalid. */
   readonly shown: readonly ShownRecord[];
 };
 
@@ -41,7 +41,7 @@ const shownFirst = 200;
 const shownProblems = 500;
 const shownCharacters = 300;
 
-/** Tells what was found so far, first soon, then after each piece, at last all of it. */
+/** Scans the file and yields the results so far after each chunk. The last result is complete. */
 export async function* examine(source: Source, choices: FileChoices): AsyncGenerator<Found> {
   let view = await look(source, choices);
   for (;;) {
@@ -49,7 +49,7 @@ export async function* examine(source: Source, choices: FileChoices): AsyncGener
       yield* count(source, view);
       return;
     } catch (error) {
-      // A byte far into the file can still tell that it is in another encoding.
+      // A byte late in the file can reveal a different encoding. Start over with that encoding.
       if (!(error instanceof EncodingError)) throw error;
       view = await look(source, { ...choices, encoding: error.likely });
     }
@@ -89,16 +89,19 @@ function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, ind
   return { index, line, key: shownText(key), value: shownText(value), timestamp, problem };
 }
 
-/** Of a key or a value, as far as a cell shows it. */
+/** Formats a key or value for the preview, truncated to fit a cell. */
 export function shownText(bytes: Uint8Array | null): string | null {
   if (bytes === null) return null;
   const text = readableText(bytes);
   return text === null ? hexOf(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
 }
 
-/** Where each record is: among all that the file holds, and in which line. */
+/** A batch of records to produce, with each record's row index and line number in the file. */
 export type Portion = {
-  /** Base64 of main/serde/records/packed-records.ts: a text costs the page nothing, thousands of objects do. */
+  /**
+   * Base64 of the format in main/serde/records/packed-records.ts. One string is far cheaper for the page to receive
+   * than thousands of objects.
+   */
   readonly records: string;
   readonly indexes: Float64Array;
   readonly lines: Float64Array;
@@ -107,14 +110,14 @@ export type Portion = {
 export type PortionLimits = { readonly records: number; readonly bytes: number };
 
 export type PortionPlan = {
-  /** Records before this one were written already. */
+  /** Index of the first row to send. Earlier rows were already written. */
   readonly begin: number;
   readonly limits: PortionLimits;
-  /** Records without a key go to one after another: together they would all go to one. */
+  /** Keyless records are assigned round-robin. Otherwise a whole batch would go to one partition. */
   readonly partitionCount: number;
 };
 
-/** What can be read, in the order of the file. */
+/** Yields the valid records in file order. */
 export async function* portionsOf(
   source: Source,
   view: FileView,

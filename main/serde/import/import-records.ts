@@ -1,5 +1,5 @@
-// Rows of a file as records of Kafka: which column is the key, the value and so on, guessed first and chosen by a person.
-// Texts become bytes as they stand. Pure.
+// Maps file rows to Kafka records. The columns for key, value and other parts are guessed, and the user can override
+// them. Text is encoded without modification. Pure.
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { isJson, jsonItems } from '../json/exact-json.ts';
@@ -16,7 +16,7 @@ import { isRecordWord, wholeLine, wholeRow, type ImportForm, type Layout } from 
 import { momentOf, orderOf, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 
-/** Which column a part of the record comes from; null is none. */
+/** The source column for each part of a record, or null for none. */
 export type Mapping = {
   readonly key: string | null;
   readonly value: string | null;
@@ -30,17 +30,17 @@ export type ImportRecord = {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
-  /** Null: by the key. */
+  /** Null to partition by key. */
   readonly partition: number | null;
-  /** Null: now. */
+  /** Null to use the current time. */
   readonly timestamp: Timestamp | null;
-  /** Why it will not be written. */
+  /** Why the record is invalid and will be skipped, or null. */
   readonly problem: string | null;
 };
 
 const columnsMax = 200;
 
-/** To choose from. */
+/** Lists the columns that the user can map. */
 export function columnsOf(rows: readonly Row[], form: ImportForm, layout: Layout): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
@@ -48,8 +48,8 @@ export function columnsOf(rows: readonly Row[], form: ImportForm, layout: Layout
 }
 
 /**
- * A column is taken for a part of the record when every row has it and its name says so. `value` counts only in a file of
- * records: beside other fields, as in a sensor's reading, all of them together are the value.
+ * Maps a column to a record part if every row has it and its name matches. A `value` column counts only in a file of
+ * Kafka records. Next to unrelated fields, as in a sensor reading, the whole row is the value.
  */
 export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Layout): Mapping {
   const good = rows.filter(({ problem }) => problem === null);
@@ -60,7 +60,7 @@ export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Lay
   const named = (...names: readonly string[]): string | null =>
     names.flatMap((name) => columns.find((column) => column.trim().toLowerCase() === name) ?? [])[0] ?? null;
   if (isOfRecords) {
-    // Later records may have what none of the first has.
+    // Always map the key and headers, since later records may have them even if the sampled ones do not.
     const [value, timestamp] = [named('value', 'payload') ?? 'value', named('timestamp', 'ts', 'time')];
     return { key: 'key', value, headers: 'headers', partition: null, timestamp };
   }
@@ -69,7 +69,7 @@ export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Lay
   const isRecord = value !== null && (key !== null || common.every(isRecordWord));
   if (isRecord) {
     const timestamp = named('timestamp', 'ts', 'time');
-    // Where records come from need not be where they go: a partition is asked for, not guessed.
+    // Never guess the partition: the source partition is not necessarily the intended destination.
     return { key, value, headers: named('headers'), partition: null, timestamp };
   }
   const none = { headers: null, partition: null, timestamp: null };
@@ -84,7 +84,10 @@ export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Lay
   };
 }
 
-/** Of a tool that prints records with their places. It leaves out what a record has not: rpk its key, value or headers, kcat the headers. */
+/**
+ * Whether the row comes from a tool that prints records with partition and offset. Such tools omit absent fields: rpk
+ * omits the key, value or headers, and kcat the headers.
+ */
 function isPlacedRecord({ cells }: Row): boolean {
   return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordWord);
 }
@@ -96,10 +99,10 @@ export type RecordPlan = {
   readonly dateOrder: DateOrder | null;
 };
 
-/** Stands for whatever is not null where only that counts. */
+/** Placeholder for a non-null key or value whose content is not needed. */
 const something = new Uint8Array();
 
-/** `isCounted`: nobody looks at key and value, so that their bytes need not be made. */
+/** With `isCounted`, the record is only being counted, so its key and value are not encoded. */
 export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordPlan, isCounted = false): ImportRecord {
   const { line } = row;
   const failed = (problem: string): ImportRecord => ({ ...nothing, line, problem });
@@ -144,7 +147,7 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
 
 const nothing = { key: null, value: null, headers: [], partition: null, timestamp: null } as const;
 
-/** Which part of dates comes first, by those that can be read in one way only. */
+/** Infers whether the day or the month comes first from the first unambiguous date. */
 export function guessDateOrder(rows: readonly Row[], column: string | null): DateOrder | null {
   if (column === null) return null;
   for (const { cells } of rows) {
@@ -154,12 +157,12 @@ export function guessDateOrder(rows: readonly Row[], column: string | null): Dat
   return null;
 }
 
-/** Values that were written over several lines for reading lose the gaps, and nothing else. */
+/** Removes the whitespace between the tokens of multi-line JSON and changes nothing else. */
 function onOneLine(json: string): string {
   return /[\r\n]/.test(json) ? json.replaceAll(/("(?:[^"\\]|\\.)*")|\s+/g, '$1') : json;
 }
 
-/** Numbers stay numbers, digit for digit; all else is text. */
+/** Numeric cells become JSON numbers with their digits unchanged. Other non-null cells become strings. */
 function rowAsJson({ cells }: Row): string {
   const isNumber = (cell: string): boolean => /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(cell);
   const members = Array.from(cells, ([name, cell]) => {
@@ -175,13 +178,15 @@ function partitionOf(text: string | null): number | null {
   return Number(text);
 }
 
-/** Whether numbers are timestamps as Kafka had them, whatever their size: where a tool printed records with their places. */
+/**
+ * Whether numeric times are raw Kafka timestamps, whatever their magnitude. This holds for the output of Kafka tools.
+ */
 function isKafkas({ cells }: Row, form: ImportForm): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
 }
 
 function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boolean): Timestamp | null {
-  // In front of long numbers exports have an apostrophe, against spreadsheets.
+  // Exports prefix long numbers with an apostrophe, so that spreadsheets do not round them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
   const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : momentOf(text, order);
@@ -190,7 +195,7 @@ function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boo
   return moment;
 }
 
-/** The JSON of exports, the flat list of `kcat -J`, or `name:value,…` of the console consumer. */
+/** Parses headers from exported JSON, the flat list of `kcat -J`, or the console consumer's `name:value,…`. */
 function headersOf(text: string | null): readonly RecordHeader[] {
   if (text === null || text === '' || text === 'NO_HEADERS') return [];
   const json = text.startsWith('"') ? (JSON.parse(text) as string) : text;

@@ -1,9 +1,12 @@
-// Times as files have them: numbers since 1970 in seconds or finer, and dates. Nothing is guessed from what is no time, as
-// `Date.parse` does: to it "order-5" is a day in May. Pure.
+// Parses times in imported files: epoch numbers in seconds or finer units, and dates. It is stricter than `Date.parse`,
+// which reads "order-5" as a day in May. Pure.
 
 export type DateOrder = 'day-first' | 'month-first';
 
-/** `unclear`: a date like 02.01.2026, while nobody has said which part is the day. Null: it is no time. */
+/**
+ * Epoch milliseconds, `unclear` for a date like 02.01.2026 while the date order is unknown, or null for an invalid
+ * time.
+ */
 export type Moment = number | 'unclear' | null;
 
 const zone = String.raw`\s*(?<zone>Z|UTC|GMT|[+-]\d{2}(?::?\d{2})?)?`;
@@ -15,7 +18,7 @@ const yearLast = new RegExp(
 );
 const named = /^(?=.*\b\d{4}\b)(?=.*\b\d{1,2}\b).*\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\b/i;
 
-/** Numbers below this many seconds, in 1973, are more likely counts than times. */
+/** Numbers below this (1973 in epoch seconds) are more likely counts than times. */
 const leastSeconds = 1e8;
 
 export function momentOf(text: string, order: DateOrder | null): Moment {
@@ -34,7 +37,7 @@ export function momentOf(text: string, order: DateOrder | null): Moment {
   return Number.isNaN(parsed) ? null : parsed;
 }
 
-/** What a date says of all others in its column; null: nothing. */
+/** Returns the date order that this date implies, or null if it is ambiguous. */
 export function orderOf(text: string): DateOrder | null {
   const { one, two } = yearLast.exec(text.trim())?.groups ?? {};
   if (one === undefined || two === undefined) return null;
@@ -42,7 +45,9 @@ export function orderOf(text: string): DateOrder | null {
   return Number(two) > 12 ? 'month-first' : null;
 }
 
-/** Seconds, milli-, micro- or nanoseconds, by their size: each is of this era in one of them only. */
+/**
+ * Infers seconds, milliseconds, microseconds or nanoseconds from the magnitude. Only one unit gives a plausible date.
+ */
 function millisecondsOf(number: number): number | null {
   if (number < leastSeconds) return null;
   if (number < 1e11) return Math.floor(number * 1000);
@@ -50,7 +55,7 @@ function millisecondsOf(number: number): number | null {
   return Math.floor(number / (number < 1e17 ? 1e3 : 1e6));
 }
 
-/** Without a zone it is the time of this machine. */
+/** A date without a zone is in the local time zone. */
 function dateOf(parts: Readonly<Record<string, string | undefined>>, month: number, day: number): number | null {
   const part = (name: string): number => Number(parts[name] ?? 0);
   const isAfternoon = parts['half']?.toLowerCase() === 'pm';

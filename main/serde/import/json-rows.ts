@@ -1,12 +1,12 @@
-// JSON values one after another, over any number of lines, bare or in one list: what jq, rpk and REST interfaces write.
-// Texts of values stay as they stand, so that no digit is lost. Pure.
+// Reads a sequence of JSON values, concatenated or in one array and spanning any number of lines, as jq, rpk and REST
+// APIs write them. Values keep their source text, so that no digits are lost. Pure.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { jsonMembers } from '../json/exact-json.ts';
 import { jsonExtent } from '../json/json-extent.ts';
 import { countLines, noCells, rowCharactersMax, type Row, type RowReader } from './rows.ts';
 
-/** A row of one JSON text; an object's members are its cells. */
+/** Builds a row from one JSON value. An object's members become its cells. */
 export function jsonRow(line: number, text: string): Row {
   const members = jsonMembers(text);
   if (members !== null) {
@@ -27,7 +27,7 @@ function jsonProblem(text: string): string | null {
 export class JsonReader implements RowReader {
   #text = '';
   #line = 1;
-  /** Between the brackets of the list that holds the values. */
+  /** Whether the reader is inside the top-level array. */
   #isInList = false;
 
   take(piece: string, isLast: boolean): readonly Row[] {
@@ -51,7 +51,7 @@ export class JsonReader implements RowReader {
         at = extent.end;
         continue;
       }
-      // The records behind a broken one are found by their beginning, which is where this one has its own.
+      // Recover from an invalid record at the next line that opens an object with the same indentation.
       const next = this.#nextAlike(at);
       const text = this.#text.slice(at, next);
       rows.push({ line, text, cells: noCells, problem: 'a bracket or a quote that opens here never closes' });
@@ -62,7 +62,7 @@ export class JsonReader implements RowReader {
     return rows;
   }
 
-  /** Over what stands between values. */
+  /** Skips whitespace, separators and the brackets of the top-level array. */
   #skip(from: number): number {
     let at = from;
     for (; at < this.#text.length; at++) {

@@ -1,5 +1,5 @@
-// A file of records from its first look to its last row. What the beginning seemed to say is corrected when a later byte
-// says otherwise, before anything was written.
+// Detects the format of an import file and streams its rows. If a later byte contradicts the detected encoding, the
+// first pass corrects it before any record is written.
 
 import { decodeFile, EncodingError, guessEncoding, type FileEncoding } from './decode-file.ts';
 import { readerOf } from './import-form.ts';
@@ -12,7 +12,7 @@ export type Source = { readonly blob: Blob; readonly fileName: string | null };
 
 export type FileView = Understanding & { readonly encoding: FileEncoding };
 
-/** Nearly always the first is enough; a first record may be longer. */
+/** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
 export async function look({ blob, fileName }: Source, choices: FileChoices): Promise<FileView> {
@@ -42,7 +42,7 @@ async function firstPiece(blob: Blob, encoding: FileEncoding, bytes: number): Pr
 
 export type RowsRead = { readonly rows: readonly Row[]; readonly readBytes: number };
 
-/** Throws EncodingError. */
+/** Throws EncodingError if a file assumed to be UTF-8 is not. */
 export async function* readRows({ blob }: Source, view: FileView): AsyncGenerator<RowsRead> {
   const reader = readerOf(view.form, view.layout);
   for await (const { text, readBytes, isLast } of decodeFile(blob, view.encoding)) {

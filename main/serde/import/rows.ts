@@ -1,36 +1,36 @@
-// What a file of records is made of before anything is known of keys and values: a row for each line, each JSON value or
-// each line of a table. Readers take a text piece by piece and keep only what is not complete yet. Pure.
+// Rows are the units of an import file before they are mapped to records: one per line, JSON value or table row.
+// Readers consume text in chunks and buffer only the incomplete row. Pure.
 
 export type Row = {
-  /** Where it begins, from 1. */
+  /** The one-based line on which the row starts. */
   readonly line: number;
-  /** As it stands in the file. */
+  /** The row's source text. */
   readonly text: string;
-  /** By column. In JSON the texts of the values; in a table null is an empty cell without quotes. */
+  /** Cells by column name. For JSON, the source text of each member. In a table, null is an empty unquoted cell. */
   readonly cells: ReadonlyMap<string, string | null>;
-  /** Why it can't be read. */
+  /** Why the row is invalid, or null. */
   readonly problem: string | null;
 };
 
 export type RowReader = {
-  /** Rows that are complete with this piece; with the last one, all that is left. */
+  /** Returns the rows that this chunk completes, or all remaining rows for the last chunk. */
   take(piece: string, isLast: boolean): readonly Row[];
 };
 
-/** Beyond the largest message that anybody sends; an open quote or bracket is given up here. */
+/** Larger than any realistic message. At this length, an open quote or bracket is treated as unclosed. */
 export const rowCharactersMax = 64 * 1024 * 1024;
 
 export const noCells: ReadonlyMap<string, string | null> = new Map();
 
-/** Old Macs end lines with CR alone: taken for an end only where there is no LF at all. */
+/** Classic Mac OS ends lines with CR alone. CR counts as a line ending only if the text has no LF. */
 export type LineEnd = '\n' | '\r';
 export function lineEndOf(beginning: string): LineEnd {
-  // Within quotes other ends may stand than between lines.
+  // Ignore quoted cells, which can contain different line endings.
   const between = beginning.replaceAll(/"[^"]*"/g, '');
   return !between.includes('\n') && /\r(?!$)/.test(between) ? '\r' : '\n';
 }
 
-/** Each line that is not blank, as `read` makes a row of it. */
+/** Converts each non-blank line to a row with `read`. */
 export class LineReader implements RowReader {
   readonly #lineEnd: LineEnd;
   readonly #read: (line: number, text: string) => Row;
