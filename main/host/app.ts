@@ -9,12 +9,12 @@ import { Workspaces } from './workspaces/workspaces.ts';
 
 export type AppOptions = {
   readonly engine: EngineOptions;
-  /** Where workspaces live. */
+  /** The directory that contains the workspaces. */
   readonly root: string;
   readonly isRootEphemeral: boolean;
 };
 
-/** Takes the directory of the first cluster and prepares it; throws ClusterError when it can't. */
+/** Locks the initial cluster's directory and prepares the app. Throws ClusterError on failure. */
 export async function prepareApp(options: AppOptions): Promise<{ workspaces: Workspaces; engine: Engine }> {
   const { engine: first, root, isRootEphemeral } = options;
   const { brokerScript, dataDir, ephemeral = false } = first;
@@ -36,7 +36,8 @@ export async function prepareApp(options: AppOptions): Promise<{ workspaces: Wor
       dataDir,
       ephemeral,
       cluster: engine,
-      // What was given on the command line stands in the directory since; an ephemeral one is gone and made anew.
+      // A persistent cluster has its options stored in its directory. An ephemeral one was deleted and needs them
+      // again.
       reopen: () => Engine.prepare(ephemeral ? first : { ...stays, dataDir, brokerScript }),
     },
     open: ({ path, settings }, secrets) =>

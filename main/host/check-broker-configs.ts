@@ -1,5 +1,4 @@
-// Checks broker configs as Kafka would, before a broker is started with them: for the form that creates a cluster, and for the
-// command line.
+// Validates broker configs as Kafka would, before a broker starts. Used by the cluster form and the command line.
 
 import { configError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
@@ -10,18 +9,18 @@ import { nearest } from '../core/nearest.ts';
 export type ConfigProblem = {
   readonly name: string;
   readonly message: string;
-  /** A warning does not keep the cluster from being made. */
+  /** A warning does not prevent the cluster from being created. */
   readonly severity: 'error' | 'warning';
 };
 
-/** What a workspace's own fields decide. */
+/** Configs that are derived from a workspace's other settings, with the reason. */
 const decidedElsewhere: Readonly<Record<string, string>> = {
   ...managedSettings,
   'broker.id': 'brokers are numbered from 1',
   'broker.rack': 'racks have their own field',
 };
 
-/** Kafka's authorizer reads the first two, and other parts of it what has their prefix: none stands among the broker's own. */
+/** Configs that are read by Kafka's authorizer or plugins, and so are not among the broker's config definitions. */
 const ofParts =
   /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found|(?:config\.providers|rlmm\.config|rsm\.config)\..+)$/;
 const ofMechanism = /^(?:plain|scram-sha-\d+|oauthbearer|gssapi)\./;
@@ -30,7 +29,7 @@ export function checkBrokerConfigs(configs: Readonly<Record<string, string>>): C
   return Object.entries(configs).flatMap(([name, value]): ConfigProblem[] => {
     const reason = decidedElsewhere[name];
     if (reason !== undefined) return [{ name, message: `${name} can’t be set here: ${reason}`, severity: 'error' }];
-    // One listener may have its own, and so may one of its mechanisms.
+    // A config may be prefixed with a listener name and a SASL mechanism.
     const base = parseListenerSetting(name)?.base ?? name;
     const definition = brokerConfigs.get(base) ?? brokerConfigs.get(base.replace(ofMechanism, ''));
     if (definition === undefined && ofParts.test(name)) return [];

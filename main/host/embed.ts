@@ -21,50 +21,50 @@ import { nodeRuntime } from '../runtime/node/node-runtime.ts';
 export type * from './public-types.ts';
 
 export type StartClusterOptions = {
-  /** Default 3. */
+  /** Number of brokers. Defaults to 3. */
   readonly brokers?: number;
-  /** First client port; default: free ones. */
+  /** The first client port. By default, free ports are picked. */
   readonly port?: number;
-  /** Kept and resumed when given; otherwise a temporary directory that `stop` removes. */
+  /** A data directory that is kept and resumed. By default, a temporary one is used, which `stop` deletes. */
   readonly dataDir?: string;
   readonly profile?: ProfileName;
-  /** Log directories of each broker. Default 1. */
+  /** Number of log directories per broker. Defaults to 1. */
   readonly logDirs?: number;
   /** Adds a schema registry for Avro, Protobuf and JSON Schema that speaks Confluent's REST API. */
   readonly schemaRegistry?: boolean;
   /** Kafka broker properties. */
   readonly configs?: Readonly<Record<string, string>>;
-  /** Passwords by user: makes a further listener, for clients that log in. */
+  /** Passwords by user name. Adds a secured listener that requires SASL authentication. */
   readonly users?: Readonly<Record<string, string>>;
-  /** Makes the further listener encrypt, and ask for certificates of clients or not. */
+  /** Enables TLS on the secured listener, optionally with client certificates. */
   readonly tls?: { readonly clientAuth?: ClientAuth };
-  /** Brokers and controllers reach each other in the same way; needs `users` or `tls`. */
+  /** Applies the same security between brokers and controllers. Requires `users` or `tls`. */
   readonly secureInternal?: boolean;
   /**
-   * The name or address under which containers and other machines reach this one, like `host.docker.internal`: makes a
-   * further listener, open to them.
+   * The host name or address that containers and other machines use to connect, such as `host.docker.internal`. Adds a
+   * listener for them.
    */
   readonly advertise?: string;
-  /** Created before `startCluster` resolves. */
+  /** Topics to create before `startCluster` resolves. */
   readonly topics?: readonly (string | FirstTopic)[];
-  /** `__consumer_offsets` is created, too, so that the first consumer of a group need not wait for it. */
+  /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
   readonly offsetsTopic?: boolean;
-  /** Default 60,000. */
+  /** Time allowed for the brokers to start. Defaults to 60,000. */
   readonly startTimeoutMs?: number;
 };
 
 export type RunningCluster = {
-  /** For any Kafka client: `host:port,host:port,…`. */
+  /** Bootstrap servers for any Kafka client, as `host:port,host:port,…`. */
   readonly bootstrap: string;
-  /** The same for clients that log in or come over TLS; null without users and TLS. */
+  /** Bootstrap servers of the secured listener. Null without `users` or `tls`. */
   readonly securedBootstrap: string | null;
-  /** For clients in containers and on other machines; null without `advertise`. */
+  /** Bootstrap servers for containers and other machines. Null without `advertise`. */
   readonly externalBootstrap: string | null;
-  /** PEM files for clients; null without TLS. */
+  /** Paths of the PEM files for clients. Null without TLS. */
   readonly tlsFiles: { readonly authority: string; readonly client: string } | null;
-  /** For `schema.registry.url`; null without a schema registry. */
+  /** The value for `schema.registry.url`. Null without a schema registry. */
   readonly schemaRegistryUrl: string | null;
-  /** The same behind the logins and certificates of `users` and `tls`. */
+  /** The schema registry URL that is secured by `users` and `tls`. */
   readonly securedSchemaRegistryUrl: string | null;
   readonly clusterId: string;
   readonly dataDir: string;
@@ -75,49 +75,49 @@ export type RunningCluster = {
     readonly host: string;
     readonly port: number;
   }[];
-  /** SIGKILL; resolves when the process is gone. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   kill(brokerId: number): Promise<void>;
-  /** Resolves when the broker is registered and unfenced. */
+  /** Starts a stopped broker, and resolves when it is registered and unfenced. */
   start(brokerId: number): Promise<void>;
-  /** Controlled shutdown of one broker. */
+  /** Performs a controlled shutdown of one broker. */
   stopBroker(brokerId: number): Promise<void>;
-  /** SIGSTOP. */
+  /** Freezes a broker with SIGSTOP. */
   pause(brokerId: number): Promise<void>;
-  /** SIGCONT. */
+  /** Resumes a broker with SIGCONT. */
   resume(brokerId: number): Promise<void>;
-  /** Cuts, slow links, bad disks, skewed clocks: acts on the running broker until it is healed. */
+  /** Injects a fault, such as a network cut, slow link, bad disk or clock skew. It lasts until it is cleared. */
   addFault(fault: Fault): Promise<ActiveFault>;
   clearFault(faultId: string): Promise<void>;
-  /** The message that a hold has never arrives, and its connection breaks; `clearFault` lets it go on. */
+  /** Drops the held message and breaks its connection. `clearFault` would deliver it instead. */
   dropMessage(faultId: string): Promise<void>;
-  /** Resolves with how many there were. */
+  /** Clears all faults, and resolves with their number. */
   clearFaults(): Promise<number>;
-  /** The broker's machine loses power: what it had not synced is gone. */
+  /** Simulates a power loss, which ends the broker and discards its unsynced writes. */
   powerLoss(brokerId: number, how?: PowerLoss): Promise<void>;
   /**
-   * Runs a drill of the library, or a drill file, on this cluster; resolves with its verdict and evidence. Its topics
-   * and groups begin with `drill-`. Throws when the file is wrong or the cluster too small.
+   * Runs a library drill or a drill file on this cluster, and resolves with its verdict and evidence. Its topics and
+   * groups are prefixed with `drill-`. Throws if the file is invalid or the cluster is too small.
    */
   runDrill(nameOrFile: string, options?: RunDrillOptions): Promise<DrillRunRecord>;
   /**
-   * Probes a program on this cluster, between topics in which there are no records yet. See `probe`. It kills brokers, and holds
-   * or drops requests of any client: let nobody else use the cluster meanwhile.
+   * Probes a program on this cluster, using topics that must be empty. See `probe`. The probe kills brokers and holds
+   * or drops any client's requests, so do not use the cluster for anything else meanwhile.
    */
   probe(options: ProbeOptions): Promise<ProbeReport>;
   /** The cluster as the screens show it: leaders, epochs, ISR, offsets, groups, events. */
   view(): ClusterView;
-  /** Controlled shutdown of all; removes the directory unless one was given. */
+  /** Shuts down all brokers, and deletes the data directory unless `dataDir` was given. */
   stop(): Promise<void>;
   /** The same as `stop`, for `await using cluster = await startCluster()`. */
   [Symbol.asyncDispose](): Promise<void>;
 };
 
 export type RunDrillOptions = {
-  /** Which follower, which keys: what a drill leaves open. Default: 1. */
+  /** Seeds the drill's random choices, such as followers and keys. Defaults to 1. */
   readonly seed?: number;
 };
 
-/** Runs a drill of the library, or a drill file, on a cluster of its own that is gone afterwards. */
+/** Runs a library drill or a drill file on a temporary cluster. */
 export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Promise<DrillRunRecord> {
   const plan = new DrillLibrary(nodeRuntime().disk, join(distDirectory(), 'drills')).find(nameOrFile);
   const dataDir = makeTemporaryDirectory('highwater-drill-');
@@ -125,33 +125,39 @@ export function runDrill(nameOrFile: string, options: RunDrillOptions = {}): Pro
 }
 
 export type ProbeOptions = {
-  /** `{bootstrap}` in it is the cluster's address, also given as HIGHWATER_BOOTSTRAP. */
+  /**
+   * The program and its arguments. `{bootstrap}` is replaced with the cluster's address, which is also set as
+   * HIGHWATER_BOOTSTRAP.
+   */
   readonly command: readonly string[];
   /** The topic that the program reads. */
   readonly in: string;
-  /** The topic that it writes; or `check` tells what it did. */
+  /** The topic that the program writes. Use `check` instead if its effects are elsewhere. */
   readonly out?: string;
-  /** Default `at-least-once`. */
+  /** The guarantee to verify. Defaults to `at-least-once`. */
   readonly expect?: DeliveryGuarantee;
   readonly env?: Readonly<Record<string, string>>;
   readonly directory?: string;
-  /** Where a result has the id of its record, like `value.orderId`; its key when left out. */
+  /** An expression that extracts the input record's id from a result, such as `value.orderId`. Defaults to the key. */
   readonly match?: string;
   /** A command that prints the ids of all effects. */
   readonly check?: readonly string[];
-  /** The value of the records; `{id}` and `{number}` are filled in. */
+  /** A template for the input records' value, with the placeholders `{id}` and `{number}`. */
   readonly record?: string;
-  /** Words in its output that tell that it is ready. */
+  /** Text in the program's output that signals that it is ready. */
   readonly ready?: string;
-  /** Of both topics. Default 2. */
+  /** Partition count of both topics. Defaults to 2. */
   readonly partitions?: number;
-  /** No moment is begun after this time. Default five minutes. */
+  /** Time budget, after which no new disturbance is started. Defaults to five minutes. */
   readonly forMs?: number;
-  /** Only moments whose description has these words. */
+  /** Runs only the disturbances whose description contains these words. */
   readonly only?: string;
 };
 
-/** Disturbs a program at each of its requests, on a cluster of its own: which records does it lose or repeat, and why? */
+/**
+ * Disturbs a program at each of its requests on a temporary cluster, and reports which records it loses or duplicates,
+ * and why.
+ */
 export function probe(options: ProbeOptions): Promise<ProbeReport> {
   return runProbeOnFreshCluster({
     ...probeSettings(options),
@@ -176,7 +182,7 @@ function securedAccess({ users, tls, secureInternal }: StartClusterOptions): Sec
 const distDirectory = () => dirname(fileURLToPath(import.meta.url));
 const brokerScript = () => join(distDirectory(), 'broker', 'process.js');
 
-/** Starts a cluster of real broker processes; resolves when a client that asks any of them sees all. */
+/** Starts a cluster of real broker processes, and resolves when every broker lists all brokers in its metadata. */
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
   const engine = await Engine.prepare({
     dataDir: options.dataDir ?? makeTemporaryDirectory('highwater-'),

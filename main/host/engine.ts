@@ -41,11 +41,11 @@ import { placesWith } from '../rehearsal/clients/kafkajs.ts';
 import type { HostedCluster } from './workspaces/hosted-cluster.ts';
 
 export type EngineOptions = Omit<LaunchOptions, 'onChange' | 'socketDirectory'> & {
-  /** Created before the start is over. */
+  /** Topics to create before the start completes. */
   readonly firstTopics?: FirstTopics;
 };
 
-/** On a cluster that has other topics, those of drills are known by this. */
+/** Prefix of a drill's topics and groups on a cluster that is shared with other topics. */
 const sharedDrillPrefix = 'drill-';
 
 export class Engine implements HostedCluster {
@@ -62,7 +62,7 @@ export class Engine implements HostedCluster {
   readonly #shown: ClusterPublisher;
   readonly #token: string;
   readonly #socketDirectory: string;
-  /** Who was given a password this time. */
+  /** Users who were given a password at this launch. */
   readonly #renewedUsers: readonly string[];
   readonly #firstTopics: FirstTopics;
   #control: Listener | null = null;
@@ -129,7 +129,7 @@ export class Engine implements HostedCluster {
       Engine.openFresh(needs, { dataDir: makeTemporaryDirectory('highwater-drill-'), brokerScript });
     this.#drills = new DrillHost({
       runtime,
-      // The build puts the drill files beside the brokers' folder.
+      // The build puts the drill files next to the broker bundle's folder.
       catalogDirectory: join(dirname(dirname(brokerScript)), 'drills'),
       runsDirectory: this.directory.file('drills'),
       world: () => this.drillWorld(sharedDrillPrefix),
@@ -150,12 +150,13 @@ export class Engine implements HostedCluster {
     });
   }
 
-  /** Takes the directory and prepares the cluster; throws ClusterError when it can't. */
+  /** Locks the directory and prepares the cluster. Throws ClusterError on failure. */
   static async prepare(options: EngineOptions): Promise<Engine> {
-    // A short path: sockets allow about 100 characters. Nobody can guess it, and it is made for its owner only.
+    // The path is short because socket paths are limited to about 100 characters. It is random and accessible only to
+    // its owner.
     const socketDirectory = join(tmpdir(), `highwater-${randomBytes(12).toString('hex')}`);
     const runtime = nodeRuntime({ privateSockets: { directory: socketDirectory, ports: [] } });
-    // The supervisor exists only after `prepareCluster`; its changes reach the engine through this box.
+    // The engine is created after `prepareCluster`, so the supervisor's callback reaches it through this box.
     const box: { engine: Engine | null } = { engine: null };
     const prepared = await prepareCluster(runtime, nodeProcesses(), {
       ...options,
@@ -166,7 +167,7 @@ export class Engine implements HostedCluster {
     return box.engine;
   }
 
-  /** A cluster for one drill or probe, whose directory goes with it. Throws ClusterError when it can't be started. */
+  /** Starts an ephemeral cluster for one drill or probe. Throws ClusterError if it cannot start. */
   static async openFresh(
     { brokers, profile, configs, schemaRegistry }: ClusterNeeds,
     place: Pick<EngineOptions, 'dataDir' | 'brokerScript'>,
@@ -182,11 +183,11 @@ export class Engine implements HostedCluster {
     return { world: engine.drillWorld(''), close: () => engine.stop() };
   }
 
-  /** Starts all brokers; resolves when a client that asks any of them sees all. */
+  /** Starts all brokers, and resolves when every broker lists all brokers in its metadata. */
   async start(): Promise<{ readyMs: number }> {
     this.#control = await serveControl(this.#runtime, this.#token, this.api());
     const starting = this.supervisor.startAll();
-    // With the pids of the processes that were just spawned.
+    // Record the pids of the processes that were just spawned.
     this.#writeRunning();
     this.#screens.start();
     const [started] = await Promise.all([starting, this.#provideSchemaRegistry(starting)]);
@@ -196,7 +197,7 @@ export class Engine implements HostedCluster {
     return started;
   }
 
-  /** Controlled shutdown of everything; gives the directory back. */
+  /** Shuts everything down and releases the directory. */
   stop(): Promise<void> {
     return runAllSteps([
       () => Promise.all([this.#drills.stop(), this.#probes.stop()]),
@@ -213,7 +214,7 @@ export class Engine implements HostedCluster {
     ]);
   }
 
-  /** Most clusters have none: its code is loaded for those that do, while the brokers start. */
+  /** Starts the schema registry, if the cluster has one. Its code is loaded on demand while the brokers start. */
   async #provideSchemaRegistry(started: Promise<unknown>): Promise<void> {
     const { topology } = this.supervisor;
     if (topology.schemaRegistryPort === undefined) return;
@@ -246,7 +247,7 @@ export class Engine implements HostedCluster {
     return brokers.map(({ port }) => ({ host, port }));
   }
 
-  /** This cluster for a drill; `prefix` keeps its topics and groups apart from others. */
+  /** Exposes this cluster to a drill. `prefix` separates the drill's topics and groups from others. */
   drillWorld(prefix: string): DrillWorld {
     const { supervisor } = this;
     return {
@@ -264,12 +265,12 @@ export class Engine implements HostedCluster {
     };
   }
 
-  /** Runs a drill of the library, or a drill file, on this cluster. */
+  /** Runs a library drill or a drill file on this cluster. */
   runDrill(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     return this.#drills.run(nameOrFile, seed);
   }
 
-  /** What the shells host. */
+  /** Returns the handlers and subscriptions that the shells serve. */
   api(): EngineApi {
     const { supervisor } = this;
     const done = (work: Promise<unknown>) => work.then(() => null);
@@ -317,7 +318,7 @@ export class Engine implements HostedCluster {
     this.#shown.changed();
   }
 
-  /** Those of an incident are not given away, nor ended by a button for all. */
+  /** Clears only the visible faults. An incident's hidden faults are neither revealed nor cleared. */
   async #clearKnownFaults(): Promise<{ readonly cleared: number }> {
     const known = this.#shown.faults().map(({ id }) => id);
     await this.supervisor.replaceFaults(known, []);
@@ -330,7 +331,7 @@ export class Engine implements HostedCluster {
     await this.#takeBackLeft();
   }
 
-  /** Cordons and quotas of work that was cut short. What fails is tried again at the next start. */
+  /** Reverts cordons and quotas left by interrupted operations. Failures are retried at the next start. */
   async #takeBackLeft(): Promise<void> {
     await this.#fleet.liftCordons().catch(() => undefined);
     await this.#drills.takeBackLeft().catch(() => undefined);

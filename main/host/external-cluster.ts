@@ -35,7 +35,7 @@ export type ExternalClusterOptions = {
   readonly runtime: Runtime;
   readonly settings: ExternalSettings;
   readonly secrets: ConnectionSecrets;
-  /** Where the workspace lives; null: it is none, and keeps nothing. */
+  /** The workspace directory. If null, nothing is persisted. */
   readonly path: string | null;
 };
 
@@ -43,10 +43,13 @@ export class ExternalCluster implements HostedCluster {
   readonly #runtime: Runtime;
   readonly #settings: ExternalSettings;
   readonly #client: ClusterClient;
-  /** Reading waits in the brokers, and nothing else must stand behind it. */
+  /** A separate client for reading messages, because fetches wait in the broker and would block other requests. */
   readonly #readingClient: ClusterClient;
   readonly #pulseClient: ClusterClient;
-  /** A broker answers in turn: while it waits for a dead controller nothing else must stand behind that. */
+  /**
+   * A separate client for controller requests. A broker responds in order, so one that waits for a dead controller
+   * would block other requests.
+   */
   readonly #controllerClient: ClusterClient;
   readonly #watch: ClusterWatch;
   readonly #samples = new ClusterSamples();
@@ -55,7 +58,7 @@ export class ExternalCluster implements HostedCluster {
   readonly #pushes = new Pushes();
   readonly #handlers: EndpointHandlers;
 
-  /** Null: the connection names no registry. */
+  /** Null if the connection has no schema registry. */
   readonly #schemas: SchemaHandlers | null;
 
   #readyMs = 0;
@@ -88,7 +91,8 @@ export class ExternalCluster implements HostedCluster {
       isWatched: () => this.#pushes.hasReceivers('cluster.delta'),
       onPoll: () => this.#publish(),
     });
-    // Of throttled moves and changed offsets: who may not change the cluster must take back neither.
+    // The directory stores throttles and offset changes. A read-only connection must not revert either, so it gets
+    // none.
     const directory = path === null || settings.readOnly ? null : new ClusterDirectory(path, runtime.disk);
     this.#topics = new TopicAdmin({
       client: this.#client,
@@ -106,7 +110,7 @@ export class ExternalCluster implements HostedCluster {
     this.#handlers = guarded(this.#ownHandlers(), settings, () => this.#watch.pollNow());
   }
 
-  /** Connects and takes the first look; throws ClusterError when that can't be. */
+  /** Connects and runs the first poll. Throws ClusterError on failure. */
   static async open(options: ExternalClusterOptions): Promise<ExternalCluster> {
     const cluster = new ExternalCluster(options, await schemasOf(options));
     const { clock } = options.runtime;
@@ -125,13 +129,13 @@ export class ExternalCluster implements HostedCluster {
     return Promise.resolve({ readyMs: this.#readyMs });
   }
 
-  /** Has the view be of this moment. False: nobody answers, or a different cluster does. */
+  /** Refreshes the view. Returns false if no broker responds or a different cluster does. */
   async look(): Promise<boolean> {
     await this.#watch.pollNow(lookMsMax);
     return this.#watch.view.facts.problem === null;
   }
 
-  /** Nothing of the cluster is touched. */
+  /** Closes the connections without affecting the cluster. */
   stop(): Promise<void> {
     this.#watch.stop();
     this.#topics.close();
@@ -171,7 +175,7 @@ export class ExternalCluster implements HostedCluster {
     };
   }
 
-  /** No other program looks for this connection. */
+  /** These are no-ops, because CLI commands do not control an external connection. */
   setUiUrl(): void {}
 
   #ownHandlers(): Partial<EndpointHandlers> {
@@ -200,7 +204,7 @@ export class ExternalCluster implements HostedCluster {
         view.rareEvents('group').filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId),
       'samples.broker': ({ brokerId }) => this.#samples.brokerHistory(brokerId),
       'samples.group': ({ groupId }) => this.#samples.groupHistory(groupId),
-      // The files are on other machines; what a leader remembers of its producers it tells.
+      // The files are on other machines, so only the leader's producers can be shown.
       'partition.replicas': ({ topic, partition }) =>
         producersOf(client, topic, partition).then(
           (producers) => ({ replicas: [], producers, producersProblem: null }),
@@ -233,7 +237,9 @@ export class ExternalCluster implements HostedCluster {
   }
 }
 
-/** The parsers of schemas are loaded for connections that have a registry. Throws ClusterError. */
+/**
+ * Opens the connection's schema registry, if it has one. The schema parsers are loaded on demand. Throws ClusterError.
+ */
 async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions): Promise<SchemaHandlers | null> {
   if (settings.registry === undefined) return null;
   const { openRegistry } = await import('../registry/client/open-registry.ts');
@@ -241,9 +247,9 @@ async function schemasOf({ settings, secrets, runtime }: ExternalClusterOptions)
   return openRegistry({ settings: settings.registry, secrets, clusterTls, clock: runtime.clock });
 }
 
-/** Other networks are further away than this machine's. */
+/** Longer than the default, because external clusters may be far away. */
 const connectTimeoutMs = 5000;
-/** Of large clusters, and of one whose brokers are tried one after the other. */
+/** Allows for large clusters, and for trying unresponsive brokers one after another. */
 const lookMsMax = 20_000;
 
 function notReached(error: unknown): unknown {
@@ -257,12 +263,12 @@ function notReached(error: unknown): unknown {
   );
 }
 
-/** What these change is part of the view. */
+/** Matches the endpoints whose changes affect the cluster view. */
 const inView = /^(topics?|partitions?|groups)\./;
 
 /**
- * Every endpoint that a connection does not serve refuses; so does, where it is read-only, each that changes something.
- * `showChange`: the next round of the watch may be a minute away.
+ * Wraps the handlers to reject endpoints that need a local cluster and, on a read-only connection, all changes.
+ * `showChange` refreshes the view after a change, because the next poll may be a minute away.
  */
 function guarded(
   own: Partial<EndpointHandlers>,
@@ -295,7 +301,7 @@ function guarded(
       return Promise.resolve(handler(input)).then(
         (answer) => showChange().then(() => answer),
         (error: unknown) => {
-          // A part may have been changed all the same.
+          // The request may have been partly applied.
           void showChange();
           throw error;
         },

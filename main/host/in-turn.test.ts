@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runAllSteps } from './in-turn.ts';
 
-test('what fails keeps nothing after it from being done, and is told', async () => {
+test('runs every step despite failures, and throws the first error', async () => {
   const done: string[] = [];
   const ended = runAllSteps([
     () => done.push('drills'),

@@ -1,4 +1,7 @@
-/** Takes every step, whatever became of those before it: brokers must not outlive a disk that is full. Throws the first error. */
+/**
+ * Runs all steps in order, even if some fail, and then throws the first error. This ensures that brokers are stopped
+ * even when an earlier shutdown step hits a full disk.
+ */
 export async function runAllSteps(steps: readonly (() => unknown)[]): Promise<void> {
   const errors: unknown[] = [];
   for (const step of steps) {

@@ -8,17 +8,17 @@ import { Engine } from './engine.ts';
 export type FreshDrillOptions = {
   readonly plan: DrillPlan;
   readonly seed: number;
-  /** A directory for the cluster; removed at the end. */
+  /** The cluster's data directory, which is deleted afterwards. */
   readonly dataDir: string;
   readonly brokerScript: string;
   readonly onProgress?: (progress: DrillProgress) => void;
-  /** Somebody is on call, see DrillRunOptions. */
+  /** Whether a user is on call. See DrillRunOptions. */
   readonly isOnCall?: boolean;
-  /** Given the run, so that it can be ended early or worked on, and where its cluster is. */
+  /** Receives the run, so that the caller can abort or interact with it, and the cluster's bootstrap servers. */
   readonly onStart?: (run: DrillRun, bootstrap: string) => void;
 };
 
-/** Throws ClusterError when the cluster can't be started; what goes wrong in the run is in the verdict. */
+/** Throws ClusterError if the cluster cannot start. Failures during the run are reported in the verdict. */
 export async function runDrillOnFreshCluster(options: FreshDrillOptions): Promise<DrillRunRecord> {
   const { plan, seed, dataDir, brokerScript, onProgress, onStart, isOnCall = false } = options;
   const { world, close } = await Engine.openFresh(plan, { dataDir, brokerScript });

@@ -8,19 +8,19 @@ import { OwnChanges } from '../rehearsal/drills/own-changes.ts';
 import { Engine } from './engine.ts';
 
 type ProbeSettings = Omit<ProbeRunOptions, 'world'> & {
-  /** Of the input and the output. */
+  /** Partition count of the input and output topics. */
   readonly partitions: number;
-  /** Given the run, so that it can be ended early. */
+  /** Receives the run, so that the caller can stop it early. */
   readonly onStart?: (run: ProbeRun) => void;
 };
 
 export type FreshProbeOptions = ProbeSettings & {
-  /** A directory for the cluster; removed at the end. */
+  /** The cluster's data directory, which is deleted afterwards. */
   readonly dataDir: string;
   readonly brokerScript: string;
 };
 
-/** Throws ClusterError when the cluster can't be started; what goes wrong later is in the report. */
+/** Throws ClusterError if the cluster cannot start. Later failures are included in the report. */
 export async function runProbeOnFreshCluster(options: FreshProbeOptions): Promise<ProbeReport> {
   const { dataDir, brokerScript } = options;
   const { world, close } = await Engine.openFresh(probeCluster, { dataDir, brokerScript });
@@ -31,7 +31,10 @@ export async function runProbeOnFreshCluster(options: FreshProbeOptions): Promis
   }
 }
 
-/** On a cluster that goes on: a probe that ends in the middle of a moment leaves no fault and no dead broker there. */
+/**
+ * Probes on an existing cluster. Afterwards it clears the probe's faults and restarts its brokers, even if the probe
+ * was interrupted.
+ */
 export async function runProbeOnUsedCluster(world: DrillWorld, settings: ProbeSettings): Promise<ProbeReport> {
   const own = new OwnChanges(world);
   try {

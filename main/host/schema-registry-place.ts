@@ -1,4 +1,4 @@
-// The address of a cluster's schema registry, the brokers that it uses, and its logins and certificates.
+// Builds the options of a cluster's schema registry: its address, brokers, authentication and certificates.
 
 import type { SchemaRegistryOptions, SecuredAddress } from '../registry/server/schema-registry.ts';
 import { defaultClient, type TlsDirectory } from '../cluster/security/tls-material.ts';
@@ -32,7 +32,7 @@ function securedAddress(
   );
   return {
     port,
-    // Each file holds a key and its certificates.
+    // The broker's PEM file contains both the key and the certificate chain.
     tls: tls
       ? { key: tls.own, cert: tls.own, ca: tls.authority, requestCert: secured.tls?.clientAuth === 'required' }
       : null,

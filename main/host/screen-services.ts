@@ -1,5 +1,5 @@
-// The handlers for all screens of a local cluster. Reading messages waits in the brokers, so it has its own
-// connections; everything else shares one client.
+// The handlers for all screens of a local cluster. Reading messages uses its own connections, because fetches wait in
+// the broker. Everything else shares one client.
 
 import type { EndpointHandlers } from '../contract/host.ts';
 import type { RequestDetails } from '../contract/request-views.ts';
@@ -32,7 +32,7 @@ export type ScreenServicesOptions = {
   readonly directory: ClusterDirectory;
   onSample(sample: ClusterSample): void;
   onMeasurement(view: MeasurementView): void;
-  /** Who looks at requests, and the way there. */
+  /** Reports the subscribers of the request channels, and pushes to them. */
   readonly requests: Pick<RequestMonitorOptions, 'audience' | 'push'>;
 };
 
@@ -138,12 +138,12 @@ export class ScreenServices {
     this.#sampleNext();
   }
 
-  /** Throws ClusterError when it is no longer kept. */
+  /** Throws ClusterError if the request is no longer stored. */
   requestDetails(id: number): RequestDetails {
     return this.#requests.details(id);
   }
 
-  /** A page began or ceased to listen to something. */
+  /** Call whenever a page subscribes or unsubscribes. */
   audienceChanged(): void {
     this.#requests.audienceChanged();
   }

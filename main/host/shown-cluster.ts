@@ -1,5 +1,5 @@
-// A local cluster as others may see it. While somebody is on call, a veil hides what an incident does in secret; the recorders
-// of drills see everything. What changed is told at most ten times a second.
+// Publishes a local cluster's view, with at most ten deltas per second. While a user is on call, a filter hides the
+// incident's secret actions from pages and commands. Drill recorders see everything.
 
 import { isUp } from '../contract/broker-standing.ts';
 import type { Pushes } from '../contract/pushes.ts';
@@ -32,13 +32,13 @@ export class ClusterPublisher {
     return this.#veil.view(this.#supervisor.view.view());
   }
 
-  /** With the number of the last delta: the next one follows it. */
+  /** Returns the view and the number of the last delta, which the next delta follows. */
   snapshot(): { readonly number: number; readonly view: ClusterView } {
     this.#publishDelta();
     return { number: this.#supervisor.view.number, view: this.view() };
   }
 
-  /** The few sums that a list of clusters shows. */
+  /** Returns the totals shown in the list of clusters. */
   figures(): WorkspaceFigures {
     const { view, topology } = this.#supervisor;
     const externalBootstrap = externalBootstrapOf(topology);
@@ -58,25 +58,25 @@ export class ClusterPublisher {
     };
   }
 
-  /** Those that a person knows of. */
+  /** Returns the faults that are visible to the user. */
   faults(): readonly ActiveFault[] {
     return this.#veil.faults(this.#supervisor.listFaults());
   }
 
-  /** For a drill: the cluster as it is, and the veil over it. */
+  /** Gives a drill the unfiltered view, and control of the incident filter. */
   forDrill(): Pick<DrillWorld, 'view' | 'follow' | 'veil'> {
     const { view } = this.#supervisor;
     return {
       view: () => view.view(),
       follow: (receive) => {
-        // What changed before is in the snapshot.
+        // Flush pending changes first, because the snapshot already includes them.
         this.#publishDelta();
         this.#recorders.add(receive);
         return { snapshot: view.view(), end: () => this.#recorders.delete(receive) };
       },
       veil: {
         over: (control) => this.#veil.over(control),
-        // Screens hold what they were told: they ask for everything anew.
+        // Pages still hold the filtered view, so force them to fetch a new snapshot.
         lift: () => {
           const hid = this.#veil.lift();
           if (hid) view.skipNumber();
@@ -86,7 +86,7 @@ export class ClusterPublisher {
     };
   }
 
-  /** Something changed, and is told soon if anybody listens. */
+  /** Schedules a delta if there are any subscribers or recorders. */
   changed(): void {
     const isHeard = this.#recorders.size > 0 || this.#pushes.hasReceivers('cluster.delta');
     if (!isHeard || this.#timer !== null) return;

@@ -1,4 +1,4 @@
-// Changes of committed offsets that were made here, with what stood there before: enough to put it back exactly. Pure.
+// Records offset changes made through Highwater with their previous values, so that they can be undone exactly. Pure.
 
 import * as v from 'valibot';
 import type { CommittedOffset } from './committed-offsets.ts';
@@ -9,11 +9,11 @@ const changedOffset = v.object({
   topic: v.string(),
   topicId: v.string(),
   partition: count,
-  /** Null: nothing was committed. */
+  /** Null if no offset was committed before the change. */
   before: v.nullable(
     v.object({ committedOffset: count, committedLeaderEpoch: v.pipe(v.number(), v.integer()), metadata: v.string() }),
   ),
-  /** Null: it was deleted. */
+  /** Null if the change deleted the offset. */
   after: v.nullable(count),
 });
 
@@ -26,7 +26,7 @@ const offsetChange = v.object({
   offsets: v.array(changedOffset),
 });
 
-/** As a cluster's directory keeps them, the oldest first. */
+/** The stored list of changes in a cluster's directory, oldest first. */
 export const offsetChangesSchema = v.array(offsetChange);
 
 export type ChangedOffset = Readonly<v.InferOutput<typeof changedOffset>>;
@@ -35,7 +35,7 @@ export type OffsetChange = Readonly<v.InferOutput<typeof offsetChange>>;
 const changesMax = 100;
 const offsetsMax = 20_000;
 
-/** Without the oldest, where there are too many. The newest stays however large it is. */
+/** Appends a change and drops the oldest ones beyond the limits. The newest change is kept whatever its size. */
 export function withChange(changes: readonly OffsetChange[], change: OffsetChange): readonly OffsetChange[] {
   const kept = [change];
   let offsets = change.offsets.length;
@@ -48,13 +48,16 @@ export function withChange(changes: readonly OffsetChange[], change: OffsetChang
 }
 
 type UndoPlan = {
-  /** What has to be put back; without what already stands as it did. */
+  /** The offsets to restore, excluding those that already have their old value. */
   readonly offsets: readonly ChangedOffset[];
-  /** A partition that somebody has moved since, and where it stands now; null: none. */
+  /** A partition whose offset has moved since the change, with its current offset. Null if there is none. */
   readonly moved: { readonly offset: ChangedOffset; readonly now: number | null } | null;
 };
 
-/** `topicIdOf`: null for a topic that is gone. Its offsets went with it, also when another has its name now. */
+/**
+ * Determines what an undo must restore. `topicIdOf` returns null for a deleted topic. Such a topic's offsets are
+ * skipped, even if a new topic has the same name.
+ */
 export function planUndo(
   { offsets }: OffsetChange,
   committedAt: (topic: string, partition: number) => CommittedOffset | null,

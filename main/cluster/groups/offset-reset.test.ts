@@ -14,7 +14,7 @@ const plan = (target: Parameters<typeof planOffsetReset>[1], offsets: Partial<Pa
   return [row?.after, row?.skipped, row?.readAgain];
 };
 
-it('each target counts what is skipped and what is read again', () => {
+it('each target reports the records skipped and consumed again', () => {
   expect(plan({ to: 'earliest' })).toEqual([10, 0, 40]);
   expect(plan({ to: 'latest' })).toEqual([80, 30, 0]);
   expect(plan({ to: 'offset', offset: 55 })).toEqual([55, 5, 0]);
@@ -22,17 +22,17 @@ it('each target counts what is skipped and what is read again', () => {
   expect(plan({ to: 'timestamp', timestampMs: 1 })).toEqual([60, 10, 0]);
 });
 
-it('what lies outside the log is moved to its nearest end, as Kafka’s tool does', () => {
+it('out-of-range offsets are clamped to the log, as in kafka-consumer-groups', () => {
   expect(plan({ to: 'offset', offset: 3 })).toEqual([10, 0, 40]);
   expect(plan({ to: 'shift', by: 1000 })).toEqual([80, 30, 0]);
   expect(plan({ to: 'duration', durationMs: 5 }, { atTime: null })).toEqual([80, 30, 0]);
 });
 
-it('records that retention has deleted are neither skipped nor read again', () => {
+it('records deleted by retention count as neither skipped nor consumed again', () => {
   expect(plan({ to: 'latest' }, { committed: 4 })).toEqual([80, 70, 0]);
   expect(plan({ to: 'earliest' }, { committed: 4 })).toEqual([10, 0, 0]);
 });
 
-it('a partition without a commit skips nothing and reads nothing again', () => {
+it('a partition without a committed offset reports nothing skipped or consumed again', () => {
   expect(plan({ to: 'latest' }, { committed: null })).toEqual([80, 0, 0]);
 });

@@ -1,4 +1,4 @@
-// Where an offset reset leads, partition by partition, and what it skips or reads again. Pure.
+// Computes the new offset of each partition in a reset, and how many records are skipped or consumed again. Pure.
 
 import type { OffsetTarget } from '../../contract/endpoints/groups.ts';
 import type { OffsetResetPlan, OffsetResetRow } from '../../contract/group-views.ts';
@@ -9,11 +9,11 @@ export type PartitionOffsets = {
   readonly committed: number | null;
   readonly logStartOffset: number;
   readonly logEndOffset: number;
-  /** First offset at or after the asked time; null: there is none. Only for targets by time. */
+  /** For time-based targets, the first offset at or after that time. Null if there is none. */
   readonly atTime: number | null;
 };
 
-/** Like kafka-consumer-groups: what lies outside the log is moved to its nearest end. */
+/** Like kafka-consumer-groups, clamps each new offset to the range of the log. */
 export function planOffsetReset(
   partitions: readonly PartitionOffsets[],
   target: OffsetTarget,
@@ -31,7 +31,7 @@ export function planOffsetReset(
 function planRow(offsets: PartitionOffsets, target: OffsetTarget): OffsetResetRow {
   const { topic, partition, committed, logStartOffset, logEndOffset } = offsets;
   const after = Math.min(Math.max(wanted(offsets, target), logStartOffset), logEndOffset);
-  // What retention has deleted can neither be skipped nor read again.
+  // Records deleted by retention can be neither skipped nor consumed again.
   const from = Math.max(committed ?? after, logStartOffset);
   return {
     topic,

@@ -19,7 +19,7 @@ let isDiskFull = false;
 let admin: ReturnType<GroupAdmin['handlers']>;
 const settle = async <T>(work: T | Promise<T>): Promise<T> => cluster.world.settle(Promise.resolve(work), 60_000);
 
-/** As after a restart of the app: only what was written down is known. */
+/** Creates a fresh client and admin, as after an app restart. Only the stored changes survive. */
 function open(): void {
   const runtime = cluster.world.runtimeFor(101);
   const bootstrap = cluster.ids.map((id) => ({ host: `node-${id}`, port: 19091 + id }));
@@ -73,14 +73,14 @@ async function undo(): Promise<unknown> {
   return settle(admin['groups.undoOffsetChange']({ groupId, number: change?.number ?? -1 }));
 }
 
-test('a full disk keeps nobody from a reset, nor from taking it back at once', async () => {
+test('a reset and its undo work even if the change cannot be saved to disk', async () => {
   isDiskFull = true;
   await settle(admin['groups.reset'](toStart));
   expect(await undo()).toEqual({ partitions: 3 });
   expect(await committed()).toEqual(before);
 });
 
-test('a reset is taken back exactly: notes, leader epochs, and none where there was none', async () => {
+test('undo restores offsets, metadata and leader epochs, and deletes offsets that did not exist', async () => {
   expect(await last()).toBeNull();
   await settle(admin['groups.reset'](toStart));
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 0 -1 ', '2: 0 -1 ']);
@@ -91,7 +91,7 @@ test('a reset is taken back exactly: notes, leader epochs, and none where there 
   expect(await last()).toBeNull();
 });
 
-test('so are deleted offsets, and those of a deleted group', async () => {
+test('undo restores deleted offsets and the offsets of a deleted group', async () => {
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
   expect(await committed()).toEqual([]);
   expect(await last()).toMatchObject({ kind: 'deletion', partitions: 2 });
@@ -103,7 +103,7 @@ test('so are deleted offsets, and those of a deleted group', async () => {
   expect(await committed()).toEqual(before);
 });
 
-test('one reset after the other is taken back, the last one first', async () => {
+test('consecutive changes are undone in reverse order', async () => {
   await settle(admin['groups.reset'](toStart));
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
   await undo();
@@ -112,20 +112,20 @@ test('one reset after the other is taken back, the last one first', async () => 
   expect(await committed()).toEqual(before);
 });
 
-test('a group that has moved on keeps where it is', async () => {
+test('undo is rejected after the group has committed new offsets', async () => {
   await settle(admin['groups.reset'](toStart));
   await commit(1, 7);
   const problem = 'Group billing has moved on: the reset left orders-1 at offset 0, and now it is at offset 7.';
   expect(await last()).toMatchObject({ problem });
   await expect(undo()).rejects.toMatchObject({ code: 'GROUP_MOVED_ON', message: problem });
   expect(await committed()).toEqual(['0: 0 -1 ', '1: 7 0 ', '2: 0 -1 ']);
-  // An hour later that is no news.
+  // After an hour, a change that cannot be undone is no longer reported.
   stored = stored.map((change) => ({ ...change, wallMs: change.wallMs - 3_700_000 }));
   open();
   expect(await last()).toBeNull();
 });
 
-test('so does one whose members are back', async () => {
+test('undo is rejected while the group has members', async () => {
   await settle(admin['groups.reset'](toStart));
   await settle(
     coordinator.ask(
@@ -147,7 +147,7 @@ test('so does one whose members are back', async () => {
   await expect(undo()).rejects.toMatchObject({ code: 'NON_EMPTY_GROUP', message: problem });
 });
 
-test('the offsets of a topic that was made anew are not those of the old one', async () => {
+test('undo is not offered for a topic that was deleted and recreated', async () => {
   await settle(admin['groups.deleteOffsets']({ groupId, topic: 'orders' }));
   await cluster.ask(1, deleteTopicsApi, { topics: [{ name: 'orders' }], topicNames: ['orders'], timeoutMs: 5000 });
   await cluster.world.runFor(2000);

@@ -1,5 +1,5 @@
-// The way back from a reset or a deletion of committed offsets that was made here. What stood there is written down first,
-// and put back only while nobody has moved on from where the change left the group.
+// Undoes offset resets and deletions made through Highwater. The old offsets are saved before the change, and are
+// restored only if the group's offsets are still as the change left them.
 
 import type { OffsetChangeView } from '../../contract/group-views.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -11,7 +11,7 @@ import { ClusterError } from '../cluster-error.ts';
 import type { CommittedOffsets, GroupCoordinator } from './group-coordinator.ts';
 import { planUndo, withChange, type ChangedOffset, type OffsetChange } from './offset-changes.ts';
 
-/** Where the changes outlive a restart. */
+/** Persists the changes across restarts. */
 export type OffsetChangeStore = {
   read(): readonly OffsetChange[];
   write(changes: readonly OffsetChange[]): void;
@@ -25,7 +25,7 @@ type OffsetUndoOptions = {
   membersOf(groupId: string): Promise<number>;
 };
 
-/** So long it is said why a change can't be taken back. Afterwards it is no news that a group has gone on. */
+/** How long a change that cannot be undone is still reported, with the reason. */
 const explainedForMs = 3_600_000;
 
 export class OffsetUndo {
@@ -37,8 +37,8 @@ export class OffsetUndo {
   }
 
   /**
-   * Before anything is changed: an answer may be lost, and the change made all the same. `rows`: what is committed instead;
-   * without them, all of `committed` is deleted. Gives the number of the change.
+   * Saves a change and returns its number. Call this before sending the change, because it may take effect even if the
+   * response is lost. `rows` are the new offsets. If omitted, all of `committed` is being deleted.
    */
   remember(
     groupId: string,
@@ -57,7 +57,7 @@ export class OffsetUndo {
       return { topic, topicId: client.topic(topic)?.topicId ?? '', partition, before: before ?? null, after };
     });
     const changes = this.#read();
-    // Never that of one which was taken back: a page may still offer to undo it.
+    // Never reuse the number of an undone change, because a page may still offer to undo it.
     const number = Math.max((changes.at(-1)?.number ?? 0) + 1, clock.wallMs());
     const { clusterId } = client;
     if (offsets.length > 0) {
@@ -66,7 +66,7 @@ export class OffsetUndo {
     return number;
   }
 
-  /** What brokers refused was not changed. `errors`: their codes, in the order of the change's offsets. */
+  /** Removes the offsets that brokers rejected from the saved change. `errors` has one code per offset, in order. */
   answered(number: number, errors: readonly number[]): void {
     if (errors.every((errorCode) => errorCode === ErrorCode.NONE)) return;
     const made = (change: OffsetChange): readonly ChangedOffset[] =>
@@ -79,7 +79,10 @@ export class OffsetUndo {
     this.#write(this.#read().filter((each) => each.number !== number));
   }
 
-  /** The newest that can be taken back, or else the newest with the reason why not; null: there is none. */
+  /**
+   * Returns the newest change that can be undone, or else the newest one with the reason why it cannot. Returns null if
+   * there is none.
+   */
   async last(groupId: string): Promise<OffsetChangeView | null> {
     if (!this.#read().some((each) => each.groupId === groupId)) return null;
     const committed = await this.#options.coordinator.committed(groupId);
@@ -96,7 +99,7 @@ export class OffsetUndo {
     return views.find(({ problem }) => problem === null) ?? views[0] ?? null;
   }
 
-  /** Throws ClusterError when the group has moved on or has members, or when a broker refuses. */
+  /** Throws ClusterError if the group has members or newer offsets, or if a broker rejects the request. */
   async undo(groupId: string, number: number): Promise<{ readonly partitions: number }> {
     const { coordinator } = this.#options;
     const committed = await coordinator.committed(groupId);
@@ -109,7 +112,7 @@ export class OffsetUndo {
     if (problem !== null) throw problem;
     const back = offsets.flatMap(({ topic, partition, before }) => (before ? [{ topic, partition, ...before }] : []));
     const errors = back.length === 0 ? [] : await coordinator.commit(groupId, back);
-    // One that a broker refused is put back by the next attempt; the others stand already.
+    // After a partial failure, another undo restores only the remaining offsets.
     requirePutBack(groupId, errors);
     const none = offsets.filter(({ before }) => before === null);
     if (none.length > 0) requirePutBack(groupId, await coordinator.deleteOffsets(groupId, none));
@@ -134,7 +137,7 @@ export class OffsetUndo {
     return { offsets, problem: null };
   }
 
-  /** A deleted group has none. */
+  /** Returns the member count, or 0 for a deleted group. */
   async #membersOf(groupId: string): Promise<number> {
     try {
       return await this.#options.membersOf(groupId);
@@ -144,7 +147,7 @@ export class OffsetUndo {
     }
   }
 
-  /** Of the cluster that answers: the address of a connection may lead to another one since. */
+  /** Filters by cluster id too, because the connection's address may now lead to a different cluster. */
   #of(groupId: string): readonly OffsetChange[] {
     const { clusterId } = this.#options.client;
     return this.#read().filter((each) => each.groupId === groupId && each.clusterId === clusterId);
@@ -155,7 +158,7 @@ export class OffsetUndo {
     return this.#changes;
   }
 
-  /** A damaged file keeps nobody from changing offsets: the next change writes it anew. */
+  /** A damaged file must not block offset changes. The next change overwrites it. */
   #stored(): readonly OffsetChange[] {
     try {
       return this.#options.memory.read();
@@ -165,7 +168,7 @@ export class OffsetUndo {
     }
   }
 
-  /** A full disk keeps nobody from changing offsets either: then the way back ends with the app. */
+  /** A full disk must not block offset changes. Undo is then available only until the app exits. */
   #write(changes: readonly OffsetChange[]): void {
     this.#changes = changes;
     try {
@@ -182,7 +185,7 @@ function deleted(committed: CommittedOffsets): readonly (TopicPartition & { read
   );
 }
 
-/** Between the question and the change a member may have joined. */
+/** Throws if any offset was rejected. A member may have joined between the check and the commit. */
 function requirePutBack(groupId: string, errors: readonly number[]): void {
   const refused = errors.filter((errorCode) => errorCode !== ErrorCode.NONE);
   const [first] = refused;

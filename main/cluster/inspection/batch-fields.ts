@@ -1,4 +1,4 @@
-// What each byte of a batch and of a record means, for the view that sets hex beside meaning. Pure.
+// Explains each field of a record batch and a record, for the annotated hex view. Pure.
 
 import { int64At } from '../../core/big-endian.ts';
 import type { FieldView } from '../../contract/endpoints/segments.ts';
@@ -6,7 +6,7 @@ import { attributeBits, type RecordBatch, recordBatchOverheadBytes } from '../..
 
 const textShownMax = 120;
 
-/** Header fields of a format 2 batch; of the old formats only what they share with it. */
+/** Returns the header fields of a format 2 batch. For older formats, only the offset and length are decoded. */
 export function batchFields(batch: RecordBatch): readonly FieldView[] {
   const { buffer, position } = batch;
   const field = (name: string, from: number, to: number, value: string | number, meaning: string): FieldView => ({
@@ -83,7 +83,9 @@ function attributeWords(batch: RecordBatch): string {
   return words.join(', ');
 }
 
-/** The fields of one record, whose first byte (of its length) is at `start`. Throws RangeError when it does not hold together. */
+/**
+ * Returns the fields of the record whose length prefix begins at `start`. Throws RangeError if the record is malformed.
+ */
 export function recordFields(
   bytes: Buffer,
   start: number,
@@ -143,7 +145,7 @@ export function recordFields(
   return fields;
 }
 
-/** 64 bits, since a timestamp delta may need them. */
+/** Reads a zigzag varint of up to 64 bits, which a timestamp delta may need. */
 function readVarint(bytes: Buffer, start: number): { readonly value: bigint; readonly next: number } {
   let raw = 0n;
   for (let index = 0; index < 10; index++) {
@@ -155,7 +157,7 @@ function readVarint(bytes: Buffer, start: number): { readonly value: bigint; rea
   throw new RangeError('a varint is longer than ten bytes');
 }
 
-/** Text where it is text, else hex; cut with the number of bytes left out. */
+/** Formats bytes as text if they are printable, otherwise as hex. A truncated preview ends with the total size. */
 export function preview(bytes: Buffer): string {
   const cut = bytes.subarray(0, textShownMax);
   const text = cut.toString('utf8');

@@ -1,5 +1,5 @@
-// What compaction would leave of a replica's log if it ran now over all that may be cleaned: for each key the last
-// record, tombstones for a while. Counts by reading the records; nothing is written.
+// Previews compaction of all closed segments of a replica. Compaction keeps the last record of each key, and keeps
+// tombstones for a limited time. The preview only reads the log.
 
 import type { SegmentOutputs } from '../../contract/endpoints/segments.ts';
 import { type RecordBatch, batchesIn } from '../../wire/records/record-batch.ts';
@@ -8,7 +8,7 @@ import type { Disk } from '../../runtime/runtime.ts';
 import { preview } from './batch-fields.ts';
 import type { AbortedTransaction, PartitionFiles } from './partition-files.ts';
 
-/** Beyond this the counts are of the first part of the log, and say so. */
+/** At most this many bytes are scanned. For a longer log the counts are marked as partial. */
 const scannedBytesMax = 64 * 1_048_576;
 export const compactionRecordsShownMax = 500;
 
@@ -63,7 +63,7 @@ export function previewCompaction(
   };
 }
 
-/** A segment may hold a gigabyte. */
+/** Reads only the first `bytesMax` bytes, because a segment may be a gigabyte. */
 function readBeginning(
   disk: Disk,
   path: string,
@@ -79,7 +79,10 @@ function readBeginning(
   }
 }
 
-/** The active segment has the ends of some that began before it. */
+/**
+ * Returns a predicate for aborted batches. Pass the transactions of all segments, because an abort is indexed in the
+ * segment that contains its marker.
+ */
 function abortedBatches(transactions: readonly AbortedTransaction[]): (batch: RecordBatch) => boolean {
   const byProducer = new Map<number, AbortedTransaction[]>();
   for (const each of transactions) {
@@ -108,7 +111,7 @@ function latestByKey(
   return latest;
 }
 
-/** Of data; markers of transactions follow rules of their own, and old formats are left as they are. */
+/** Visits data records only. Transaction markers follow their own compaction rules, and legacy batches are skipped. */
 function forEachRecord(
   bytes: Buffer,
   isAborted: (batch: RecordBatch) => boolean,
@@ -122,7 +125,7 @@ function forEachRecord(
   }
 }
 
-/** `latest` null: its transaction was aborted. */
+/** Determines what compaction does with a record. `latest` is null if its transaction was aborted. */
 function fateOf(
   batch: RecordBatch,
   cursor: RecordCursor,

@@ -1,5 +1,5 @@
-// Entries of `.index` and `.timeindex` files. The broker gives an active index its full size ahead of its entries:
-// the zeros behind them are room, not entries.
+// Reads entries of `.index` and `.timeindex` files. The broker preallocates an active index, so trailing zeros are
+// unused space rather than entries.
 
 import { int64At } from '../../core/big-endian.ts';
 import {
@@ -9,17 +9,17 @@ import {
 } from '../../contract/endpoints/segments.ts';
 import { DiskError, type Disk, type File } from '../../runtime/runtime.ts';
 
-/** Relative offset and file position, four bytes each. */
+/** An entry is a 4-byte relative offset and a 4-byte file position. */
 export const offsetEntryBytes = 8;
-/** Timestamp in eight bytes, relative offset in four. */
+/** An entry is an 8-byte timestamp and a 4-byte relative offset. */
 export const timeEntryBytes = 12;
 
-/** 0 when the file is missing. */
+/** Returns 0 if the file is missing. */
 export function countIndexEntries(disk: Disk, path: string, entryBytes: number): number {
   return withFile(disk, path, 0, (file) => countIn(file, entryBytes));
 }
 
-/** Evenly thinned out to `indexEntriesShownMax`; first and last stay. */
+/** Samples the entries evenly down to `indexEntriesShownMax`, always including the first and last. */
 export function readOffsetIndex(
   disk: Disk,
   path: string,
@@ -48,7 +48,7 @@ export function readTimeIndex(
   });
 }
 
-/** The last entry at or before an offset, as a broker looks it up; index −1 when none is. */
+/** Finds the last entry at or before an offset, as a broker does. The index is -1 if there is none. */
 export function lookUp(
   disk: Disk,
   path: string,

@@ -18,7 +18,7 @@ const batchOf = (count: number, valueBytes: number, baseOffset = 0): Buffer =>
     Array.from({ length: count }, () => ({ key: null, value: Buffer.alloc(valueBytes, 'v'), timestamp: 0 })),
   );
 
-/** As a broker keeps it. */
+/** Encodes a request and captures its frame as a broker would. */
 function keptRequest(api: Api, version: number, body: object): CapturedFrame {
   const { chunks } = encodeRequest(api, version, { correlationId: 5, clientId: 'shop' }, body);
   const frame = Buffer.concat(chunks).subarray(4);
@@ -34,7 +34,7 @@ const at = (fields: readonly MessageField[], path: string): MessageField | undef
       fields,
     } as MessageField);
 
-test.each([3, 9, 13])('a Produce of version %i with long records is read to its end', (version) => {
+test.each([3, 9, 13])('a Produce v%i request with large records is decoded to its end', (version) => {
   const partition = (index: number, records: Buffer) => ({ index, records });
   const topicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
   const frame = keptRequest(produceApi as Api, version, {
@@ -57,11 +57,11 @@ test.each([3, 9, 13])('a Produce of version %i with long records is read to its 
   expect(at(fields, 'topicData/0/partitionData/0/records/1')?.value).toBe('3 at 0–2');
   expect(at(fields, 'topicData/0/partitionData/1/index')?.value).toBe('4');
   if (version === 13) expect(at(fields, 'topicData/0/topicId')?.meaning).toBe('orders');
-  // Places are those of the frame as it was, not of what was kept.
+  // Positions refer to the original frame, not to the captured bytes.
   expect(fields.at(-1)?.to).toBe(frame.size - (version < 9 ? 0 : 1));
 });
 
-test('a Fetch answer says how many records came, and names its errors', () => {
+test('a Fetch response shows record counts and error names', () => {
   const body = {
     responses: [
       {
@@ -84,7 +84,7 @@ test('a Fetch answer says how many records came, and names its errors', () => {
   expect(at(fields, 'responses/0/partitions/1/currentLeader/leaderId')?.value).toBe('3');
 });
 
-test('of many small batches the first are shown, and all that follows the records', () => {
+test('with many small batches, the first ones and all fields after the records are decoded', () => {
   const records = Buffer.concat(Array.from({ length: 40 }, (_, offset) => batchOf(1, 100, offset)));
   const partitions = [
     { partitionIndex: 1, highWatermark: 40, records },
@@ -97,11 +97,11 @@ test('of many small batches the first are shown, and all that follows the record
   expect(recordCount).toBe(16);
   expect(at(fields, 'responses/0/partitions/0/records')?.value).toBe('at least 16 records');
   expect(at(fields, 'responses/0/partitions/1/errorCode')?.meaning).toBe('NOT_LEADER_OR_FOLLOWER');
-  // Places are those of the frame as it was.
+  // Positions refer to the original frame.
   expect(fields.at(-1)?.to).toBe(frame.size - 1);
 });
 
-test('what is longer than what is kept shows its beginning and says so', () => {
+test('a truncated frame is decoded as far as possible and marked endsEarly', () => {
   const topics = Array.from({ length: 3000 }, (_, index) => ({ name: `topic-${index}` }));
   const { fields, endsEarly } = requestTree(
     metadataApi as Api,

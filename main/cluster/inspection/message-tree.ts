@@ -1,5 +1,5 @@
-// A request or an answer field by field, from its schema, each with its place in the frame. Reads frames of which only
-// a part was kept: records may be missing, and the end. Pure.
+// Decodes a request or response into a tree of fields with their byte positions. It handles partly captured frames, in
+// which record data or the end may be missing. Pure.
 
 import type { CapturedFrame, MessageField, MessageTree } from '../../contract/request-views.ts';
 import { errorName } from '../../wire/protocol/errors.ts';
@@ -14,10 +14,10 @@ import { RecordBatch, recordBatchOverheadBytes } from '../../wire/records/record
 import { preview } from './batch-fields.ts';
 import { nameOfCompression } from './segment-batches.ts';
 
-/** Of one message; what has more ends early. */
+/** Decoding of a message stops after this many fields. */
 export const fieldsShownMax = 3000;
 
-/** What a value means beyond itself: a topic id's name. */
+/** Returns an annotation for a field value, such as the name for a topic id. */
 export type FieldExplainer = (name: string, value: string) => string | null;
 
 type List = MessageField[];
@@ -44,7 +44,7 @@ function treeOf(header: Part, body: Part, frame: CapturedFrame, explain: FieldEx
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    // What was read until then stands in the list.
+    // Keep the fields decoded so far.
     endsEarly = true;
   }
   return { fields, endsEarly, recordCount: reading.recordCount, frame };
@@ -55,12 +55,12 @@ class TreeReader {
   readonly #gaps: readonly number[];
   readonly #explain: FieldExplainer;
   recordCount = 0;
-  /** Missing bytes that lie behind the reader. */
+  /** Number of uncaptured bytes before the reader's position. */
   #missing = 0;
   #count = 0;
 
   constructor(frame: CapturedFrame, explain: FieldExplainer) {
-    // Wide: what a client really sent, whatever a broker makes of it.
+    // Use a wide reader to show the values that the client actually sent, however a broker would interpret them.
     this.#reader = new WireReader(Buffer.from(frame.bytes, 'base64'), { wide: true });
     this.#gaps = frame.gaps;
     this.#explain = explain;
@@ -84,7 +84,7 @@ class TreeReader {
     }
   }
 
-  /** In the frame, not in what was kept of it. */
+  /** The current position in the original frame. */
   get #at(): number {
     return this.#reader.position + this.#missing;
   }
@@ -104,7 +104,7 @@ class TreeReader {
 
   #array(into: List, name: string, element: Field['element'], version: number, flexible: boolean): void {
     const from = this.#at;
-    // Its elements may be missing: what is kept says nothing of how many there can be.
+    // Do not validate the count against the remaining bytes, because the elements may not have been captured.
     const count = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
     if (count < 0) return void this.#add(into, name, from, 'null');
     const words = count === 0 ? 'empty' : `${count}`;
@@ -139,7 +139,7 @@ class TreeReader {
     }
   }
 
-  /** Batches by their headers; what records hold is for the Messages screen. */
+  /** Decodes only the batch headers. Record contents are shown on the Messages screen. */
   #records(into: List, name: string, flexible: boolean): void {
     const from = this.#at;
     const size = flexible ? this.#reader.unsignedVarint() - 1 : this.#reader.int32();
@@ -162,7 +162,9 @@ class TreeReader {
     this.#add(into, name, from, records, `${size} bytes`, batches);
   }
 
-  /** null: its header was not kept, it is of an old format, or it is cut. */
+  /**
+   * Returns the batch at the current position, or null if its header was not captured, or it is legacy or truncated.
+   */
   #batchBefore(end: number): RecordBatch | null {
     const isMissing = this.#missingBetween(this.#at, this.#at + 1) > 0;
     const isThere = !isMissing && this.#reader.remaining >= recordBatchOverheadBytes;
@@ -204,7 +206,7 @@ class TreeReader {
     return field;
   }
 
-  /** How many bytes between two places were not kept. */
+  /** Returns the number of uncaptured bytes between two frame positions. */
   #missingBetween(from: number, to: number): number {
     let missing = 0;
     for (let index = 0; index < this.#gaps.length; index += 2) {
@@ -215,7 +217,7 @@ class TreeReader {
     return missing;
   }
 
-  /** Over bytes that are there and bytes that are not; the place may lie among the latter. */
+  /** Advances to a frame position, over both captured and uncaptured bytes. The position may be inside a gap. */
   #skipTo(place: number): void {
     const from = this.#at;
     const missing = this.#missingBetween(from, place);

@@ -1,5 +1,5 @@
-// One replica's directory as it lies on the disk: files, segments, epochs, checkpoints. Opened read-only beside the
-// broker that writes it, so everything may be a moment old and a file may vanish while it is looked at.
+// Reads one replica's directory: files, segments, leader epochs and checkpoints. The broker writes to it concurrently,
+// so data may be slightly stale and files may disappear while being read.
 
 import { int64At } from '../../core/big-endian.ts';
 import type { LogFile, ReplicaLog, SegmentView } from '../../contract/endpoints/segments.ts';
@@ -9,7 +9,7 @@ import { countIndexEntries, offsetEntryBytes, timeEntryBytes } from './index-ent
 
 const segmentName = /^(\d{20})\.log$/;
 const epochFile = 'leader-epoch-checkpoint';
-/** Version, producer id, first, last and last stable offset. */
+/** An entry holds the version, producer id, first offset, last offset and last stable offset. */
 const abortedEntryBytes = 34;
 
 export type AbortedTransaction = {
@@ -19,8 +19,8 @@ export type AbortedTransaction = {
 };
 
 /**
- * Asked of the names, not of the file system: that may take `Orders-0` for `orders-0`, and the broker then writes the
- * second of them as `orders-00`.
+ * Compares directory names exactly. A case-insensitive file system treats `Orders-0` and `orders-0` as the same, and
+ * the broker then stores the second as `orders-00`.
  */
 function isNameOf(name: string, topic: string, partition: number): boolean {
   const digits = name.slice(topic.length + 1);
@@ -53,7 +53,7 @@ export class PartitionFiles {
       try {
         return [{ name, bytes: this.#sizeOf(path), modifiedMs: this.#disk.modifiedMs(path) }];
       } catch (error) {
-        // Retention may take a file between the listing and the look at it.
+        // Retention may delete a file after it was listed.
         if (error instanceof DiskError && error.code === 'not-found') return [];
         throw error;
       }
@@ -111,12 +111,12 @@ export class PartitionFiles {
     });
   }
 
-  /** Where compaction ended last; null when it never ran. */
+  /** Returns the cleaner checkpoint, or null if the log has never been compacted. */
   cleanedTo(): number | null {
     return this.#checkpoint('cleaner-offset-checkpoint');
   }
 
-  /** Of the transactions that ended in a segment. */
+  /** Returns the aborted transactions whose markers are in the given segment. */
   abortedTransactions(baseOffset: number): readonly AbortedTransaction[] {
     const bytes = this.#whole(this.path(baseOffset, 'txnindex')) ?? Buffer.alloc(0);
     return Array.from({ length: Math.floor(bytes.length / abortedEntryBytes) }, (_, index) => {
@@ -137,12 +137,12 @@ export class PartitionFiles {
     });
   }
 
-  /** Lines of a checkpoint file behind its version and its count; null when it is missing. */
+  /** Returns a checkpoint file's entries (the lines after the version and count), or null if the file is missing. */
   #lines(path: string): readonly string[] | null {
     return this.#whole(path)?.toString('utf8').split('\n').slice(2).filter(Boolean) ?? null;
   }
 
-  /** For small files; null when it is missing. */
+  /** Reads a small file completely. Returns null if it is missing. */
   #whole(path: string): Buffer | null {
     try {
       return Buffer.from(this.#disk.readFile(path));

@@ -1,4 +1,5 @@
-// Batches of a `.log` file, by position. Reads headers alone where that is enough: a segment may hold a gigabyte.
+// Reads batches of a `.log` file by position. It reads only headers where possible, because a segment may be a
+// gigabyte.
 
 import type { BatchView } from '../../contract/endpoints/segments.ts';
 import {
@@ -9,7 +10,7 @@ import {
 } from '../../wire/records/record-batch.ts';
 import type { Disk, File } from '../../runtime/runtime.ts';
 
-/** Beyond this many bytes a page's checksums are not computed any more. */
+/** CRCs are verified for at most this many bytes per page of batches. */
 const checkedBytesMax = 16 * 1_048_576;
 const batchBytesMax = 128 * 1_048_576;
 
@@ -38,7 +39,7 @@ export function readBatches(disk: Disk, path: string, position: number, limit: n
   });
 }
 
-/** The batch that holds an offset, scanning from a position on. */
+/** Scans forward from a file position for the batch that contains an offset. */
 export function scanForOffset(
   disk: Disk,
   path: string,
@@ -60,7 +61,7 @@ export function scanForOffset(
   });
 }
 
-/** One whole batch, or why there is none at that position. */
+/** Returns the batch at a position, or a message that explains why there is none. */
 export function readBatch(disk: Disk, path: string, position: number): RecordBatch | string {
   return reading(disk, path, (file) => {
     const header = headerAt(file, position, file.size());
@@ -99,7 +100,7 @@ export function nameOfCompression(batch: RecordBatch): string {
   }
 }
 
-/** A view of the header, whose fields may be asked for; or what stands there instead of a batch. */
+/** Returns a batch of which only the header fields may be read, or a message that explains why there is no batch. */
 function headerAt(file: File, position: number, fileBytes: number): RecordBatch | string {
   const remaining = fileBytes - position;
   if (remaining < headerUpToMagicBytes) return `${remaining} bytes at ${position} are too few for a batch`;

@@ -20,7 +20,7 @@ function batchOf(baseOffset: number, values: readonly string[], compression: Com
   );
 }
 
-/** Two batches, an index entry for the second, room behind it as a running broker leaves it. */
+/** Writes a segment with two batches, and a preallocated index with one entry for the second. */
 function inspector(tail: Buffer = Buffer.alloc(0)): { inspector: SegmentInspector; second: number } {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
@@ -61,14 +61,14 @@ test('segments, epochs and checkpoints are read from the files', () => {
   ]);
 });
 
-test('an offset is found by its index entry and the batches behind it', () => {
+test('an offset is found by an index lookup followed by a batch scan', () => {
   const { inspector: inspect, second } = inspector();
   expect(inspect.find(place, 4)).toMatchObject({ entryIndex: 0, batchesScanned: 1, position: second });
   expect(inspect.find(place, 1)).toMatchObject({ entry: null, batchesScanned: 1, position: 0 });
   expect(inspect.find(place, 5)).toMatchObject({ position: null });
 });
 
-test('batches are listed with their checksum, and what is no batch is said', () => {
+test('batches are listed with their CRC status, and trailing garbage is reported', () => {
   const { inspector: inspect, second } = inspector(Buffer.from('torn'));
   const page = inspect.batches(place, 0, 10);
   expect(page.batches.map(({ position, crcHolds }) => [position, crcHolds])).toEqual([
@@ -96,12 +96,12 @@ test('the fields of a batch and of its records cover every byte, compressed or n
   }
 });
 
-test('a name that leads elsewhere is refused', () => {
+test('a topic name with path traversal is rejected', () => {
   const { inspector: inspect } = inspector();
   expect(() => inspect.segments({ ...place, topic: '../node-2/orders' })).toThrow('there can be no topic');
 });
 
-test('compaction leaves the last record of each closed key, and says by which the others are superseded', async () => {
+test('the compaction preview keeps the last record per key and names the superseding offset', async () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -119,7 +119,7 @@ test('compaction leaves the last record of each closed key, and says by which th
     Buffer.concat([put(0, ['a', 'b', 'a']), put(3, [null])]),
   );
   disk.writeFileAtomic(`${directory}/00000000000000000004.log`, Buffer.concat([put(4, ['b'], null), put(5, ['c'])]));
-  // The active segment: never cleaned, and what it holds supersedes nothing yet.
+  // The active segment is never cleaned, and its records do not supersede older ones yet.
   disk.writeFileAtomic(`${directory}/00000000000000000006.log`, put(6, ['a']));
   disk.writeFileAtomic('/node-1/cleaner-offset-checkpoint', Buffer.from('0\n1\norders 0 4\n'));
   const preview = await new SegmentInspector(disk, (id) => [`/node-${id}`]).compaction(place);
@@ -144,7 +144,7 @@ test('compaction leaves the last record of each closed key, and says by which th
   ]);
 });
 
-test('compaction takes records of aborted transactions, and no other record goes because of them', async () => {
+test('the compaction preview drops aborted records without letting them supersede others', async () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -154,7 +154,7 @@ test('compaction takes records of aborted transactions, and no other record goes
     ]);
   const records = [put(0, true), put(1, false), put(2, true), put(3, true)];
   disk.writeFileAtomic(`${directory}/00000000000000000000.log`, Buffer.concat(records));
-  // Its marker came later: the transaction that began at 2 ended in the next segment.
+  // The transaction that began at offset 2 was aborted in the next segment.
   disk.writeFileAtomic(`${directory}/00000000000000000004.log`, Buffer.alloc(0));
   const aborted = Buffer.alloc(34);
   [9n, 2n, 4n, 5n].forEach((value, index) => aborted.writeBigInt64BE(value, 2 + 8 * index));
@@ -164,7 +164,7 @@ test('compaction takes records of aborted transactions, and no other record goes
   expect(preview.sample.map(({ fate }) => fate)).toEqual(['superseded', 'stays', 'aborted', 'aborted']);
 });
 
-test('of a long log compaction counts the beginning, however long its first segment is, and says so', () => {
+test('the compaction preview stops at its byte limit and reports partial counts', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = '/node-1/orders-0';
   disk.makeDirectory(directory);
@@ -175,13 +175,13 @@ test('of a long log compaction counts the beginning, however long its first segm
   const files = new PartitionFiles(disk, '/node-1', 'orders', 0);
   const batchBytes = batches[0]?.length ?? 0;
   const preview = (bytesMax: number) => previewCompaction(disk, files, null, bytesMax);
-  // The third batch is not there whole.
+  // The limit cuts off the third batch.
   expect(preview(3 * batchBytes - 1)).toMatchObject({ scannedAll: false, records: 2 });
   expect(preview(3 * batchBytes)).toMatchObject({ scannedAll: false, records: 3 });
   expect(preview(4 * batchBytes)).toMatchObject({ scannedAll: true, records: 4, stay: 1, superseded: 3 });
 });
 
-test('on a disk that ignores case a topic is never shown the files of one in other letters', () => {
+test('topics that differ only in case are kept apart on a case-insensitive disk', () => {
   const world = new SimulatedWorld({ seed: 1 });
   world.disk(1).ignoresCase = true;
   const { disk } = world.runtimeFor(1);

@@ -1,5 +1,5 @@
-// The door of this folder: answers the partition pages from the files of the brokers' log directories. It never
-// writes, and it never asks a broker: what it shows is what lies on the disk.
+// The entry point of this folder. It serves the partition pages from the files in the brokers' log directories. It
+// never writes and never queries a broker, so it shows exactly what is on disk.
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
@@ -141,7 +141,7 @@ export class SegmentInspector {
     return batch;
   }
 
-  /** In the log directory that holds the replica; in the first where none does. */
+  /** Uses the log directory that contains the replica, or the first one if none does. */
   #filesOf(brokerId: number, topic: string, partition: number): PartitionFiles {
     const candidates = this.#logDirsOf(brokerId).map(
       (logDir) => new PartitionFiles(this.#disk, logDir, topic, partition),
@@ -150,7 +150,7 @@ export class SegmentInspector {
   }
 
   #files({ topic, partition, brokerId }: ReplicaLocation): PartitionFiles {
-    // The name is a part of a path: Kafka's own rule for topics lets nothing through that leads elsewhere.
+    // The name becomes part of a path. Kafka's rule for topic names rules out path traversal.
     if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic) || topic === '.' || topic === '..') {
       throw new InspectionError('INVALID_TOPIC_EXCEPTION', `there can be no topic ${topic}`, null);
     }
@@ -176,7 +176,9 @@ export class SegmentInspector {
   }
 }
 
-/** The records with the bytes they lie in: the batch itself, or what it decompresses to. */
+/**
+ * Lists a batch's records, with the buffer that their positions refer to: the batch itself or its decompressed records.
+ */
 function listRecords(batch: RecordBatch): {
   readonly list: readonly StoredRecordView[];
   readonly bytes: Buffer;
@@ -210,7 +212,7 @@ function listRecords(batch: RecordBatch): {
     }
     return { list, bytes, all: true, problem: null };
   } catch (error) {
-    // Broken bytes are what this page is for: show what could be read.
+    // This page exists to inspect corrupted data, so return the records that could be read.
     return { list, bytes, all: false, problem: errorMessage(error) };
   }
 }

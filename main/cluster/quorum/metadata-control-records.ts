@@ -1,4 +1,4 @@
-// Raft's own records in the metadata log and its snapshots: who leads, who votes.
+// Decodes Raft control records in the metadata log and its snapshots, such as leader changes and voter sets.
 
 import type { MetadataLogEntry } from '../../contract/quorum-views.ts';
 import {
@@ -19,7 +19,7 @@ const byType = new Map<number, { readonly name: string; decode(reader: WireReade
   [6, votersRecord],
 ]);
 
-/** A type that is not known is shown by its number, without fields. */
+/** An unknown record type is shown by its number, without fields. */
 export function readControlRecord(key: Buffer | null, value: Buffer | null): Pick<MetadataLogEntry, 'type' | 'fields'> {
   if (key === null || key.length < 4 || value === null) return { type: 'ControlRecord', fields: {} };
   const { type } = controlRecordTypeSchema.decode(new WireReader(key.subarray(2)), 0);

@@ -25,7 +25,7 @@ function read(endOffset: number): { entries: MetadataLogEntry[]; next: number; n
   return { entries, next, noOps: decoder.noOpCount };
 }
 
-it('a change says what was true before it, under the topic’s name', () => {
+it('a partition change includes the topic name and the previous leader and ISR', () => {
   const { entries, next, noOps } = read(15);
   expect(entries.map(({ offset, type, topic }) => [offset, type, topic])).toEqual([
     [10, 'TopicRecord', 'orders'],
@@ -34,12 +34,12 @@ it('a change says what was true before it, under the topic’s name', () => {
     [14, 'PartitionChangeRecord', 'orders'],
   ]);
   expect(entries[2]?.before).toEqual({ leader: 1, leaderEpoch: 4, isr: [1, 2, 3] });
-  // The election raised the epoch by one; the second change has no leader in it.
+  // The election incremented the leader epoch. The second change does not set a leader.
   expect(entries[3]?.before).toEqual({ leader: 2, leaderEpoch: 5, isr: [2, 3] });
   expect([next, noOps, entries[0]?.epoch]).toEqual([15, 1, 7]);
 });
 
-it('passwords and the keys made from them are not shown', () => {
+it('the values of secret configs are hidden', () => {
   const secrets: WritableMetadataRecord[] = [
     {
       name: 'ConfigRecord',
@@ -61,6 +61,6 @@ it('passwords and the keys made from them are not shown', () => {
   expect(entries.map(({ fields }) => fields['value'])).toEqual(['[hidden]', '5']);
 });
 
-it('what is not committed yet is not shown', () => {
+it('uncommitted batches are not returned', () => {
   expect(read(14)).toMatchObject({ entries: [], next: 10 });
 });

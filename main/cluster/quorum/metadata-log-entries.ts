@@ -1,5 +1,5 @@
-// Records of the metadata log as readable entries. Keeps what it needs to say what a change changed: topic names by
-// id, and each partition's last leader and ISR. Pure.
+// Converts metadata log records to readable entries. It tracks topic names and each partition's leader and ISR, so that
+// a change can be shown with the previous state. Pure.
 
 import type { MetadataLogEntry } from '../../contract/quorum-views.ts';
 import { partitionName } from '../../core/ids.ts';
@@ -20,12 +20,15 @@ export class MetadataLogEntries {
     return this.#noOpCount;
   }
 
-  /** Names of topics whose records lie before what is read. */
+  /** Registers the name of a topic whose TopicRecord precedes the range being read. */
   noteTopic(topicId: string, name: string): void {
     this.#topicNames.set(topicId, name);
   }
 
-  /** Calls `visit` for each record below `endOffset` that says something; answers where to go on. */
+  /**
+   * Calls `visit` for each record in the batches that end below `endOffset`, except NoOpRecords. Returns the next
+   * offset to read.
+   */
   read(bytes: Buffer, fromOffset: number, endOffset: number, visit: (entry: MetadataLogEntry) => void): number {
     let next = fromOffset;
     forEachBatch(bytes, (batch) => {
@@ -92,13 +95,13 @@ function after(
   const isElection = leader !== noLeaderChange;
   return {
     leader: isElection ? leader : known.leader,
-    // Each record that names a leader raises the epoch by one.
+    // Every record that sets a leader increments the leader epoch.
     leaderEpoch: isElection && known.leaderEpoch >= 0 ? known.leaderEpoch + 1 : known.leaderEpoch,
     isr: isr ?? known.isr,
   };
 }
 
-/** Whoever knows these could log in as the user. */
+/** These fields are hidden because they are the user's credentials. */
 const scramKeys = ['salt', 'storedKey', 'serverKey'];
 
 function shownFields(record: MetadataRecord): Record<string, unknown> {
@@ -113,7 +116,10 @@ function shownFields(record: MetadataRecord): Record<string, unknown> {
   return fields;
 }
 
-/** As JSON can carry it: 64-bit integers as text, bytes as hex, nothing that no one set. */
+/**
+ * Converts a record to JSON-safe values: 64-bit integers as strings and bytes as hex. Unknown tagged fields are
+ * dropped.
+ */
 function plainFields(value: object): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(value)) {

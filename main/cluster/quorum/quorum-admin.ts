@@ -1,5 +1,5 @@
-// The metadata quorum asked and changed over the wire, as kafka-metadata-quorum does: who votes, how far each replica
-// is, a controller added or removed (KIP-853). Kafka's own error messages come back unchanged.
+// Describes the metadata quorum and adds or removes controllers (KIP-853), like kafka-metadata-quorum. Kafka's error
+// messages are passed through unchanged.
 
 import type { QuorumDescription, QuorumReplica } from '../../contract/quorum-views.ts';
 import { metadataTopicName } from '../../core/ids.ts';
@@ -13,13 +13,13 @@ import { zeroUuid } from '../../wire/protocol/uuid.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, refusalOf } from '../cluster-error.ts';
 
-/** Longer than a change may take at the leader (controller.quorum.request.timeout.ms). */
+/** Longer than the leader's own timeout for a voter change (controller.quorum.request.timeout.ms). */
 const changeTimeoutMs = 15_000;
 const upgradeType = 1;
-/** Of our clusters, and of most others. */
+/** The controller listener name in Highwater's clusters and in most others. */
 const listenerName = 'CONTROLLER';
 
-/** Throws ClusterError: no leader, or none that answers. */
+/** Throws ClusterError if the quorum has no leader or the leader does not respond. */
 export async function describeQuorum(client: ClusterClient): Promise<QuorumDescription> {
   const topics = [{ topicName: metadataTopicName, partitions: [{ partitionIndex: 0 }] }];
   const answer = await client.askController(describeQuorumApi, { topics });
@@ -53,12 +53,12 @@ export async function describeQuorum(client: ClusterClient): Promise<QuorumDescr
   };
 }
 
-/** Voters have directories from kraft.version 1 on. */
+/** Detects a dynamic quorum by its voters' directory ids, which exist only from kraft.version 1. */
 export function isDynamic({ replicas }: QuorumDescription): boolean {
   return replicas.some(({ isVoter, directoryId }) => isVoter && directoryId !== null);
 }
 
-/** Makes an observer of the quorum a voter; resolves when that is committed. Throws ClusterError. */
+/** Promotes an observer to a voter, and resolves when the change is committed. Throws ClusterError. */
 export async function addController(client: ClusterClient, id: number, address: NodeEndpoint): Promise<void> {
   const quorum = await dynamicQuorum(client);
   const observer = quorum.replicas.find((each) => each.id === id && !each.isVoter);
@@ -78,7 +78,9 @@ export async function addController(client: ClusterClient, id: number, address: 
   ensureDone(await client.sendToAny(addRaftVoterApi, body, changeTimeoutMs));
 }
 
-/** Resolves when the removal is committed. The node goes on as an observer. Throws ClusterError. */
+/**
+ * Removes a voter, and resolves when the change is committed. The node continues as an observer. Throws ClusterError.
+ */
 export async function removeController(client: ClusterClient, id: number): Promise<void> {
   const quorum = await dynamicQuorum(client);
   const voter = quorum.replicas.find((each) => each.id === id && each.isVoter);
@@ -90,7 +92,7 @@ export async function removeController(client: ClusterClient, id: number): Promi
   ensureDone(await client.sendToAny(removeRaftVoterApi, body, changeTimeoutMs));
 }
 
-/** kraft.version 0 → 1: from then on voters come and go. There is no way back. Throws ClusterError. */
+/** Upgrades kraft.version from 0 to 1, which allows voter changes. This cannot be undone. Throws ClusterError. */
 export async function makeDynamic(client: ClusterClient): Promise<void> {
   const featureUpdates = [{ feature: 'kraft.version', maxVersionLevel: 1, upgradeType }];
   const body = { timeoutMs: changeTimeoutMs, featureUpdates, validateOnly: false };
@@ -98,7 +100,7 @@ export async function makeDynamic(client: ClusterClient): Promise<void> {
 }
 
 async function dynamicQuorum(client: ClusterClient): Promise<QuorumDescription> {
-  // Its answer names the cluster.
+  // Fetch metadata first, because voter changes need the cluster id.
   await client.refresh([]);
   const quorum = await describeQuorum(client);
   if (isDynamic(quorum)) return quorum;

@@ -1,5 +1,5 @@
-// The metadata quorum as its leader tells it, and the metadata log read from the leader's controller listener, as an
-// observer that is no replica. What was read is kept, so that a screen that looks again costs one small fetch.
+// Describes the metadata quorum, and reads the metadata log from the leader's controller listener without being a
+// replica. Entries are cached, so refreshing the screen costs one small fetch.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { MetadataLogEntry, MetadataLogPage, QuorumDescription } from '../../contract/quorum-views.ts';
@@ -16,9 +16,9 @@ import { describeQuorum } from './quorum-admin.ts';
 
 type QuorumHandlers = Pick<EndpointHandlers, 'quorum.describe' | 'quorum.log'>;
 
-/** Entries that are kept; older ones are in the log only. */
+/** Maximum number of cached entries. */
 const entriesMax = 2000;
-/** So far back the first reading goes, in offsets; most of them are NoOpRecords. */
+/** The first read starts this many offsets before the high watermark. Most of them are NoOpRecords. */
 const offsetsBackMax = 100_000;
 const fetchBytesMax = 1_048_576;
 const fetchesMax = 64;
@@ -114,7 +114,7 @@ export class QuorumReader {
       throw new ClusterError(errorName(errorCode), `the metadata log can not be read: ${errorName(errorCode)}`);
     }
     this.#logStartOffset = fetched.logStartOffset;
-    // What lies before the log is in a snapshot: the readable log begins at its end.
+    // The requested offset has been replaced by a snapshot, so continue from the snapshot's end.
     const { snapshotId } = fetched;
     if (snapshotId.endOffset >= 0) return { offset: snapshotId.endOffset, epoch: snapshotId.epoch };
     const next = this.#decoder.read(fetched.records ?? Buffer.alloc(0), position.offset, this.#highWatermark, (entry) =>

@@ -1,4 +1,4 @@
-// The clients of a cluster, put together from the connections that brokers report. Pure.
+// Aggregates the connections that brokers report into per-client statistics. Pure.
 
 import { clientsListedMax, type ClientView } from '../../contract/request-views.ts';
 import type { ConnectionReport } from '../../broker/contract.ts';
@@ -26,7 +26,7 @@ type Client = {
   readonly open: Map<string, number>;
 };
 
-/** Programs that come and go with a new client id each time would fill the memory otherwise. */
+/** Bounds memory use when programs connect with a new client id each time. */
 const clientsKeptMax = 2 * clientsListedMax;
 
 export class ClientTraffic {
@@ -38,9 +38,9 @@ export class ClientTraffic {
     const place = placeOf(brokerId, report.connection);
     const before = this.#connections.get(place);
     const client = this.#clientOf(report);
-    // What its client says of itself may come later than the connection.
+    // The client id or software may be reported after the connection, which moves it to another client.
     if (before !== undefined && before.client !== client) before.client.open.delete(place);
-    // A broker that is asked again counts from 0.
+    // A broker's counters restart from 0 when monitoring resumes.
     const since = before !== undefined && before.report.requests <= report.requests ? before.report : null;
     const { totals } = client;
     totals.requests += report.requests - (since?.requests ?? 0);
@@ -55,17 +55,17 @@ export class ClientTraffic {
     } else this.#close(place);
   }
 
-  /** What a connection belongs to; null: it was never reported. */
+  /** Returns the client of an open connection, or null if the connection is unknown. */
   clientAt(brokerId: number, connection: string): ClientFacts | null {
     return this.#connections.get(placeOf(brokerId, connection))?.client.facts ?? null;
   }
 
-  /** The broker's process is gone, and its connections with it. */
+  /** Closes all connections of a broker whose process has exited. */
   gone(brokerId: number): void {
     for (const place of [...this.#connections.keys()]) if (place.startsWith(`${brokerId} `)) this.#close(place);
   }
 
-  /** At most `clientsListedMax`, those with most requests first. */
+  /** Returns up to `clientsListedMax` clients, sorted by request count, highest first. */
   list(atMs: number, isListed: (kind: ClientView['kind']) => boolean): { clients: ClientView[]; count: number } {
     const listed = [...this.#clients.values()].filter(({ facts }) => isListed(facts.kind));
     listed.sort((a, b) => b.totals.requests - a.totals.requests);

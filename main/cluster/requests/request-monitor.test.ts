@@ -10,7 +10,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { ClientTraffic } from './client-traffic.ts';
 import { RequestMonitor, type Audience } from './request-monitor.ts';
 
-/** Runs what is due when the test says so. */
+/** A manual clock whose timers fire only when the test advances it. */
 class HandClock implements Clock {
   #nowMs = 0;
   #due: { readonly atMs: number; readonly action: () => void }[] = [];
@@ -135,7 +135,7 @@ const produce = (baseSequence: number): object => ({
   ],
 });
 
-test('a batch that was refused and goes to the new leader is a retry of the first attempt', () => {
+test('a rejected batch that is resent to the new leader is linked as a retry', () => {
   const { clock, monitor, requests } = monitored();
   const api = produceApi as Api;
   monitor.report(1, {
@@ -160,7 +160,7 @@ test('a batch that was refused and goes to the new leader is a retry of the firs
   expect(again).toMatchObject({ brokerId: 2, retryOf: first?.id, errors: [] });
 });
 
-test('what a broker had under way when it died was never answered, and is linked to what is asked elsewhere', () => {
+test('requests in flight on a dead broker are marked lost and linked to their retries', () => {
   const { clock, monitor, requests, clients } = monitored();
   const api = metadataApi as Api;
   const topics = [{ name: 'orders' }];
@@ -183,7 +183,7 @@ test('what a broker had under way when it died was never answered, and is linked
   expect(clients()).toMatchObject([{ connections: [{ brokerId: 2, count: 1 }], requests: 2 }]);
 });
 
-test('a program that asks once and is gone is seen all the same', () => {
+test('a client that disconnects after one request is still listed', () => {
   const { clock, monitor, requests, clients } = monitored();
   monitor.report(1, {
     type: 'requests',
@@ -195,7 +195,7 @@ test('a program that asks once and is gone is seen all the same', () => {
   expect(clients()).toMatchObject([{ clientId: 'shop', connections: [], requests: 1 }]);
 });
 
-test('brokers are asked again while somebody looks, and told when nobody does', () => {
+test('the brokers’ reporting lease is renewed while there are subscribers and ended afterwards', () => {
   const { clock, watches, audienceIs } = monitored();
   clock.pass(2000);
   expect(watches.length).toBeGreaterThan(1);
@@ -209,7 +209,7 @@ test('brokers are asked again while somebody looks, and told when nobody does', 
   expect(watches.length).toBe(count);
 });
 
-test('a request is taken apart when it is opened; one that is gone says so', async () => {
+test('requests.details decodes a request, and fails for one that is no longer kept', async () => {
   const { monitor } = monitored();
   const api = metadataApi as Api;
   monitor.report(1, {
@@ -223,7 +223,7 @@ test('a request is taken apart when it is opened; one that is gone says so', asy
   expect(() => monitor.handlers()['requests.details']({ id: 2 })).toThrow('no longer kept');
 });
 
-test('the demo workload is a client like any; who asks for the screens is not', () => {
+test('the demo workload counts as a client, but Highwater’s own admin clients do not', () => {
   const traffic = new ClientTraffic();
   const ids = ['shop', 'highwater-demo', 'highwater-ui-messages', 'highwater-supervisor', 'highwater'];
   for (const clientId of ids) traffic.note(1, connection(clientId, { clientId }));
@@ -231,7 +231,7 @@ test('the demo workload is a client like any; who asks for the screens is not', 
   expect(clients.map(({ clientId }) => clientId)).toEqual(['shop', 'highwater-demo']);
 });
 
-test('a rate is told once there is one: who has only just looked does not read nothing', () => {
+test('the request rate is null before two samples exist', () => {
   const traffic = new ClientTraffic();
   const told = (atMs: number) => traffic.list(atMs, () => true).clients[0]?.requestsPerSecond;
   traffic.note(1, connection('a'));

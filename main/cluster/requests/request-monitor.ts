@@ -1,5 +1,5 @@
-// Keeps what brokers report of their clients' requests while somebody looks, tells the screens, and takes one request
-// apart when it is opened. Brokers are asked again and again: left alone, they stop by themselves.
+// Stores the requests that brokers report, pushes them to subscribers, and decodes one on demand. Brokers report under
+// a short lease, which is renewed while there are subscribers and otherwise expires.
 
 import type { RequestOutputs } from '../../contract/endpoints/requests.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';
@@ -15,7 +15,7 @@ import { batchesOf, subjectOf } from './request-subject.ts';
 import { RetryLinks } from './retry-links.ts';
 
 export type Audience = {
-  /** What brokers ask each other is wanted, too. */
+  /** Whether client requests and inter-broker requests have subscribers. */
   readonly clients: boolean;
   readonly brokers: boolean;
 };
@@ -23,7 +23,7 @@ export type Audience = {
 export type RequestMonitorOptions = {
   readonly clock: Clock;
   readonly audience: () => Audience;
-  /** Has all brokers report for so long from now; 0: no longer. */
+  /** Makes all brokers report requests for the next `forMs`. 0 stops reporting. */
   readonly watch: (forMs: number, brokers: boolean) => void;
   readonly topicNames: () => ReadonlyMap<string, string>;
   readonly push: (to: keyof Audience, payload: RequestsPush) => void;
@@ -33,7 +33,7 @@ const pushIntervalMs = 200;
 const pushesPerClientList = 5;
 const pushesPerRenewal = 5;
 const leaseMs = 3 * pushIntervalMs * pushesPerRenewal;
-/** Base64 characters of frames, of all requests that are kept. */
+/** Limit on the total size of all stored frames, in Base64 characters. */
 const keptMax = 32 * 1024 * 1024;
 const recentMax = 2000;
 
@@ -72,7 +72,7 @@ export class RequestMonitor {
     };
   }
 
-  /** Somebody may have begun or ceased to look. */
+  /** Call whenever a subscription starts or ends. */
   audienceChanged(): void {
     const before = this.#audience;
     const now = this.#options.audience();
@@ -88,7 +88,7 @@ export class RequestMonitor {
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
-    // What is still open would stay so for ever: nobody reports its end.
+    // Drop requests in flight, because their completion will no longer be reported.
     for (const stored of this.#inFlight.values()) this.#forget(stored);
     this.#inFlight.clear();
     this.#changed.clear();
@@ -97,13 +97,13 @@ export class RequestMonitor {
 
   report(brokerId: number, { connections, requests }: Extract<BrokerReport, { type: 'requests' }>): void {
     if (this.#timer === null) return;
-    // A connection that closed is forgotten, and may be heard of for the first time: its requests come in between.
+    // A connection may already be closed when it is first reported. Treat it as open until its requests are stored.
     for (const each of connections) this.#traffic.note(brokerId, { ...each, isOpen: true });
     for (const each of requests) this.#note(brokerId, each);
     for (const each of connections) if (!each.isOpen) this.#traffic.note(brokerId, each);
   }
 
-  /** The broker's process ended: nobody will be answered by it. */
+  /** Marks the requests in flight on an exited broker as lost. */
   brokerGone(brokerId: number): void {
     this.#traffic.gone(brokerId);
     for (const [key, stored] of [...this.#inFlight]) {
@@ -188,11 +188,11 @@ export class RequestMonitor {
   }
 
   #forget({ view, request, answer }: Stored): void {
-    // One that is answered after it was forgotten counts no more.
+    // Subtract the size only if the request is still stored.
     if (this.#stored.delete(view.id)) this.#kept -= (request?.bytes.length ?? 0) + (answer?.bytes.length ?? 0);
   }
 
-  /** Throws ClusterError when it is no longer kept. */
+  /** Throws ClusterError if the request is no longer stored. */
   details(id: number): RequestOutputs['requests.details'] {
     const stored = this.#stored.get(id);
     const api = stored === undefined ? null : findApi(stored.apiKey);

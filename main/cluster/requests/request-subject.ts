@@ -1,11 +1,11 @@
-// What a request is about, in a few words, from its fields: partitions, a group, topics. Pure.
+// Summarizes which partitions, group or topics a request concerns. Pure.
 
 import type { MessageField } from '../../contract/request-views.ts';
 
 const partsShownMax = 3;
 const listsOfTopics = ['topics', 'topicData'];
 const listsOfPartitions = ['partitions', 'partitionData', 'partitionIndexes'];
-/** Who is spoken of where no topics are, or besides them; the first that is there. */
+/** Fields that name a request's group or transactional id. The first one present is used. */
 const owners = ['groupId', 'transactionalId', 'key', 'coordinatorKeys', 'groups', 'groupsNames'];
 
 export function subjectOf(fields: readonly MessageField[]): string {
@@ -20,7 +20,7 @@ export function subjectOf(fields: readonly MessageField[]): string {
     .join(': ');
 }
 
-/** The batches of a Produce by partition: the same batch sent again has the same one. Empty where there are none. */
+/** Returns a fingerprint for each batch of a Produce request. A resent batch has the same fingerprint. */
 export function batchesOf(fields: readonly MessageField[]): readonly string[] {
   const topics = fields.find(({ name }) => name === 'topicData')?.fields ?? [];
   return topics.flatMap((topic) =>

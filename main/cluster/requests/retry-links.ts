@@ -1,16 +1,16 @@
-// Which request is one that failed before and is sent again: the same client asks the same. Pure.
+// Links a retry to the failed request that it repeats, by matching the client and the request's content. Pure.
 
-/** What is asked again later than this is asked anew. */
+/** A matching request after this time counts as new rather than as a retry. */
 const retryWithinMs = 30_000;
 const failedMax = 2000;
 
 type Failed = { readonly id: number; readonly atMs: number };
 
 export class RetryLinks {
-  /** By client and what it asked; oldest first. */
+  /** Failed requests by client and content, oldest first. */
   readonly #failed = new Map<string, Failed>();
 
-  /** The failed request that this one repeats; null: none. One request is repeated once. */
+  /** Returns the id of the failed request that this one repeats, or null. A matched entry is consumed. */
   retryOf(client: string, asked: readonly string[], atMs: number): number | null {
     for (const each of asked) {
       const key = `${client} ${each}`;

@@ -1,5 +1,5 @@
-// X.509 certificates for a cluster on this machine: an authority of its own, and what it signs for brokers and clients.
-// Loaded only when certificates are made or looked at: the library behind it is large.
+// Generates X.509 certificates for a local cluster: its own CA, and the broker and client certificates that it signs.
+// The module is loaded on demand because the underlying library is large.
 
 import 'reflect-metadata';
 import {
@@ -19,20 +19,20 @@ import {
 } from '@peculiar/x509';
 import { isIpAddress } from '../../core/ip-address.ts';
 
-/** PEM texts. */
+/** A certificate and its key, as PEM text. */
 export type Certificate = {
   readonly certificate: string;
-  /** PKCS #8, as Kafka wants it. */
+  /** In PKCS #8 format, which Kafka requires. */
   readonly privateKey: string;
 };
 
 export type Validity = { readonly startsMs: number; readonly endsMs: number };
 
-/** Every client that knows TLS knows it, its keys are made at once, and handshakes cost the least. */
+/** ECDSA P-256 is supported by every TLS client, and has fast key generation and cheap handshakes. */
 const keyAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 const serialBytes = 16;
 
-/** An authority that signs for brokers and clients, and nobody who signs in turn. */
+/** Creates a CA that can sign broker and client certificates, but not intermediate CAs. */
 export async function createAuthority(subject: string, validity: Validity): Promise<Certificate> {
   const keys = await newKeys();
   const { notBefore, notAfter } = dates(validity);
@@ -53,9 +53,9 @@ export async function createAuthority(subject: string, validity: Validity): Prom
 }
 
 export type CertificateRequest = Validity & {
-  /** RFC 2253: `CN=alice,O=Acme`. */
+  /** An RFC 2253 name, such as `CN=alice,O=Acme`. */
   readonly subject: string;
-  /** Names and addresses under which a broker is reached; none: a certificate for a client. */
+  /** The broker's host names and IP addresses. Empty for a client certificate. */
   readonly hosts: readonly string[];
 };
 
@@ -77,7 +77,7 @@ export async function issueCertificate(authority: Certificate, request: Certific
     extensions: [
       new BasicConstraintsExtension(false, undefined, true),
       new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true),
-      // A broker's is good for the broker as a client, too.
+      // A broker's certificate is also valid for client authentication.
       new ExtendedKeyUsageExtension(
         isServer ? [ExtendedKeyUsage.serverAuth, ExtendedKeyUsage.clientAuth] : [ExtendedKeyUsage.clientAuth],
       ),
@@ -91,7 +91,7 @@ export async function issueCertificate(authority: Certificate, request: Certific
 
 export type CertificateFacts = { readonly endsMs: number; readonly hosts: readonly string[] };
 
-/** Of the first certificate in a PEM text. Throws when there is none. */
+/** Reads the first certificate in a PEM text. Throws if there is none. */
 export function readCertificate(pem: string): CertificateFacts {
   const [found] = PemConverter.decodeWithHeaders(pem).filter(({ type }) => type === PemConverter.CertificateTag);
   if (found === undefined) throw new Error('there is no certificate in it');
@@ -120,18 +120,18 @@ async function pemOf(certificate: X509Certificate, keys: Keys): Promise<Certific
   };
 }
 
-/** The text says the most specific part first, the certificate last. */
+/** RFC 2253 text lists the most specific part first, but a certificate stores it last. */
 function nameOf(subject: string) {
   return new Name(subject).toJSON().reverse();
 }
 
-/** Positive and without a zero in front, as clients want it. */
+/** Clients require a positive serial number without a leading zero. */
 function serialNumber(): string {
   const bytes = cryptoProvider.get().getRandomValues(new Uint8Array(serialBytes));
   return Buffer.from(bytes).toString('hex').replace(/^./, '5');
 }
 
-/** Certificates know whole seconds. */
+/** Certificate dates have a precision of one second. */
 function dates({ startsMs, endsMs }: Validity): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(startsMs), notAfter: new Date(endsMs) };
 }

@@ -1,36 +1,40 @@
-// The listener beside the plaintext one, for clients that log in with PLAIN or SCRAM, or come over TLS, or both: which
-// protocol it speaks, and the broker properties that make it. The app goes on using the plaintext one, and so do the
-// brokers unless they are to be as careful with each other.
+// Configures the secured listener (PLAIN or SCRAM, TLS, or both): its protocol and its broker properties. The app keeps
+// using the plaintext listener, and so do the brokers unless inter-node security is enabled.
 
 import type { SecuredView } from '../../contract/views.ts';
 
 export type ClientAuth = 'none' | 'requested' | 'required';
 
-/** Kept in `cluster.json`, which only its owner may read. */
+/** Stored in `cluster.json`, which only its owner can read. */
 export type SecuredAccess = {
-  /** Passwords by user, of those who were named on the command line. Absent: nobody has to log in. */
+  /** Passwords of the users given on the command line, by user name. If absent, the listener does not use SASL. */
   readonly users?: Readonly<Record<string, string>> | undefined;
-  /** Absent: what is said can be read on the line. `clientAuth` absent: as it was, at first `none`. */
+  /**
+   * If absent, traffic is not encrypted. An absent `clientAuth` keeps the previous value, which is initially `none`.
+   */
   readonly tls?: { readonly clientAuth?: ClientAuth | undefined } | undefined;
-  /** Brokers and controllers reach each other in the same way. `password`: theirs; absent until the cluster is made. */
+  /**
+   * If set, brokers and controllers use the same security between themselves. Their `password` is generated when the
+   * cluster is created.
+   */
   readonly betweenNodes?: { readonly password?: string | undefined } | undefined;
-  /** The plaintext port is for Highwater alone, and nobody else on this machine reaches it. */
+  /** If true, the plaintext port is reserved for Highwater, and other users of this machine cannot reach it. */
   readonly isOnlyWay?: boolean | undefined;
 };
 
 const loginModules = 'org.apache.kafka.common.security';
-/** As whom the nodes log in to each other. */
+/** The user that nodes authenticate as when they connect to each other. */
 const nodeUser = 'highwater-node';
-/** Whom the brokers' certificate names. */
+/** The subject of the brokers' certificate. */
 export const brokerSubject = 'CN=highwater-broker';
 
-/** Also the listener's name. */
+/** Returns the security protocol, which is also the listener's name. */
 export function securedProtocol({ users, tls }: SecuredAccess): SecuredView['protocol'] {
   if (tls === undefined) return 'SASL_PLAINTEXT';
   return users === undefined ? 'SSL' : 'SASL_SSL';
 }
 
-/** Users are added to those that are known; what was asked of clients stays unless something else is. */
+/** Merges requested options into the stored ones. New users are added, and other options persist unless overridden. */
 export function mergedAccess(
   known: SecuredAccess | undefined,
   asked: SecuredAccess | undefined,
@@ -48,10 +52,13 @@ export function mergedAccess(
   };
 }
 
-/** Files of the certificates that `highwater` makes; null: none of its own. */
+/** Paths of the certificates that Highwater generates. */
 export type TlsFiles = { readonly brokerFile: string; readonly authorityFile: string };
 
-/** What may be set otherwise with --config. `configs`: what was; `others`: listeners that speak the same protocol. */
+/**
+ * Returns default security properties, which --config can override. `configs` are the user's properties, and `others`
+ * names further listeners with the same protocol.
+ */
 export function securedDefaults(
   secured: SecuredAccess | undefined,
   files: TlsFiles,
@@ -77,7 +84,7 @@ function listenerDefaults(
       : {
           'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
           [`${listener}.plain.sasl.jaas.config`]: plainJaasConfig(users, betweenNodes?.password),
-          // Kafka wants one for each mechanism; OAUTHBEARER is for whoever enables it.
+          // Kafka requires a JAAS config per mechanism. The OAUTHBEARER one applies only if the user enables it.
           [`${listener}.scram-sha-256.sasl.jaas.config`]: `${loginModules}.scram.ScramLoginModule required;`,
           [`${listener}.scram-sha-512.sasl.jaas.config`]: `${loginModules}.scram.ScramLoginModule required;`,
           [`${listener}.oauthbearer.sasl.jaas.config`]: `${loginModules}.oauthbearer.OAuthBearerLoginModule required;`,
@@ -92,14 +99,18 @@ function listenerDefaults(
           ...(usesOwn(configs, 'ssl.truststore')
             ? {}
             : { 'ssl.truststore.type': 'PEM', 'ssl.truststore.location': files.authorityFile }),
-          // Of the listener itself: another one is not heard on SASL_SSL. Without logins brokers are known by theirs.
+          // SASL_SSL honors only the listener-prefixed setting. Without SASL, brokers are identified by their
+          // certificates.
           [`${listener}.ssl.client.auth`]:
             tls.clientAuth ?? (betweenNodes === undefined || users !== undefined ? 'none' : 'requested'),
         }),
   };
 }
 
-/** Only nodes come there, so each has to say who it is. SCRAM's users stand in the log that controllers have yet to read. */
+/**
+ * Only nodes use the controller listener, so authentication is required. It uses PLAIN because SCRAM credentials are in
+ * the metadata log, which a starting controller has not read yet.
+ */
 function controllerDefaults({ users }: SecuredAccess, password: string | undefined): Record<string, string> {
   const listener = 'listener.name.controller';
   if (users === undefined) return { [`${listener}.ssl.client.auth`]: 'required' };
@@ -111,13 +122,13 @@ function controllerDefaults({ users }: SecuredAccess, password: string | undefin
   };
 }
 
-/** Who may act for the cluster, with an authorizer: the app, which comes over the plaintext listener, and the nodes. */
+/** Returns the default `super.users`: the app, which is anonymous on the plaintext listener, and the nodes. */
 export function defaultSuperUsers(secured: SecuredAccess | undefined): string {
   const nodes = secured?.users === undefined ? brokerSubject : nodeUser;
   return secured?.betweenNodes === undefined ? 'User:ANONYMOUS' : `User:ANONYMOUS;User:${nodes}`;
 }
 
-/** True: the brokers show certificates of `highwater`'s making. */
+/** Whether the brokers use certificates generated by Highwater. */
 export function usesGeneratedCertificates(
   secured: SecuredAccess | undefined,
   configs: Readonly<Record<string, string>>,
@@ -125,12 +136,12 @@ export function usesGeneratedCertificates(
   return secured?.tls !== undefined && !usesOwn(configs, 'ssl.keystore');
 }
 
-/** Whoever brings a store sets all of it. */
+/** A user who sets any property of a store must configure all of it. */
 function usesOwn(configs: Readonly<Record<string, string>>, store: 'ssl.keystore' | 'ssl.truststore'): boolean {
   return Object.keys(configs).some((name) => name.includes(`${store}.`));
 }
 
-/** `nodePassword`: with which the node itself logs in, and the others do here. */
+/** `nodePassword` is used by this node to log in, and is accepted from the other nodes. */
 function plainJaasConfig(users: Readonly<Record<string, string>>, nodePassword: string | undefined): string {
   const own: Record<string, string> =
     nodePassword === undefined

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { addClients, conflictingFiles, createCertificates, ensureCertificates, TlsDirectory } from './tls-material.ts';
 
-test('a client’s key is never written over that of another whose name differs in case only', async () => {
+test('a client key is not overwritten by a client whose name differs only in case', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk, clock } = world.runtimeFor(1);
   const directory = new TlsDirectory('/tls');
@@ -19,7 +19,7 @@ test('a client’s key is never written over that of another whose name differs 
   expect(await addClients({ ...options, clients: ['alice'] })).toEqual(['alice']);
 });
 
-test('an authority whose key lies elsewhere stays the one that clients trust', async () => {
+test('a CA whose key was moved away is kept, and signing fails with a clear error', async () => {
   const { disk, clock } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/tls');
   const options = { disk, clock, directory };
@@ -27,14 +27,14 @@ test('an authority whose key lies elsewhere stays the one that clients trust', a
   const trusted = disk.readFile(directory.authorityFile);
   disk.remove(directory.authorityKeyFile);
   expect(await ensureCertificates(options)).toMatchObject({ outcome: 'kept' });
-  // A further host needs a signature.
+  // Adding a host requires signing a new certificate.
   await expect(ensureCertificates({ ...options, hosts: ['kafka.example'] })).rejects.toMatchObject({
     code: 'CERTIFICATE_KEY_MISSING',
   });
   expect(disk.readFile(directory.authorityFile)).toEqual(trusted);
 });
 
-test('a certificate that somebody else has put there is in the way', () => {
+test('an existing ca.pem is reported as a conflicting file', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   const directory = new TlsDirectory('/certs');
   disk.makeDirectory(directory.path);

@@ -1,6 +1,6 @@
-// Keys and certificates of a cluster in a directory: an authority of its own, one file for the brokers, one for each
-// client. Each file but the authority's certificate holds a key and the chain to it, as Kafka's PEM stores want it;
-// librdkafka, Node and Go read the same file for both. Only their owner may read them.
+// Manages a cluster's TLS files: its own CA, one file for the brokers, and one per client. Broker and client files
+// contain a key followed by its certificate chain, as Kafka's PEM stores expect. librdkafka, Node and Go use the same
+// file for both key and certificate. Only the owner can read the files.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { Clock, Disk } from '../../runtime/runtime.ts';
@@ -8,7 +8,7 @@ import { ClusterError } from '../cluster-error.ts';
 import { brokerSubject } from './secured-access.ts';
 import type { Certificate, CertificateFacts, Validity } from './certificates.ts';
 
-/** In `DIR/highwater/tls`, or wherever `highwater certs` was told to put them. */
+/** The TLS files in `DIR/highwater/tls`, or in the directory given to `highwater certs`. */
 export class TlsDirectory {
   readonly path: string;
 
@@ -16,7 +16,7 @@ export class TlsDirectory {
     this.path = path;
   }
 
-  /** For clients, as what they trust. */
+  /** The CA certificate that clients must trust. */
   get authorityFile(): string {
     return `${this.path}/ca.pem`;
   }
@@ -25,7 +25,7 @@ export class TlsDirectory {
     return `${this.path}/ca-key.pem`;
   }
 
-  /** Certificates were made in it. */
+  /** Whether the directory contains a CA certificate and its key. */
   isFilled(disk: Disk): boolean {
     return disk.exists(this.authorityFile) && disk.exists(this.authorityKeyFile);
   }
@@ -39,38 +39,41 @@ export class TlsDirectory {
   }
 }
 
-/** The one that is there without being asked for. */
+/** The client certificate that is always generated. */
 export const defaultClient = 'client';
 export const defaultHosts: readonly string[] = ['localhost', '127.0.0.1', '::1'];
 
 const dayMs = 86_400_000;
 const authorityDays = 3650;
-/** What browsers and Apple's systems take at most is 398. */
+/** Browsers and Apple platforms accept at most 398 days. */
 const certificateDays = 397;
-/** Renewed when the cluster starts, said in `status` meanwhile. */
+/** A certificate that expires within this many days is reported by `status` and renewed at the next start. */
 export const renewalDays = 30;
-/** Clocks of clients may be behind. */
+/** Certificates are backdated because client clocks may be behind. */
 const backdatedMs = 3_600_000;
 
 export type MaterialOptions = {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly directory: TlsDirectory;
-  /** Added to the default ones; empty: those that the certificate has. */
+  /** Hosts for the broker certificate, in addition to the defaults and those that it already covers. */
   readonly hosts?: readonly string[];
   readonly clients?: readonly string[];
 };
 
 export type Material = {
-  /** `kept`: all was there and is good for a while. */
+  /** `kept` means that all certificates existed and none was about to expire. */
   readonly outcome: 'made' | 'renewed' | 'kept';
   readonly brokerEndsMs: number;
 };
 
-/** Makes what is not there, and anew what soon expires, by the same authority: clients trust it on. */
+/**
+ * Creates missing certificates and renews expiring ones. The CA is reused unless it is expiring too, so clients keep
+ * trusting it.
+ */
 export async function ensureCertificates(options: MaterialOptions): Promise<Material> {
   const { disk, clock, directory } = options;
-  // Careful people keep the authority's key elsewhere: it is needed when something is to be signed.
+  // Check only for the CA certificate. Users may store its key elsewhere, and it is needed only for signing.
   if (!disk.exists(directory.authorityFile)) return await createCertificates(options);
   const certificates = await import('./certificates.ts');
   const soonMs = clock.wallMs() + renewalDays * dayMs;
@@ -91,7 +94,7 @@ export async function ensureCertificates(options: MaterialOptions): Promise<Mate
   return { outcome: 'renewed', brokerEndsMs };
 }
 
-/** Further clients, signed by the authority that is there; those that have a certificate keep it. */
+/** Issues certificates from the existing CA for the clients that have none, and returns their names. */
 export async function addClients(options: MaterialOptions): Promise<string[]> {
   const { disk, clock, directory, clients = [] } = options;
   for (const name of clients) rejectCaseCollision(disk, directory, name);
@@ -123,7 +126,7 @@ export function conflictingFiles({ disk, directory, clients = [] }: Omit<Materia
   return made.filter((file) => disk.exists(file));
 }
 
-/** A new authority and everything below it. What was there is written over: clients no longer trust it. */
+/** Creates a new CA and all certificates, overwriting existing files. Clients must then trust the new CA. */
 export async function createCertificates(options: MaterialOptions): Promise<Material> {
   const { disk, clock, directory } = options;
   const { createAuthority } = await import('./certificates.ts');
@@ -157,7 +160,7 @@ async function issueClient(
   write(disk, directory.clientFile(name), client.privateKey + client.certificate + authority.certificate);
 }
 
-/** A file system that ignores letter case would put the key of `alice` in the place of that of `Alice`. */
+/** On a case-insensitive file system, the key of `alice` would overwrite the key of `Alice`. */
 function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string): void {
   const file = directory.clientFile(name);
   if (!disk.exists(file)) return;

@@ -1,8 +1,7 @@
-// One broker as a process: started, watched, signalled. It knows nothing of what the broker does.
+// Starts, watches and signals one broker process, without knowing what the broker does.
 //
-// starting ─→ running ⇄ paused        (SIGSTOP, SIGCONT)
-//     └──────────┴──────┴─→ stopping ─→ stopped
-//                └─────────→ killed | crashed
+// A process goes from `starting` to `running`, and between `running` and `paused` (SIGSTOP, SIGCONT). A requested
+// shutdown leads through `stopping` to `stopped`. Otherwise it ends as `killed` or `crashed`.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { ChildProcess, ExitStatus, Processes } from '../../runtime/processes.ts';
@@ -52,7 +51,7 @@ export class BrokerProcess {
     if (this.#state === 'starting') this.#state = 'running';
   }
 
-  /** Controlled shutdown; at once where its data are deleted with it. */
+  /** Requests a controlled shutdown, or an immediate exit if the data will be deleted anyway. */
   stop({ isDataKept }: { readonly isDataKept: boolean }): void {
     this.#wanted = true;
     if (this.#state === 'paused') this.#child.signal('SIGCONT');
@@ -60,7 +59,7 @@ export class BrokerProcess {
     this.send({ type: isDataKept ? 'shutdown' : 'end' });
   }
 
-  /** A controlled shutdown needs no controller any more: the majority of the voters is gone. */
+  /** Tells a stopping broker not to wait for a controller, because the quorum has lost its majority. */
   quorumGone(): void {
     if (this.#state === 'stopping') this.send({ type: 'no-quorum' });
   }
@@ -84,12 +83,12 @@ export class BrokerProcess {
     return this.#child.signal('SIGCONT');
   }
 
-  /** False when the process is gone, or frozen and can't act on it now. */
+  /** Returns false if the process has exited or is paused and cannot act on the command now. */
   send(command: BrokerCommand): boolean {
     return this.#child.send(command) && this.isAlive && this.#state !== 'paused';
   }
 
-  /** Its machine loses power: it rolls its disk back and ends by itself. */
+  /** Simulates a power loss: the broker discards its unsynced writes and exits. */
   losePower(torn: boolean): void {
     this.#wanted = true;
     this.#state = 'killed';

@@ -1,32 +1,32 @@
-// Everything that a person, a drill or a test can do to a cluster from outside. The supervisor does it to real
-// processes; a simulated cluster can implement the same interface.
+// The operations that a user, drill or test can perform on a cluster from outside. The supervisor implements them for
+// real processes, and a simulated cluster can implement the same interface.
 
 import type { ActiveFault, Fault, PowerLoss } from '../../core/faults.ts';
 
 export type ClusterControl = {
-  /** Starts a broker that is not running; resolves when it is registered and unfenced. */
+  /** Starts a stopped broker, and resolves when it is registered and unfenced. */
   start(brokerId: number): Promise<void>;
-  /** Controlled shutdown: leaders move away first; resolves when the process is gone. */
+  /** Performs a controlled shutdown, which first moves leadership away. Resolves when the process has exited. */
   stop(brokerId: number): Promise<void>;
-  /** SIGKILL; resolves when the process is gone. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   kill(brokerId: number): Promise<void>;
-  /** SIGSTOP: the process is there and says nothing. */
+  /** Freezes the process with SIGSTOP. */
   pause(brokerId: number): Promise<void>;
-  /** SIGCONT. */
+  /** Resumes the process with SIGCONT. */
   resume(brokerId: number): Promise<void>;
   /**
-   * Gives a broker a fault (a cut, a slow disk, a skewed clock …); resolves when every running broker concerned acts on
-   * it. It stays, also across restarts of the broker, until it is cleared.
+   * Injects a fault, such as a network cut, slow disk or clock skew. Resolves when every affected running broker has
+   * applied it. The fault persists across broker restarts until it is cleared.
    */
   addFault(fault: Fault): Promise<ActiveFault>;
-  /** Ends one fault; resolves when the brokers concerned act on it. */
+  /** Clears one fault, and resolves when the affected brokers have applied the change. */
   clearFault(faultId: string): Promise<void>;
-  /** Ends all faults; resolves with how many there were. */
+  /** Clears all faults, and resolves with their number. */
   clearFaults(): Promise<number>;
-  /** The message that a hold has never arrives, and its connection breaks. (`clearFault` lets it go on.) */
+  /** Drops the held message and breaks its connection. `clearFault` would deliver it instead. */
   dropMessage(faultId: string): Promise<void>;
-  /** Oldest first. */
+  /** Returns the active faults, oldest first. */
   listFaults(): readonly ActiveFault[];
-  /** The broker's machine loses power: the process is gone, and so is what it had not synced. Resolves when it is gone. */
+  /** Simulates a power loss, which ends the process and discards its unsynced writes. Resolves when it has exited. */
   powerLoss(brokerId: number, how?: PowerLoss): Promise<void>;
 };

@@ -25,7 +25,7 @@ function directoryWith(name: string, text: string): ClusterDirectory {
   return new ClusterDirectory('/d', disk);
 }
 
-test('a topology is read as it was written', () => {
+test('a topology round-trips through cluster.json', () => {
   const directory = directoryWith('running.json', '{}');
   expect(directory.readTopology()).toBeNull();
   directory.writeTopology(topology);
@@ -40,12 +40,12 @@ test.each([
   ['profile', 'constructor'],
   ['configs', { a: 1 }],
   ['host', 7],
-])('a topology whose %s is %j is refused, and the file named', (field, value) => {
+])('a topology whose %s is %j is rejected with the file name', (field, value) => {
   const directory = directoryWith('cluster.json', JSON.stringify({ ...topology, [field]: value }));
   expect(() => directory.readTopology()).toThrow(`/d/highwater/cluster.json is damaged: ${field}`);
 });
 
-test('another format is told apart from damage, and what is no JSON says so', () => {
+test('a newer format, invalid JSON and invalid contents give different errors', () => {
   const later = directoryWith('cluster.json', JSON.stringify({ formatVersion: 2, all: 'new' }));
   expect(() => later.readTopology()).toThrow('has format 2, but this version of Highwater reads format 1');
   expect(() => directoryWith('cluster.json', 'null').readTopology()).toThrow('is damaged');
@@ -77,7 +77,7 @@ test('a start waits for an exiting broker of a killed supervisor where command l
   expect(signal).not.toHaveBeenCalled();
 });
 
-test('a directory that was taken for a cluster which is refused is as it was; one that holds a cluster keeps it', async () => {
+test('abandon removes a newly created directory but keeps one that holds a cluster', async () => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();
@@ -94,7 +94,7 @@ test('a directory that was taken for a cluster which is refused is as it was; on
   }
 });
 
-test('an ephemeral cluster leaves the certificates that somebody had made for it', async () => {
+test('releasing an ephemeral cluster keeps certificates that existed before it', async () => {
   const home = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   try {
     const { disk, clock } = nodeRuntime();

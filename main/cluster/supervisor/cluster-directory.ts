@@ -1,5 +1,5 @@
-// Highwater's own files beside the brokers': `DIR/highwater/` holds the topology, the address of the running supervisor
-// and the logs. `DIR/node-I/` belongs to broker I and is a Kafka log directory.
+// Manages a cluster's data directory. `DIR/highwater/` holds the topology, the address of the running supervisor and
+// the broker logs. `DIR/node-I/` is the Kafka log directory of broker I.
 
 import { dirname } from 'node:path';
 import * as v from 'valibot';
@@ -26,7 +26,7 @@ const runningSchema = v.object({
   controlPort: port,
   token: v.string(),
   uiUrl: v.nullable(v.string()),
-  /** Of ports that only this account may reach. */
+  /** Directory of the sockets that replace ports restricted to this user account. */
   socketDirectory: v.optional(v.string()),
   brokers: v.array(v.object({ id, pid })),
 });
@@ -67,7 +67,7 @@ const topologySchema = v.object({
   ),
 });
 
-/** Highwater 0.1.0 has a list of topics. */
+/** Highwater 0.1.0 stored only a list of topics. */
 const throttleSchema = v.union([
   v.array(v.string()),
   v.object({
@@ -78,17 +78,17 @@ const throttleSchema = v.union([
 
 const cordonSchema = v.record(v.string(), v.nullable(v.string()));
 
-/** Who runs this directory now, and how `highwater broker …` reaches it. */
+/** The contents of `running.json`: which supervisor runs this directory, and how CLI commands reach it. */
 export type RunningSupervisor = Readonly<v.InferOutput<typeof runningSchema>>;
 
-/** A process that was sent SIGKILL is gone within this time, unless its disk hangs. */
+/** A process exits within this time after SIGKILL, unless its disk hangs. */
 const killedWithinMs = 2000;
 
 export class ClusterDirectory {
   readonly path: string;
   readonly #disk: Disk;
   #lock: { release(): void } | null = null;
-  /** The outermost directory that was missing when this one was taken. */
+  /** The outermost directory that `take` had to create. */
   #made: string | null = null;
 
   constructor(path: string, disk: Disk) {
@@ -96,18 +96,18 @@ export class ClusterDirectory {
     this.#disk = disk;
   }
 
-  /** The log directory with the metadata log. */
+  /** Returns the broker's first log directory, which holds the metadata log. */
   logDir(brokerId: number): string {
     return `${this.path}/node-${brokerId}`;
   }
 
-  /** All `count` log directories of a broker, that with the metadata log first. */
+  /** Returns all `count` log directories of a broker, starting with the one that holds the metadata log. */
   logDirs(brokerId: number, count: number): string[] {
     const others = Array.from({ length: count - 1 }, (_, index) => `${this.logDir(brokerId)}-disk-${index + 2}`);
     return [this.logDir(brokerId), ...others];
   }
 
-  /** Those that are there, the first in any case. */
+  /** Returns the log directories that exist. The first is always included. */
   existingLogDirs(brokerId: number): string[] {
     return this.logDirs(brokerId, logDirsMax).filter((path, index) => index === 0 || this.#disk.isDirectory(path));
   }
@@ -116,14 +116,14 @@ export class ClusterDirectory {
     return `${this.path}/highwater/${name}`;
   }
 
-  /** Keys and certificates of its own making. */
+  /** The directory of the generated keys and certificates. */
   get tls(): TlsDirectory {
     return new TlsDirectory(this.file('tls'));
   }
 
   /**
-   * Takes the directory for this supervisor, or throws naming the one that holds it. An ephemeral cluster is marked as such,
-   * unless the directory already holds one that is to be kept.
+   * Locks the directory for this supervisor, or throws an error that names the current holder. The directory is marked
+   * as ephemeral if requested, unless it already holds a persistent cluster.
    */
   async take(processes: Processes, clock: Clock, { ephemeral }: { ephemeral: boolean }): Promise<void> {
     const marker = ephemeral ? planEphemeralMarker(this.#disk, this.path) : null;
@@ -136,7 +136,7 @@ export class ClusterDirectory {
 
   /**
    * The brokers of a killed supervisor exit when their channel closes, which takes a moment. A frozen broker does not
-   * notice and is killed, but only if its command line proves that its pid has not passed to another program.
+   * notice and is killed, but only if its command line proves that its pid has not been reused by another program.
    */
   async #endOrphanedBrokers(processes: Processes, clock: Clock): Promise<void> {
     for (const { id, pid } of this.#readAbandonedRunning()?.brokers ?? []) {
@@ -159,7 +159,7 @@ export class ClusterDirectory {
     }
   }
 
-  /** The lock knows its holder from another program that was given the same process id since. */
+  /** The lock detects a stale holder even if another program has since been given the same pid. */
   #takeLock(): { release(): void } {
     try {
       return this.#disk.lock(this.file('lock'));
@@ -175,7 +175,7 @@ export class ClusterDirectory {
     }
   }
 
-  /** The cluster is removed when the directory is given back. */
+  /** Whether the cluster is deleted when the directory is released. */
   get isEphemeral(): boolean {
     return readMarker(this.#disk, this.path) !== null;
   }
@@ -215,7 +215,10 @@ export class ClusterDirectory {
     return stored === undefined ? null : this.#checked('running.json', runningSchema, stored);
   }
 
-  /** Who runs it at this moment. One that was killed leaves its file behind, and its process id to any other program. */
+  /**
+   * Returns the running supervisor, or null. The lock holder is checked because a killed supervisor leaves its file
+   * behind, and its pid may be reused.
+   */
   readRunner(processes: Pick<Processes, 'lockHolder'>): RunningSupervisor | null {
     const holder = processes.lockHolder(this.file('lock'));
     const running = holder === null ? null : this.readRunning();
@@ -231,14 +234,14 @@ export class ClusterDirectory {
     return this.file(`broker-${brokerId}.json`);
   }
 
-  /** All that a broker has here, when it is gone for good. */
+  /** Deletes the data and files of a permanently removed broker. */
   removeBroker(brokerId: number): void {
     const own = new Set(this.#logDirectories());
     for (const path of this.existingLogDirs(brokerId)) if (own.has(path)) this.#disk.removeTree(path);
     for (const name of [`broker-${brokerId}.json`, `node-${brokerId}.lock`]) this.#disk.remove(this.file(name));
   }
 
-  /** What is throttled for a move of replicas, until it is over. */
+  /** Reads the replication throttles that were set for reassignments and have not been removed yet. */
   readThrottles(): ThrottleRecord {
     const stored = this.#readJson('throttles.json');
     if (stored === undefined) return { topics: {}, rates: {} };
@@ -250,7 +253,7 @@ export class ClusterDirectory {
     this.#writeJson('throttles.json', record);
   }
 
-  /** What was cordoned of brokers that are about to leave. */
+  /** Reads the original cordon settings of brokers that are being removed. */
   readCordons(): CordonRecord {
     const stored = this.#readJson('cordons.json');
     return stored === undefined ? {} : this.#checked('cordons.json', cordonSchema, stored);
@@ -261,7 +264,7 @@ export class ClusterDirectory {
     else this.#writeJson('cordons.json', record);
   }
 
-  /** Committed offsets that were changed from here, as they stood before. */
+  /** Reads the saved offset changes that can be undone. */
   readOffsetChanges(): readonly OffsetChange[] {
     const stored = this.#readJson('offsets.json');
     return stored === undefined ? [] : this.#checked('offsets.json', offsetChangesSchema, stored);
@@ -271,7 +274,7 @@ export class ClusterDirectory {
     this.#writeJson('offsets.json', changes);
   }
 
-  /** cluster.id that a Kafka log directory already in place carries, if there is one. */
+  /** Returns the cluster.id in an existing Kafka log directory, or null if there is none. */
   existingClusterId(brokerId: number): string | null {
     const path = `${this.logDir(brokerId)}/meta.properties`;
     if (!this.#disk.exists(path)) return null;
@@ -279,7 +282,7 @@ export class ClusterDirectory {
     return /^cluster\.id=(.+)$/m.exec(text)?.[1]?.trim() ?? null;
   }
 
-  /** Log directories and brokers' own logs: what a reset frees. */
+  /** Returns the paths that a reset deletes: log directories and the brokers' log files. */
   dataPaths(): string[] {
     return [...this.#logDirectories(), ...brokerLogs(this.#disk, this.path)];
   }
@@ -288,16 +291,16 @@ export class ClusterDirectory {
     return logDirectories(this.#disk, this.path).map((name) => `${this.path}/${name}`);
   }
 
-  /** Removes the cluster for good, and the directory when nothing of anybody else's is in it. */
+  /** Permanently deletes the cluster, and the directory too if it contains no other files. */
   remove(): void {
-    // Its place goes first: what a crash leaves behind is not shown as a cluster.
+    // Delete these files first, so that the remains after a crash are not listed as a cluster.
     for (const name of ['workspace.json', 'cluster.json']) this.#disk.remove(this.file(name));
     for (const path of this.#logDirectories()) this.#disk.removeTree(path);
     removeHighwaterFolder(this.#disk, this.path);
     removeIfEmpty(this.#disk, this.path);
   }
 
-  /** Gives the directory back; an ephemeral cluster is removed. */
+  /** Unlocks the directory, and deletes the cluster if it is ephemeral. */
   release(): void {
     if (this.#lock === null) return;
     const marker = readMarker(this.#disk, this.path);
@@ -307,7 +310,9 @@ export class ClusterDirectory {
     if (marker !== null) removeEphemeral(this.#disk, this.path, marker);
   }
 
-  /** Gives back a directory for which a cluster was refused: where there is none, what was made for it goes. */
+  /**
+   * Releases the directory after a failed launch. If it holds no cluster, the directories created for it are removed.
+   */
   abandon(): void {
     this.release();
     if (this.#made === null || this.#disk.exists(this.file('cluster.json'))) return;
@@ -317,7 +322,7 @@ export class ClusterDirectory {
     }
   }
 
-  /** Undefined when the file is missing. */
+  /** Returns undefined if the file is missing. */
   #readJson(name: string): unknown {
     const path = this.file(name);
     if (!this.#disk.exists(path)) return undefined;

@@ -16,7 +16,7 @@ export const managedSettings: Readonly<Record<string, string>> = {
   'log.dirs': 'it is the cluster’s own directory',
 };
 
-/** Throws ClusterError naming the first of them. */
+/** Throws ClusterError for the first config that Highwater manages itself. */
 export function rejectManagedSettings(configs: Readonly<Record<string, string>>): void {
   for (const name of Object.keys(configs)) {
     const reason = Object.hasOwn(managedSettings, name) ? managedSettings[name] : undefined;

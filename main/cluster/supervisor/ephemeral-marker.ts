@@ -18,11 +18,11 @@ import {
 
 const markerSchema = v.object({
   formatVersion: v.literal(1),
-  /** The directory was made for the run, and goes with it when nothing else is in it. */
+  /** True if the directory was created for this run. It is then deleted afterwards, provided that it is empty. */
   isDirectoryOwn: v.boolean(),
-  /** What was in directories that have the name of a log directory, but were none. */
+  /** The existing contents of directories that are named like log directories but were not formatted. */
   found: v.record(v.string(), v.array(v.string())),
-  /** Highwater's own that were there without a cluster: certificates that somebody has made for it, a connection. */
+  /** Highwater files that existed without a cluster, such as pre-generated certificates or a saved connection. */
   files: v.optional(v.array(v.string())),
 });
 export type EphemeralMarker = Readonly<v.InferOutput<typeof markerSchema>>;
@@ -30,14 +30,14 @@ export type EphemeralMarker = Readonly<v.InferOutput<typeof markerSchema>>;
 const markerPath = (path: string) => `${path}/highwater/ephemeral.json`;
 const ownDirectory: EphemeralMarker = { formatVersion: 1, isDirectoryOwn: true, found: {} };
 
-/** A new directory for one run, already marked. */
+/** Creates a temporary directory that is already marked as ephemeral. */
 export function makeTemporaryDirectory(prefix: string): string {
   const path = mkdtempSync(join(tmpdir(), prefix));
   writeMarker(nodeDisk(), path, ownDirectory);
   return path;
 }
 
-/** Null when there is none, or one that can't be read: then nothing is removed. */
+/** Returns null if the marker is missing or invalid, in which case nothing is deleted. */
 export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
   if (!disk.exists(markerPath(path))) return null;
   try {
@@ -49,7 +49,10 @@ export function readMarker(disk: Disk, path: string): EphemeralMarker | null {
   }
 }
 
-/** What a run finds before it makes anything. Null: the directory holds a cluster, Highwater's or Kafka's, that stays. */
+/**
+ * Records what the directory contains before a run creates anything. Returns null if it already holds a Highwater or
+ * Kafka cluster, which must be kept.
+ */
 export function planEphemeralMarker(disk: Disk, path: string): EphemeralMarker | null {
   const marker = readMarker(disk, path);
   if (marker !== null) return marker;
@@ -66,12 +69,12 @@ export function writeMarker(disk: Disk, path: string, marker: EphemeralMarker): 
   disk.writeFileAtomic(markerPath(path), Buffer.from(`${JSON.stringify(marker, null, 2)}\n`));
 }
 
-/** From now on the cluster is kept. */
+/** Makes the cluster persistent. */
 export function removeMarker(disk: Disk, path: string): void {
   disk.remove(markerPath(path));
 }
 
-/** Removes a marked cluster; what was there before, and what others put beside it, stays. */
+/** Deletes an ephemeral cluster, but keeps files that existed before it or that are not Highwater's. */
 export function removeEphemeral(disk: Disk, path: string, { isDirectoryOwn, found, files }: EphemeralMarker): void {
   for (const name of logDirectories(disk, path)) {
     const before = found[name];

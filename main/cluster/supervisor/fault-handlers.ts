@@ -1,4 +1,4 @@
-// The screens' fault endpoints on top of the verbs.
+// Implements the fault endpoints with the supervisor's control operations.
 
 import type { FaultOutputs } from '../../contract/endpoints/faults.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

@@ -5,7 +5,7 @@ import { FreePorts } from './free-ports.ts';
 import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './places.ts';
 import type { Topology } from './topology.ts';
 
-/** A machine on which `listening` are in use, with a clock that stands still until it is set. */
+/** Fakes a machine with the ports in `listening` in use, and a manual clock. */
 function machine(listening = new Set<number>()) {
   const time = { wallMs: 1_000_000 };
   const network = {
@@ -23,14 +23,14 @@ function shared(one: readonly number[], other: readonly number[]): number[] {
   return one.filter((port) => other.includes(port));
 }
 
-test('two clusters that start at once have no port in common, though no broker of either listens yet', async () => {
+test('two clusters that start simultaneously get different ports before any broker listens', async () => {
   const { open } = machine();
   const [one, other] = await Promise.all([open().take(9), open().take(9)]);
   expect(one).toHaveLength(9);
   expect(shared(one, other)).toEqual([]);
 });
 
-test('the ports of a cluster whose brokers are all down are left to it, however many others start', async () => {
+test('a cluster’s ports stay reserved while all of its brokers are down', async () => {
   const { open, time } = machine();
   const down = await open().take(15);
   for (let count = 0; count < 700; count++) {
@@ -39,7 +39,7 @@ test('the ports of a cluster whose brokers are all down are left to it, however 
   }
 });
 
-test('a cluster that is stopped finds its ports free when it comes back, though others started meanwhile', async () => {
+test('a stopped cluster’s ports are not reused by clusters that start soon afterwards', async () => {
   const { open, time } = machine();
   const first = open();
   const stopped = await first.take(9);
@@ -50,20 +50,20 @@ test('a cluster that is stopped finds its ports free when it comes back, though 
   }
 });
 
-test('a cluster that was resumed holds its ports as one that is new', async () => {
+test('a resumed cluster reserves its ports like a new one', async () => {
   const { open, network } = machine();
   const first = open();
   const places = await assignBrokerPorts({ network, free: first }, 3, 0, null);
   await first.close();
   const topology = { brokers: places } as unknown as Topology;
   expect(await assignBrokerPorts({ network, free: open() }, 3, undefined, topology)).toEqual(places);
-  // At the same moment, so that the same ports would be its turn.
+  // The clock has not advanced, so the same port group would be tried first.
   const ofAnother = await assignBrokerPorts({ network, free: open() }, 3, 0, null);
   const portsOf = (of: typeof places) => of.flatMap((each) => [each.port, each.controllerPort]);
   expect(shared(portsOf(ofAnother), portsOf(places))).toEqual([]);
 });
 
-test('all listeners of a cluster have ports of their own, from one group while it has some', async () => {
+test('all listeners of a cluster get distinct ports from one group', async () => {
   const { open, network, listening } = machine();
   const free = open();
   const brokers = await assignSecuredPorts(
@@ -79,7 +79,7 @@ test('all listeners of a cluster have ports of their own, from one group while i
   expect(listening.size).toBe(0);
 });
 
-test('ports that another program uses are passed over with their group', async () => {
+test('a group is skipped if another program uses one of its ports', async () => {
   const { open, listening } = machine();
   const [used = 0] = await open().take(1);
   const fresh = machine(new Set([used + 3]));

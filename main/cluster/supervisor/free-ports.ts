@@ -1,26 +1,27 @@
-// Free ports for a cluster that stay its own while its supervisor runs, also when all its brokers are down. Ports come in
-// groups. The supervisor listens on the last one of each of its groups, and whoever finds that taken leaves the group alone.
+// Allocates free ports that stay reserved while the supervisor runs, even if all brokers are down. Ports are allocated
+// in groups. The supervisor listens on the last port of each of its groups, and other supervisors skip a group whose
+// last port is in use.
 
 import { NetworkError, type Listener, type Network, type Runtime } from '../../runtime/runtime.ts';
 
-/** Systems give ports above these to connections that programs open, at any moment. */
+/** Stay below the ephemeral range, from which the OS assigns ports to outgoing connections. */
 const [portMin, portMax] = [20_000, 32_000];
-/** Three ports for each of five brokers, and the one that is listened on. */
+/** Three ports for each of five brokers, plus the guard port. */
 const groupSize = 16;
 const groupCount = (portMax - portMin) / groupSize;
 /**
- * Groups are given in turn: one is looked at again after twelve minutes, so that a cluster which is stopped and started again
- * meets nobody on its ports.
+ * The first group to try advances with the clock and repeats after about twelve minutes, so a restarted cluster finds
+ * its ports still free.
  */
 const turnMs = 1000;
-/** Who finds the turn's group taken goes on at another end of the range. It has no factor in common with `groupCount`. */
+/** Distance to the next group when one is taken. It is coprime with `groupCount`, so no group is tried twice. */
 const stride = 287;
 const attemptsMax = 100;
 
 export class FreePorts {
   readonly #runtime: Pick<Runtime, 'network' | 'clock'>;
   readonly #listeners: Listener[] = [];
-  /** First ports of groups that this cluster has from an earlier run. */
+  /** First ports of the groups that this cluster used in an earlier run. */
   readonly #kept = new Set<number>();
   #ports: number[] = [];
 
@@ -37,7 +38,7 @@ export class FreePorts {
     return this.#ports.splice(0, count);
   }
 
-  /** Keeps others away from ports that were taken in an earlier run. */
+  /** Reserves the groups of ports that were allocated in an earlier run. */
   async keep(ports: readonly number[]): Promise<void> {
     for (const port of ports.filter((each) => each >= portMin && each < portMax)) {
       const first = port - ((port - portMin) % groupSize);
@@ -51,7 +52,7 @@ export class FreePorts {
     await Promise.all(this.#listeners.splice(0).map((listener) => listener.close()));
   }
 
-  /** Null: there is none. */
+  /** Returns null if no free group was found. */
   async #takeGroup(): Promise<number[] | null> {
     const turn = Math.floor(this.#runtime.clock.wallMs() / turnMs);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
@@ -64,7 +65,7 @@ export class FreePorts {
     return null;
   }
 
-  /** False: somebody else has this group. */
+  /** Listens on the group's guard port. Returns false if it is already in use. */
   async #guard(first: number): Promise<boolean> {
     try {
       this.#listeners.push(await listen(this.#runtime.network, guardOf(first)));

@@ -25,32 +25,32 @@ import { brokersMax, logDirsMax, type Topology } from './topology.ts';
 
 export type LaunchOptions = {
   readonly dataDir: string;
-  /** Absent: what the directory holds, else 3. */
+  /** Defaults to the stored cluster's broker count, or 3 for a new cluster. */
   readonly brokers?: number;
-  /** First client port; 0 picks free ones. Absent: what the directory holds, else 19092. */
+  /** The first client port, or 0 to pick free ports. Defaults to the stored ports, or 19092 for a new cluster. */
   readonly port?: number;
   readonly profile?: ProfileName;
   readonly configs?: Readonly<Record<string, string>>;
-  /** Log directories of each broker. Absent: what the directory holds, else 1. */
+  /** Number of log directories per broker. Defaults to the stored number, or 1 for a new cluster. */
   readonly logDirs?: number;
-  /** Absent: what the directory holds. Users are added to those it holds. */
+  /** Defaults to the stored settings. Users are added to the stored users. */
   readonly secured?: SecuredAccess;
-  /** Absent: what the directory holds. */
+  /** Defaults to the stored setting. */
   readonly schemaRegistry?: boolean;
-  /** For certificates that are made. */
+  /** Additional host names for generated certificates. */
   readonly certificates?: { readonly hosts: readonly string[] };
   /**
-   * The name or address under which containers and other machines reach this one: makes a further listener, open to them.
-   * Absent: only clients on this machine can connect, whatever the directory held.
+   * The host name or address that containers and other machines use to connect. Setting it adds a listener for them. If
+   * absent, only local clients can connect, regardless of the stored setting.
    */
   readonly advertise?: string;
-  /** Default 60 s. */
+  /** Defaults to 60 s. */
   readonly startTimeoutMs?: number;
-  /** Told of a broker that ended by itself. */
+  /** Called when a broker exits unexpectedly. */
   readonly onBrokerEnd?: (end: BrokerEnd) => void;
-  /** The cluster is removed at the end. One that the directory held before stays. */
+  /** Deletes the cluster when it stops. A persistent cluster that was already in the directory is kept. */
   readonly ephemeral?: boolean;
-  /** For ports that only this account may reach; made when there are any. */
+  /** Directory for the sockets that replace ports restricted to this user account. It is created only if needed. */
   readonly socketDirectory: string;
   readonly brokerScript: string;
   readonly onChange?: () => void;
@@ -58,7 +58,7 @@ export type LaunchOptions = {
 
 const nodePasswordBytes = 24;
 
-/** Takes the directory and prepares the cluster; nothing runs yet. */
+/** Locks the directory and prepares the cluster, without starting any broker. */
 export async function prepareCluster(
   runtime: Runtime,
   processes: Processes,
@@ -147,7 +147,10 @@ async function decideTopology(
   };
 }
 
-/** Behind the same logins and certificates as the brokers, too; certificates that were brought along it can't show. */
+/**
+ * Assigns the registry's ports. It gets a secured port like the brokers, unless TLS uses user-supplied certificates,
+ * which it cannot serve.
+ */
 async function decideRegistry(
   surroundings: PortSources,
   port: number | undefined,
@@ -178,7 +181,7 @@ function decideAccess(
 ): SecuredAccess | undefined {
   const secured = mergedAccess(stored?.secured, asked);
   if (secured?.isOnlyWay === true) requireWayIn(secured);
-  // Nothing but the plaintext port was spoken of, and it stays open.
+  // The only option is that the plaintext port stays open, so no secured listener is needed.
   else if (secured !== undefined && Object.keys(secured).every((name) => name === 'isOnlyWay')) return undefined;
   if (secured?.betweenNodes === undefined) return secured;
   if (secured.users === undefined && secured.tls === undefined) {
@@ -192,7 +195,7 @@ function decideAccess(
   return { ...secured, betweenNodes: { password } };
 }
 
-/** Who comes over TLS without a certificate is as anonymous as on the plaintext port. */
+/** Requires SASL or client certificates, because other TLS clients are as anonymous as on the plaintext port. */
 function requireWayIn({ users, tls }: SecuredAccess): void {
   if (users !== undefined || tls?.clientAuth === 'required') return;
   throw new ClusterError(
@@ -202,7 +205,7 @@ function requireWayIn({ users, tls }: SecuredAccess): void {
   );
 }
 
-/** More may be added to a cluster, not taken away: they hold replicas. */
+/** Log directories can be added to a cluster but not removed, because they hold replicas. */
 function decideLogDirs(wanted: number | undefined, stored: Topology | null): number {
   const held = stored?.logDirs ?? 1;
   const count = wanted ?? held;

@@ -1,4 +1,4 @@
-// Clusters in temporary directories whose supervisor was killed: the next start of an ephemeral cluster removes them.
+// Deletes temporary clusters whose supervisor was killed. This runs whenever an ephemeral cluster starts.
 
 import { readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,20 +9,20 @@ import { ClusterError } from '../cluster-error.ts';
 import { ClusterDirectory } from './cluster-directory.ts';
 import { readMarker } from './ephemeral-marker.ts';
 
-/** As `makeTemporaryDirectory` names them. */
+/** Matches the names created by `makeTemporaryDirectory`. */
 const temporaryName = /^highwater-(?:[a-z]+-)?[A-Za-z0-9]{6}$/;
 
 export async function sweepLeftovers({ disk, clock }: Runtime, processes: Processes): Promise<void> {
   for (const name of readdirSync(tmpdir()).filter((each) => temporaryName.test(each))) {
     const path = join(tmpdir(), name);
     try {
-      // One without a lock has just been made, and is about to be taken.
+      // A directory without a lock file was just created and is about to be used.
       if (!disk.exists(`${path}/highwater/lock`) || readMarker(disk, path)?.isDirectoryOwn !== true) continue;
       const directory = new ClusterDirectory(path, disk);
       await directory.take(processes, clock, { ephemeral: true });
       directory.release();
     } catch (error) {
-      // It runs, or belongs to another user, or another start removes it at this moment.
+      // The cluster is still running, belongs to another user, or is being deleted by another process.
       if (!(error instanceof ClusterError) && !(error instanceof DiskError)) throw error;
     }
   }

@@ -1,11 +1,13 @@
-// What in a cluster's directory is Highwater's, and how it is removed. People give any directory with --data: a project, a
-// home, one that holds a Kafka log directory. So nothing is removed because of where it lies: files go by their names, log
-// directories when Kafka's `meta.properties` is in them, the directories around them when they are empty.
+// Identifies and deletes Highwater's own files in a cluster directory.
+//
+// --data can point at any directory, including a project, a home directory or an existing Kafka log directory. Nothing
+// is therefore deleted because of its location alone. Files must match known names, log directories must contain
+// Kafka's `meta.properties` (or only a lock), and parent directories must be empty.
 
 import type { Disk } from '../../runtime/runtime.ts';
 
 const logDirectoryName = /^node-\d+(-disk-\d+)?$/;
-/** By folder, the outer one last. A crash may leave the temporary file of an atomic write. */
+/** File name patterns by folder, outermost folder last. `.tmp` files are left by a crash during an atomic write. */
 const ownNames = [
   { folder: 'highwater/logs', names: /^broker-\d+\.log(\.\d+)?$/ },
   { folder: 'highwater/drills', names: /(\.hwrun\.jsonl|^(made-topics|changed-quotas)\.json)(\.tmp)?$/ },
@@ -18,35 +20,35 @@ const ownNames = [
   },
 ] as const;
 
-/** Directories with the name of a log directory, whatever is in them. */
+/** Lists the directories named like log directories, regardless of their contents. */
 export function namedAsLogDirectories(disk: Disk, path: string): string[] {
   if (!disk.isDirectory(path)) return [];
   return disk.list(path).filter((name) => logDirectoryName.test(name) && disk.isDirectory(`${path}/${name}`));
 }
 
-/** Names of all log directories below `path`, also those of brokers that left. */
+/** Lists the names of all log directories in `path`, including those of removed brokers. */
 export function logDirectories(disk: Disk, path: string): string[] {
   return namedAsLogDirectories(disk, path).filter((name) => isLogDirectory(disk, `${path}/${name}`));
 }
 
 export const isFormatted = (disk: Disk, path: string): boolean => disk.exists(`${path}/meta.properties`);
 
-/** One that its broker has not formatted yet holds a lock at most. */
+/** A log directory that has not been formatted yet contains at most a lock file. */
 function isLogDirectory(disk: Disk, path: string): boolean {
   return isFormatted(disk, path) || disk.list(path).every((name) => name === '.lock');
 }
 
-/** Paths of the brokers' own logs. */
+/** Returns the paths of the brokers' application log files. */
 export function brokerLogs(disk: Disk, path: string): string[] {
   return ownFiles(disk, path, ownNames[0]);
 }
 
-/** Settings, logs, certificates and drill runs: all below `highwater/` that is Highwater's, by its place below `path`. */
+/** Lists Highwater's files under `highwater/` (settings, logs, certificates and runs), relative to `path`. */
 export function highwaterFiles(disk: Disk, path: string): string[] {
   return ownNames.flatMap((each) => ownFiles(disk, path, each)).map((file) => file.slice(path.length + 1));
 }
 
-/** But for `kept`, which are named as `highwaterFiles` does. */
+/** Deletes Highwater's files except `kept`, whose paths are relative as in `highwaterFiles`. */
 export function removeHighwaterFolder(disk: Disk, path: string, kept: readonly string[] = []): void {
   for (const file of highwaterFiles(disk, path)) if (!kept.includes(file)) disk.remove(`${path}/${file}`);
   for (const { folder } of ownNames) removeIfEmpty(disk, `${path}/${folder}`);

@@ -24,7 +24,7 @@ const stored: Topology = {
   configs: {},
 };
 
-test('another first port moves every listener of a cluster; without one they stay where they were', async () => {
+test('a new first port moves every listener, and omitting it keeps the stored ports', async () => {
   const listen = ({ port }: { port: number }) => Promise.resolve({ port, close: () => Promise.resolve() });
   const surroundings = {
     network: { listen } as unknown as Network,

@@ -1,4 +1,4 @@
-// The ports of brokers: saved, given or free ones, and those of brokers that are added later.
+// Assigns ports to brokers, including brokers added later. Ports are stored, user-specified or picked from free ones.
 
 import { NetworkError, type Network } from '../../runtime/runtime.ts';
 import { ClusterError } from '../cluster-error.ts';
@@ -20,7 +20,10 @@ export const host = '127.0.0.1';
 
 export type PortSources = { readonly network: Network; readonly free: FreePorts };
 
-/** `port`: of broker 1; 0 picks free ones, undefined leaves them as they were. Throws ClusterError for one that is taken. */
+/**
+ * `port` is broker 1's port. 0 picks free ports, and undefined keeps the stored ones. Throws ClusterError if a port is
+ * in use.
+ */
 export async function assignBrokerPorts(
   { network, free }: PortSources,
   count: number,
@@ -47,7 +50,10 @@ export async function assignBrokerPorts(
   return places;
 }
 
-/** A further broker, without a vote: beside the others where its ports are free, else somewhere. */
+/**
+ * Assigns an id and ports to an added, non-voting broker. It gets the next consecutive ports if they are free,
+ * otherwise any free ones.
+ */
 export async function assignAddedBrokerPorts(
   { network, free }: PortSources,
   topology: Topology,
@@ -78,7 +84,7 @@ export async function assignAddedBrokerPorts(
   };
 }
 
-/** Those of further listeners follow from the first port, too. */
+/** Drops all ports, so that those of additional listeners are also derived from the new first port. */
 function withoutPorts({ id, rack, isObserver }: Pick<TopologyBroker, 'id' | 'rack' | 'isObserver'>) {
   return { id, rack, ...(isObserver === undefined ? {} : { isObserver }) };
 }
@@ -105,7 +111,7 @@ async function requireFreePorts(network: Network, { id, port, controllerPort }: 
   await requireFree(network, controllerPort, `controller port of broker ${id}`);
 }
 
-/** Adds the ports of the listener for clients that authenticate. */
+/** Adds the ports of the secured listener. */
 export async function assignSecuredPorts(
   { network, free }: PortSources,
   places: TopologyBroker[],
@@ -121,8 +127,8 @@ export async function assignSecuredPorts(
 }
 
 /**
- * Where the schema registry of a cluster with these brokers listens. `known`: where it did. `plain`: its other port, when this
- * one is for clients that authenticate.
+ * Returns the schema registry's port. `known` is its previous port. `plain` is its plaintext port, given when assigning
+ * the secured one.
  */
 export async function assignRegistryPort(
   { network, free }: PortSources,
@@ -137,7 +143,7 @@ export async function assignRegistryPort(
   return port;
 }
 
-/** Adds the ports of the listener for clients on other machines and in containers, which know this one as `advertise`. */
+/** Adds the ports of the listener for containers and other machines, which reach this host as `advertise`. */
 export async function assignExternalPorts(
   { network, free }: PortSources,
   places: TopologyBroker[],

@@ -1,5 +1,5 @@
-// Timing profiles: `kafka` keeps Kafka's default timeouts; `laptop` shortens those that a person waits for, so that a
-// drill takes a second instead of ten. Settings that are not listed here keep Kafka's defaults in both.
+// Timing profiles. `kafka` keeps Kafka's default timeouts. `laptop` shortens those that a user waits for, so that a
+// drill takes a second instead of ten. Settings not listed here keep Kafka's defaults in both.
 
 export type ProfileName = 'laptop' | 'kafka';
 
@@ -13,11 +13,12 @@ const laptop: Readonly<Record<string, string>> = {
   // No-op records keep the metadata log of an idle cluster moving; each costs three fsyncs.
   'metadata.max.idle.interval.ms': '5000',
   'replica.lag.time.max.ms': '2000',
-  // Of an idle cluster heartbeats, the quorum's polls (half its fetch timeout) and these fall together, and a broker wakes
-  // three times a second instead of eight.
+  // At this value, idle fetches coincide with heartbeats and quorum polls (half the quorum fetch timeout), so an idle
+  // broker wakes three times per second instead of eight.
   'replica.fetch.wait.max.ms': '600',
   'group.initial.rebalance.delay.ms': '200',
-  // Members of KIP-848's, of share and of streams groups learn of a rebalance with their next heartbeat: each step of it takes one.
+  // Members of consumer (KIP-848), share and streams groups learn of a rebalance from heartbeats, so each step takes
+  // one interval.
   'group.consumer.min.heartbeat.interval.ms': '500',
   'group.consumer.heartbeat.interval.ms': '500',
   'group.consumer.min.session.timeout.ms': '5000',

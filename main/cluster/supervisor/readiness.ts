@@ -1,4 +1,4 @@
-// "Ready" as a client means it: a Metadata request to a broker names every broker of the cluster.
+// Checks readiness from a client's point of view: every broker's Metadata response lists all brokers.
 
 import { RpcClient } from '../../wire/net/rpc-client.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
@@ -10,7 +10,7 @@ import type { Topology } from './topology.ts';
 const probeTimeoutMs = 1000;
 const pollMs = 10;
 
-/** Resolves when every broker names all others to clients. Throws ClusterError when one does not by the deadline. */
+/** Resolves when every broker lists all brokers. Throws ClusterError if one does not by the deadline. */
 export async function brokersSeeEachOther(
   { clock, network }: Pick<Runtime, 'clock' | 'network'>,
   { host, brokers }: Pick<Topology, 'host' | 'brokers'>,
@@ -28,7 +28,7 @@ export async function brokersSeeEachOther(
   );
 }
 
-/** Whether the broker at `address` answers and knows `count` brokers. Never throws. */
+/** Whether the broker at `address` responds and lists `count` brokers. Never throws. */
 async function seesAllBrokers(
   network: Network,
   clock: Clock,

@@ -1,4 +1,4 @@
-// Gives the users who were named on the command line their SCRAM credentials, as `kafka-configs` would.
+// Creates SCRAM credentials for the users given on the command line, as `kafka-configs` would.
 
 import { RpcClient } from '../../wire/net/rpc-client.ts';
 import { scramMechanisms } from '../../wire/net/sasl/scram-keys.ts';
@@ -12,7 +12,7 @@ import type { Topology } from './topology.ts';
 
 const requestTimeoutMs = 10_000;
 
-/** `renewed`: users whose password may have changed. Others keep the credentials that they have. */
+/** `renewed` lists the users whose password may have changed. Other users keep their existing credentials. */
 export async function provideScramUsers(
   { network, clock, random }: Runtime,
   { host, brokers, secured }: Topology,
@@ -26,7 +26,7 @@ export async function provideScramUsers(
   try {
     const known = await client.send(describeUserScramCredentialsApi, { users: null });
     const mustRenew = new Set(renewed);
-    // One request a mechanism: a user may stand in a request once.
+    // Send one request per mechanism, because a user may appear only once in a request.
     for (const mechanism of scramMechanisms) {
       const has = (user: string): boolean =>
         known.results.some(

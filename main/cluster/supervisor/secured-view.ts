@@ -1,11 +1,11 @@
-// What screens and commands say of the listener beside the plaintext one.
+// Describes the secured listener for the screens and CLI commands.
 
 import type { SecuredView } from '../../contract/views.ts';
 import { securedProtocol, usesGeneratedCertificates } from '../security/secured-access.ts';
 import { defaultClient, type TlsDirectory } from '../security/tls-material.ts';
 import { securedBootstrapOf, type Topology } from './topology.ts';
 
-/** Null: there is none. `certificateEndsMs`: of certificates that were made. */
+/** Returns null if there is no secured listener. `certificateEndsMs` is the expiry of the generated certificates. */
 export function securedView(
   topology: Topology,
   tlsDirectory: TlsDirectory,

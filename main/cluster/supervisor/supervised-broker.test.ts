@@ -5,7 +5,7 @@ import type { ExitStatus, Processes } from '../../runtime/processes.ts';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
 
-/** A process that does nothing by itself: the test speaks for it. */
+/** A fake child process whose reports and exit are triggered by the test. */
 type Child = {
   readonly pid: number;
   readonly told: BrokerCommand['type'][];
@@ -74,7 +74,7 @@ function start(): Child {
 
 const running: BrokerReport = { type: 'phase', phase: 'running', brokerEpoch: 7 };
 
-test('a broker serves once its process says that it runs', async () => {
+test('serving resolves once the process reports the running phase', async () => {
   const child = start();
   let isServing = false;
   const serving = broker.serving(60_000).then(() => (isServing = true));
@@ -86,7 +86,7 @@ test('a broker serves once its process says that it runs', async () => {
   expect(broker.status).toMatchObject({ process: 'running', pid: child.pid, problem: null });
 });
 
-test('a start fails with what the process said before it ended', async () => {
+test('serving rejects with the failure that the process reported before exiting', async () => {
   const child = start();
   const serving = broker.serving(60_000);
   child.say({ type: 'failed', message: 'port 9092 is taken', advice: 'choose another' });
@@ -94,7 +94,7 @@ test('a start fails with what the process said before it ended', async () => {
   await expect(serving).rejects.toMatchObject({ message: 'port 9092 is taken', advice: 'choose another' });
 });
 
-test('a start that takes too long names the phase that it hangs in', async () => {
+test('a start timeout names the phase in which the broker is stuck', async () => {
   const child = start();
   child.say({ type: 'phase', phase: 'registering', brokerEpoch: null });
   const refused = expect(broker.serving(60_000)).rejects.toThrow('within 60 s (it is registering)');
@@ -102,7 +102,7 @@ test('a start that takes too long names the phase that it hangs in', async () =>
   await refused;
 });
 
-test('a process that ends by itself is a failure, unless the whole cluster ends', () => {
+test('an unexpected exit is a failure unless the cluster is stopping', () => {
   start().exit({ code: null, signal: 'SIGSEGV' });
   expect(failures).toEqual(['broker 2 ended by SIGSEGV by itself']);
   expect(broker.status.problem).toBe('broker 2 ended by SIGSEGV by itself. see logs/broker-2.log');
@@ -126,7 +126,7 @@ test('a broker that does not stop in time is killed', async () => {
   expect(failures).toEqual([]);
 });
 
-test('the last words of a former process are not taken for those of its successor', () => {
+test('late reports from a previous process are ignored', () => {
   const former = start();
   former.exit({ code: 0, signal: null });
   const child = start();
@@ -135,12 +135,12 @@ test('the last words of a former process are not taken for those of its successo
   expect(broker.status).toMatchObject({ process: 'starting', pid: child.pid });
 });
 
-test('what concerns the cluster goes to the supervisor', () => {
+test('cluster-level reports are forwarded to the supervisor', () => {
   start().say({ type: 'faultsApplied', number: 3 });
   expect(forwarded).toEqual(['faultsApplied']);
 });
 
-test('a frozen broker can not lose its power, and one that is gone can not be stopped', async () => {
+test('power loss is rejected for a paused broker, and stop for a dead one', async () => {
   const child = start();
   child.say(running);
   broker.pause();

@@ -1,5 +1,5 @@
-// One broker of a cluster that runs here: its place, the process it has or had last, and what that said of itself. Starts,
-// stops, freezes and kills it. It knows no other broker: what concerns the cluster, its supervisor is told.
+// One broker of a local cluster: its ports, its current or last process, and the state that the process reported. This
+// class starts, stops, pauses and kills the broker, and forwards cluster-level events to the supervisor.
 
 import type { BrokerCommand, BrokerReport } from '../../broker/contract.ts';
 import type { PowerLoss } from '../../core/faults.ts';
@@ -16,16 +16,16 @@ export type ForwardedReport = Exclude<BrokerReport, { type: AboutItself }>;
 export type BrokerFailure = { readonly message: string; readonly advice: string };
 
 export type BrokerSupervisor = {
-  /** Something happened that the journal keeps; what is shown of the broker may have changed with it. */
+  /** Records a journal event. The broker's status may have changed too. */
   note(entry: JournalEntry, cause: string | null): void;
-  /** What is shown of the broker has changed. */
+  /** Called when the broker's status has changed. */
   changed(): void;
   report(report: ForwardedReport): void;
-  /** Its process is gone: called before the journal has it. */
+  /** Called when the process has exited, before the exit is recorded in the journal. */
   gone(): void;
-  /** Its process ended though nobody had asked it to. */
+  /** Called when the process exits unexpectedly. */
   failed(failure: BrokerFailure): void;
-  /** The cluster is to end: no end of a process is a failure any more. */
+  /** Whether the cluster is stopping, in which case an exit is not a failure. */
   isStopping(): boolean;
 };
 
@@ -36,7 +36,7 @@ export type SupervisedBrokerOptions = {
   /** Path of the bundled broker process. */
   readonly script: string;
   readonly logFile: string;
-  /** How long it may take until it serves. */
+  /** Time allowed for the broker to start serving. */
   readonly startTimeoutMs: number;
   readonly supervisor: BrokerSupervisor;
 };
@@ -66,12 +66,12 @@ export class SupervisedBroker {
     return this.#process?.isAlive === true;
   }
 
-  /** Null: it was never started. */
+  /** Null if the broker was never started. */
   get process(): { readonly pid: number; readonly state: ProcessState } | null {
     return this.#process;
   }
 
-  /** Null: it does not run, or has none. */
+  /** Null if the broker is not running or serves no metrics. */
   get metricsPort(): number | null {
     return this.isAlive ? this.#metricsPort : null;
   }
@@ -85,12 +85,12 @@ export class SupervisedBroker {
     };
   }
 
-  /** False when it does not run, or is frozen and can't act on it now. */
+  /** Returns false if the broker is not running, or is paused and cannot act on the command now. */
   send(command: BrokerCommand): boolean {
     return this.#process?.send(command) === true;
   }
 
-  /** Starts a process that reads `configFile`; `serving` tells when it is of use. */
+  /** Spawns a process with `configFile`. Await `serving` to know when it is ready. */
   start(configFile: string, cause: string | null): void {
     const { place, clock, processes, script, logFile } = this.#options;
     this.#phase = null;
@@ -103,7 +103,7 @@ export class SupervisedBroker {
       processes,
       { script, args: [configFile], outputFile: logFile },
       {
-        // Reports of a former process may still be in the pipe.
+        // Ignore reports from a previous process, which may still be in the pipe.
         onReport: (report) => void (this.#process === process && this.#onReport(process, report)),
         onExit: (status, wanted) => void (this.#process === process && this.#onExit(process, status, wanted)),
       },
@@ -112,7 +112,7 @@ export class SupervisedBroker {
     this.#note({ kind: 'process.started', brokerId: place.id, pid: process.pid }, cause);
   }
 
-  /** Resolves when it is unfenced; throws ClusterError when its process ended or the deadline passed. */
+  /** Resolves when the broker is unfenced. Throws ClusterError if the process exits or the deadline passes. */
   async serving(deadlineMs: number): Promise<void> {
     const process = this.#process;
     const { clock, place, logFile, startTimeoutMs } = this.#options;
@@ -141,7 +141,7 @@ export class SupervisedBroker {
     }
   }
 
-  /** Controlled shutdown; kills what does not end in time. */
+  /** Performs a controlled shutdown, and kills the process if it does not exit in time. */
   async stop(cause: string | null, { isDataKept = true } = {}): Promise<void> {
     const process = this.#running();
     process.stop({ isDataKept });
@@ -149,7 +149,7 @@ export class SupervisedBroker {
     await this.#ended(process, stopTimeoutMs);
   }
 
-  /** A controlled shutdown needs no controller any more: the majority of the voters is gone. */
+  /** Tells a stopping broker not to wait for a controller, because the quorum has lost its majority. */
   quorumGone(): void {
     this.#process?.quorumGone();
   }
@@ -194,7 +194,7 @@ export class SupervisedBroker {
     this.#powerLost = { torn, lostFiles: null, lostBytes: null };
     process.losePower(torn);
     this.#options.supervisor.changed();
-    // A broker that is stuck in a slow disk call dies all the same; what it had not synced then stays.
+    // A broker stuck in a slow disk call is killed after the timeout. Its unsynced writes then survive.
     await this.#ended(process, powerLossTimeoutMs);
   }
 
@@ -253,7 +253,7 @@ export class SupervisedBroker {
     timer.cancel();
   }
 
-  /** Throws ClusterError when it has no process. */
+  /** Returns the live process, or throws ClusterError. */
   #running(): BrokerProcess {
     if (this.#process?.isAlive === true) return this.#process;
     const { id } = this.place;

@@ -1,5 +1,5 @@
-// Runs the brokers of a cluster: has them come, serve and go together, gives them faults, and collects their telemetry in
-// the view. It learns about brokers only through broker/contract.ts and the Kafka protocol, like any client.
+// Runs the brokers of a cluster: starts and stops them, injects faults, and collects their telemetry in the view. It
+// communicates with brokers only through broker/contract.ts and the Kafka protocol.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { metadataTopicId, metadataTopicName } from '../../core/ids.ts';
@@ -36,26 +36,26 @@ export type SupervisorOptions = {
   readonly processes: Processes;
   readonly directory: ClusterDirectory;
   readonly topology: Topology;
-  /** Closed when all brokers were stopped. */
+  /** The port reservations, which are released after all brokers have stopped. */
   readonly freePorts: FreePorts;
-  /** Of the certificates that were made; null: of others, or none. */
+  /** Expiry of the generated certificates. Null without TLS or with user-supplied certificates. */
   readonly certificateEndsMs: number | null;
   readonly ephemeral: boolean;
-  /** For ports that only this account may reach. */
+  /** Directory for the sockets that replace ports restricted to this user account. */
   readonly socketDirectory: string;
   /** Path of the bundled broker process. */
   readonly brokerScript: string;
-  /** How long brokers may take until they serve. Default 60 s. */
+  /** Time allowed for brokers to start serving. Defaults to 60 s. */
   readonly startTimeoutMs?: number;
-  /** Told after each change of the view; coalesce before sending anything. */
+  /** Called after every change to the view. Coalesce the calls before sending anything. */
   readonly onChange?: () => void;
-  /** Told of a broker that ended by itself. */
+  /** Called when a broker exits unexpectedly. */
   readonly onBrokerEnd?: (end: BrokerEnd) => void;
 };
 
 export type BrokerEnd = { readonly brokerId: number; readonly message: string; readonly advice: string };
 
-/** Who hears what brokers report of their clients' requests. */
+/** Receives the brokers' reports of client requests. */
 export type RequestListener = {
   report(brokerId: number, report: Extract<BrokerReport, { type: 'requests' }>): void;
   brokerGone(brokerId: number): void;
@@ -113,7 +113,7 @@ export class Supervisor implements ClusterControl {
     return this.#options.startTimeoutMs ?? defaultStartTimeoutMs;
   }
 
-  /** Changes when brokers come and go. */
+  /** The topology changes when brokers are added or removed. */
   get topology(): Topology {
     return this.#topology;
   }
@@ -139,7 +139,7 @@ export class Supervisor implements ClusterControl {
     return { readyMs };
   }
 
-  /** Controlled shutdown of all brokers, the active controller's last; kills what does not end in time. */
+  /** Shuts all brokers down concurrently, and kills any that do not exit in time. */
   async stopAll(): Promise<void> {
     this.#stopping = true;
     this.view.setFacts({ state: 'stopping' });
@@ -155,7 +155,7 @@ export class Supervisor implements ClusterControl {
     await this.#options.freePorts.close();
   }
 
-  /** Without the majority of the voters the others would wait for a controller in vain. */
+  /** Once the quorum has lost its majority, tells the remaining brokers to stop waiting for a controller. */
   #hurryTheRest(): void {
     const voters = votersOf(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;
@@ -163,8 +163,8 @@ export class Supervisor implements ClusterControl {
   }
 
   /**
-   * A further broker joins, without a vote in the metadata quorum and without replicas. Resolves when its process is there;
-   * `serving` does when clients find it, or throws ClusterError.
+   * Adds a non-voting broker without replicas, and resolves once its process is spawned. `serving` resolves when
+   * clients can see the broker, or rejects with ClusterError.
    */
   async addBroker(rack: string | null): Promise<{ readonly brokerId: number; readonly serving: Promise<void> }> {
     const { runtime, freePorts } = this.#options;
@@ -179,7 +179,7 @@ export class Supervisor implements ClusterControl {
     return { brokerId: place.id, serving };
   }
 
-  /** Throws ClusterError for a broker that is not there or that the metadata quorum counts on. */
+  /** Throws ClusterError if the broker does not exist or is one of the initial quorum voters. */
   requireRemovable(brokerId: number): void {
     if (this.#broker(brokerId).place.isObserver !== true) throw votesError(brokerId);
   }
@@ -188,7 +188,10 @@ export class Supervisor implements ClusterControl {
     return this.#broker(brokerId).isAlive;
   }
 
-  /** Ends a broker for good, and its files with it: whoever calls has taken its replicas away. Throws ClusterError. */
+  /**
+   * Stops a broker and permanently deletes it with its files. The caller must have moved its replicas away. Throws
+   * ClusterError.
+   */
   async dropBroker(brokerId: number): Promise<void> {
     this.requireRemovable(brokerId);
     if (this.#broker(brokerId).isAlive) await this.stop(brokerId);
@@ -257,7 +260,7 @@ export class Supervisor implements ClusterControl {
     return this.#faults.clear(faultId);
   }
 
-  /** Ends some faults and begins others in one step. */
+  /** Clears some faults and adds others in one step. */
   replaceFaults(faultIds: readonly string[], faults: readonly Fault[]): Promise<void> {
     return this.#faults.replace(faultIds, faults);
   }
@@ -274,19 +277,19 @@ export class Supervisor implements ClusterControl {
     return this.#faults.drop(faultId);
   }
 
-  /** The message that a fault holds, field by field; null: it may hold secrets. */
+  /** Decodes the message that a fault holds, or returns null if it may contain secrets. */
   heldMessage(faultId: string): MessageTree | null {
     return this.#faults.message(faultId);
   }
 
-  /** By topic id. */
+  /** Maps topic ids to names. */
   topicNames(): ReadonlyMap<string, string> {
     const own = this.view.view().topics.map(({ topicId, topic }): [string, string] => [topicId, topic]);
-    // The quorum's log is no topic of the cluster, and its followers fetch it like one.
+    // Include the metadata log, which is not a regular topic but is fetched like one.
     return new Map([[metadataTopicId, metadataTopicName], ...own]);
   }
 
-  /** Has the brokers that run report what they are asked, for so long from now; 0: no longer. */
+  /** Makes running brokers report their requests for the next `forMs`. 0 stops reporting. */
   watchRequests(forMs: number, brokers: boolean): void {
     for (const broker of this.#brokers.values()) broker.send({ type: 'watch-requests', forMs, brokers });
   }
@@ -296,7 +299,7 @@ export class Supervisor implements ClusterControl {
     for (const broker of this.#brokers.values()) broker.send({ type: 'check-retention', topic });
   }
 
-  /** Those that were started, with the processes they have or had last. */
+  /** Lists the brokers that have been started, each with its current or last process. */
   brokers(): { id: number; pid: number; state: ProcessState }[] {
     return [...this.#brokers.values()].flatMap(({ place, process }) =>
       process === null ? [] : [{ id: place.id, pid: process.pid, state: process.state }],
@@ -344,7 +347,7 @@ export class Supervisor implements ClusterControl {
           this.requestListener?.brokerGone(brokerId);
         },
         failed: (failure) => {
-          // Before, the start itself fails with the same words.
+          // Before the cluster is ready, the start itself fails with this error.
           if (this.#wasReady) onBrokerEnd?.({ brokerId, ...failure });
         },
         isStopping: () => this.#stopping,
@@ -397,7 +400,7 @@ export class Supervisor implements ClusterControl {
     return brokersSeeEachOther(this.#options.runtime, this.#topology, deadlineMs);
   }
 
-  /** A broker that starts now would outlive the cluster: nobody stops it any more, and its directory is given back. */
+  /** A broker started during shutdown would never be stopped, and would keep using a released directory. */
   #requireNotStopping(): void {
     if (this.#stopping) throw new ClusterError('CLUSTER_STOPPED', 'the cluster was stopped', 'start it first');
   }
@@ -418,7 +421,7 @@ export class Supervisor implements ClusterControl {
     this.#changed();
   }
 
-  /** Once it was ready, a cluster with a broker that does not run is degraded. */
+  /** Once it has been ready, the cluster is degraded whenever a broker is not running. */
   #assess(): void {
     if (!this.#wasReady || this.#stopping) return;
     const allRun = [...this.#brokers.values()].every(({ process }) => process?.state === 'running');

@@ -1,4 +1,4 @@
-// What a cluster consists of: its brokers with ports and racks, and the Kafka properties each one is started with.
+// A cluster's topology: its brokers with their ports and racks, and the Kafka properties that each starts with.
 
 import type { NeighbourPorts } from '../../runtime/faulty/broker-faults.ts';
 import {
@@ -14,14 +14,14 @@ export type TopologyBroker = {
   readonly id: number;
   readonly port: number;
   readonly controllerPort: number;
-  /** Of `/metrics`. Absent in files of former versions. */
+  /** Port of the `/metrics` endpoint. Absent in files of earlier versions. */
   readonly metricsPort?: number | undefined;
-  /** Of the listener beside the plaintext one. */
+  /** Port of the secured listener. */
   readonly securedPort?: number | undefined;
-  /** Of the listener for clients on other machines and in containers. */
+  /** Port of the listener for containers and other machines. */
   readonly externalPort?: number | undefined;
   readonly rack: string | null;
-  /** It came later, and has no vote in the metadata quorum. */
+  /** True for a broker that was added later and is not one of the initial quorum voters. */
   readonly isObserver?: boolean | undefined;
 };
 
@@ -32,35 +32,38 @@ export type Topology = {
   readonly profile: ProfileName;
   readonly host: string;
   readonly brokers: readonly TopologyBroker[];
-  /** Log directories of each broker; absent: one. */
+  /** Number of log directories per broker. Defaults to 1. */
   readonly logDirs?: number | undefined;
-  /** Properties given with --config; they win over the profile. */
+  /** Properties given with --config. They override the profile. */
   readonly configs: Readonly<Record<string, string>>;
-  /** Absent: plaintext only. */
+  /** Absent if there is no secured listener. */
   readonly secured?: SecuredAccess | undefined;
-  /** Where its schema registry answers; absent: it has none. */
+  /** Absent if the cluster has no schema registry. */
   readonly schemaRegistryPort?: number | undefined;
-  /** The name or address under which clients elsewhere reach this machine. Absent: only this machine's clients connect. */
+  /** The host name or address that remote clients use. If absent, only local clients can connect. */
   readonly advertise?: string | undefined;
-  /** The same for clients that authenticate. */
+  /** The schema registry's port for clients that use authentication or TLS. */
   readonly securedSchemaRegistryPort?: number | undefined;
 };
 
 /** Distance between a broker's client port and its controller port. */
 export const controllerPortOffset = 100;
-/** The same of its listener for clients that authenticate. */
+/** Distance between a broker's client port and its secured port. */
 export const securedPortOffset = 50;
-/** The same of its `/metrics`; ports of further clusters begin at twice the controllers' distance. */
+/**
+ * Distance between a broker's client port and its `/metrics` port. The next cluster's range starts at twice
+ * `controllerPortOffset`.
+ */
 export const metricsPortOffset = 150;
 /** Distance between the first broker's client port and the schema registry's. */
 export const schemaRegistryPortOffset = 190;
-/** The same of its listener for clients elsewhere. */
+/** Distance between a broker's client port and its port for remote clients. */
 export const externalPortOffset = 1000;
 export const defaultPort = 19092;
 export const brokersMax = 32;
 export const logDirsMax = 16;
 
-/** Kafka properties of one broker, as they would stand in server.properties. Later entries win. */
+/** Returns one broker's Kafka properties, as in server.properties. Later entries override earlier ones. */
 export function brokerProperties(
   topology: Topology,
   broker: TopologyBroker,
@@ -69,7 +72,7 @@ export function brokerProperties(
 ): Record<string, string> {
   const founders = votersOf(topology);
   const count = founders.length;
-  // With fewer than three brokers the replicated defaults can't be met: clamp, as `status` and the UI say.
+  // Clamp the replication defaults for clusters with fewer than three brokers. `status` and the UI report this.
   const replicationFactor = String(Math.min(3, count));
   const minInSync = String(Math.min(2, count));
   const voters = founders.map((each) => `${each.id}@${topology.host}:${each.controllerPort}`).join(',');
@@ -87,8 +90,8 @@ export function brokerProperties(
     'share.coordinator.state.topic.replication.factor': replicationFactor,
     'share.coordinator.state.topic.min.isr': minInSync,
     ...profiles[topology.profile],
-    // An authorizer must know the app and the nodes. Who says otherwise with --config names them there
-    // (main/broker/listeners/access-startup.ts sees to it).
+    // With an authorizer, the app and the nodes must be super users. A --config override must include them, which
+    // main/broker/listeners/access-startup.ts enforces.
     ...('authorizer.class.name' in topology.configs ? { 'super.users': defaultSuperUsers(topology.secured) } : {}),
     ...securedDefaults(topology.secured, tlsFiles, topology.configs, external === null ? [] : [external.name]),
     ...topology.configs,
@@ -105,12 +108,12 @@ export function brokerProperties(
   };
 }
 
-/** Those that the cluster began with. */
+/** Returns the initial quorum voters: the brokers that the cluster was created with. */
 export function votersOf({ brokers }: Topology): readonly TopologyBroker[] {
   return brokers.filter((each) => each.isObserver !== true);
 }
 
-/** The ports of its brokers, by which the others know who is at the far end. */
+/** Returns the other brokers' ports, which a broker uses to identify the peer of a connection. */
 export function neighboursOf({ brokers }: Topology, brokerId: number): NeighbourPorts {
   return brokers
     .filter(({ id }) => id !== brokerId)
@@ -120,32 +123,34 @@ export function neighboursOf({ brokers }: Topology, brokerId: number): Neighbour
     }));
 }
 
-/** Where the app finds its brokers; other clients do unless the port is closed to them. */
+/**
+ * Returns the plaintext bootstrap servers. The app always uses them, and other clients can unless the port is closed.
+ */
 export function bootstrapOf(topology: Topology): string {
   return topology.brokers.map((broker) => `${topology.host}:${broker.port}`).join(',');
 }
 
-/** Where clients find its schema registry; null: nowhere. */
+/** Returns the schema registry URL for clients, or null if there is none. */
 export function schemaRegistryUrlOf(topology: Topology): string | null {
   const { host, secured, schemaRegistryPort } = topology;
   if (secured?.isOnlyWay === true) return securedSchemaRegistryUrlOf(topology);
   return schemaRegistryPort === undefined ? null : `http://${host}:${schemaRegistryPort}`;
 }
 
-/** Where clients find the cluster. */
+/** Returns the bootstrap servers for clients: the secured ones if the plaintext port is closed. */
 export function clientBootstrapOf(topology: Topology): string {
   return topology.secured?.isOnlyWay === true
     ? (securedBootstrapOf(topology) ?? bootstrapOf(topology))
     : bootstrapOf(topology);
 }
 
-/** As the brokers' listener for clients that authenticate: over TLS where that is. */
+/** Returns the secured registry URL, or null. It uses HTTPS if the brokers' secured listener uses TLS. */
 export function securedSchemaRegistryUrlOf({ host, secured, securedSchemaRegistryPort }: Topology): string | null {
   if (securedSchemaRegistryPort === undefined) return null;
   return `${secured?.tls === undefined ? 'http' : 'https'}://${host}:${securedSchemaRegistryPort}`;
 }
 
-/** Of the listener for clients that authenticate; null: the cluster has none. */
+/** Returns the broker's secured listener, or null if the cluster has none. */
 function securedListener(
   topology: Topology,
   { securedPort }: TopologyBroker,
@@ -154,13 +159,13 @@ function securedListener(
   return { name: securedProtocol(topology.secured), address: `${topology.host}:${securedPort}` };
 }
 
-/** Where clients that authenticate find the cluster; null: nowhere. */
+/** Returns the bootstrap servers of the secured listener, or null if there is none. */
 export function securedBootstrapOf(topology: Topology): string | null {
   const addresses = topology.brokers.flatMap((each) => securedListener(topology, each)?.address ?? []);
   return addresses.length === 0 ? null : addresses.join(',');
 }
 
-/** Parts of Kafka's settings for the listener of clients elsewhere; null: the cluster has none. */
+/** Returns the property fragments for the remote clients' listener, or null if the cluster has none. */
 function externalListener(
   { advertise, secured }: Topology,
   { externalPort }: TopologyBroker,
@@ -171,17 +176,17 @@ function externalListener(
     name,
     listener: `,${name}://${hostText(externalHost(advertise))}:${externalPort}`,
     advertised: `,${name}://${hostText(advertise)}:${externalPort}`,
-    // Whoever asks for logins or encryption wants them there first of all.
+    // If the cluster has authentication or TLS, the listener exposed to the network must use it too.
     protocol: `,${name}:${secured === undefined ? 'PLAINTEXT' : securedProtocol(secured)}`,
   };
 }
 
-/** Where the listener for clients elsewhere is bound: at every network of this machine. */
+/** Returns the bind address of the remote clients' listener, which covers all network interfaces. */
 export const externalHost = (advertise: string): string => (advertise.includes(':') ? '::' : '0.0.0.0');
 
 const hostText = (host: string): string => (host.includes(':') ? `[${host}]` : host);
 
-/** Where clients on other machines and in containers find the cluster; null: nowhere. */
+/** Returns the bootstrap servers for containers and other machines, or null if there are none. */
 export function externalBootstrapOf({ advertise, brokers }: Topology): string | null {
   if (advertise === undefined) return null;
   return brokers.map(({ externalPort }) => `${hostText(advertise)}:${externalPort}`).join(',');

@@ -1,5 +1,5 @@
-// What an unclean election would cost, before anybody holds one: who would lead each partition that has no leader, where
-// that replica's log ends, and where the lost leader's committed records ended when it was last heard of.
+// Estimates the data loss of an unclean election before it is run. For each leaderless partition it finds the would-be
+// leader, that replica's log end offset, and the last observed high watermark.
 
 import type { ElectionLoss } from '../../contract/endpoints/topics.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -8,15 +8,15 @@ import { listOffsetsApi } from '../../wire/protocol/messages/list-offsets.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 
-/** Kafka's id of a client that looks at replicas: any of them answers, with its own log end. */
+/** Kafka's debugging replica id, with which any replica answers ListOffsets with its own log end offset. */
 const debuggingReplicaId = -2;
 const latest = -1;
 const timeoutMs = 5000;
 
-/** High watermark when it was last told; null: never. */
+/** Returns a partition's last observed high watermark, or null if none was observed. */
 export type LastHighWatermarkLookup = (topic: string, partition: number) => number | null;
 
-/** Of the partitions of a topic that have no leader. Throws ClusterError. */
+/** Returns an estimate for each leaderless partition of the topic. Throws ClusterError. */
 export async function electionLosses(
   client: ClusterClient,
   topic: string,
@@ -29,7 +29,7 @@ export async function electionLosses(
   const alive = new Set(brokers.map(({ nodeId }) => nodeId));
   const leaderless = (topics[0]?.partitions ?? []).filter(({ leaderId }) => leaderId < 0);
   const candidates = leaderless.map(({ partitionIndex: partition, replicaNodes, offlineReplicas }) => {
-    // Kafka takes the first replica of the assignment that lives.
+    // Kafka elects the first live replica in the assignment.
     const brokerId = replicaNodes.find((id) => alive.has(id) && !offlineReplicas.includes(id)) ?? null;
     return { partition, brokerId };
   });
@@ -39,7 +39,7 @@ export async function electionLosses(
       if (brokerId === null) return;
       const partitions = some.map(({ partition }) => ({ partitionIndex: partition, timestamp: latest }));
       const question = { replicaId: debuggingReplicaId, topics: [{ name: topic, partitions }] };
-      // Some clusters don't answer this: then nobody knows how much it is.
+      // Some clusters do not support this request. The loss is then reported as unknown.
       const answer = await client.send(brokerId, listOffsetsApi, question, { timeoutMs }).catch(() => null);
       for (const { partitionIndex, errorCode, offset } of answer?.topics[0]?.partitions ?? []) {
         if (errorCode === ErrorCode.NONE) ends.set(partitionIndex, offset);

@@ -1,10 +1,10 @@
-// A topic that a start creates. A file of its own: the types of the npm package need it, and nothing that it imports.
+// A topic to create at startup. The type has its own file, without imports, because the npm package's types include it.
 
 export type FirstTopic = {
   readonly name: string;
-  /** Absent: `num.partitions` of the brokers. */
+  /** Defaults to the brokers' `num.partitions`. */
   readonly partitions?: number;
-  /** Absent: `default.replication.factor` of the brokers. */
+  /** Defaults to the brokers' `default.replication.factor`. */
   readonly replicationFactor?: number;
   readonly configs?: Readonly<Record<string, string>>;
 };

@@ -3,7 +3,7 @@ import { SimulatedCluster } from '../../broker/simulated/simulated-cluster.test-
 import { present } from '../../core/assert.ts';
 import { createFirstTopics } from './first-topics.ts';
 
-/** `late`: a broker that is neither the controller nor asked first. */
+/** `late` is a broker that is neither the controller nor the bootstrap server. */
 async function started() {
   const cluster = new SimulatedCluster(1);
   await cluster.startAll();
@@ -21,14 +21,14 @@ async function started() {
   };
 }
 
-test('also a broker that hears late knows the topics when the start goes on', async () => {
+test('creation waits for a broker that receives metadata late', async () => {
   const { cluster, late, create } = await started();
   cluster.world.setDelay(cluster.controllerId, late, { minMs: 150, maxMs: 150 });
   await create();
   expect((await cluster.metadata(late, 'orders')).partitions).toHaveLength(2);
 });
 
-test('a broker that is down does not hold the start up', async () => {
+test('creation does not wait for a broker that is down', async () => {
   const { cluster, late, create } = await started();
   cluster.world.kill(late);
   const startMs = cluster.world.nowMs;

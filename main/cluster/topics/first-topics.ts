@@ -1,4 +1,4 @@
-// Topics that a start creates before it reports the cluster as ready. One that is there already stays as it is.
+// Creates topics at startup, before the cluster is reported as ready. Existing topics are left unchanged.
 
 import type { Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
@@ -11,7 +11,7 @@ import type { FirstTopic } from './first-topic.ts';
 
 export type FirstTopics = {
   readonly topics?: readonly FirstTopic[];
-  /** `__consumer_offsets` is created, too, which otherwise the first consumer of a group waits for. */
+  /** Also creates `__consumer_offsets`, so that the first group consumer does not have to wait for it. */
   readonly offsetsTopic?: boolean;
 };
 
@@ -58,7 +58,7 @@ async function create(client: ClusterClient, topics: readonly FirstTopic[]): Pro
   throw new ClusterError(reason, `topic ${failed.name} can't be created: ${failed.errorMessage ?? reason}`);
 }
 
-/** Asking for a coordinator has the topic created. */
+/** A FindCoordinator request triggers the creation of `__consumer_offsets`. */
 async function hasCoordinator(client: ClusterClient): Promise<boolean> {
   try {
     await client.coordinatorOf(anyGroup);

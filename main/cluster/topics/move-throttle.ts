@@ -1,6 +1,8 @@
-// The throttle of a move of replicas (KIP-73), as kafka-reassign-partitions sets it: which replicas are held back is a
-// config of their topic, how much is one of each broker. Other tools set the same configs for moves of their own. So a rate
-// that is there stays, and what is taken off afterwards is only what was set here and nobody has changed since.
+// Sets and removes reassignment throttles (KIP-73) like kafka-reassign-partitions: the throttled replicas are a topic
+// config, and the rate is a broker config.
+//
+// Other tools use the same configs for their own reassignments. An existing rate is therefore kept, and only values
+// that Highwater set and that are still unchanged are removed afterwards.
 
 import { ErrorCode } from '../../wire/protocol/errors.ts';
 import { describeConfigsApi } from '../../wire/protocol/messages/describe-configs.ts';
@@ -10,11 +12,11 @@ import { resourceType } from '../admin/config-views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 
-/** What was set here, where a restart finds it. */
+/** The throttles that Highwater has set, persisted so that they can be removed after a restart. */
 export type ThrottleRecord = {
-  /** By topic: its two configs as they were before; null: not set. */
+  /** Each topic's previous values of the two throttled-replicas configs. Null means that a config was not set. */
   readonly topics: Readonly<Record<string, readonly (string | null)[]>>;
-  /** By broker: the rate that it was given. Absent in records of Highwater 0.1.0, which gave every broker one. */
+  /** The rate set on each broker. Absent in records of Highwater 0.1.0, which set a rate on every broker. */
   readonly rates?: Readonly<Record<string, string>> | undefined;
 };
 
@@ -24,7 +26,7 @@ export type ThrottleStore = {
 };
 
 type Resource = { readonly type: number; readonly name: string };
-/** By config name; null: not set on this very resource. */
+/** Values by config name. Null means that the config is not set on this resource itself. */
 type Values = Readonly<Record<string, string | null>>;
 
 const timeoutMs = 10_000;
@@ -49,7 +51,7 @@ export class MoveThrottle {
     return Object.keys(this.#record.topics);
   }
 
-  /** Gives the rates that others had set before. Throws ClusterError. */
+  /** Throttles the topics, and returns the broker rates that were already set by others. Throws ClusterError. */
   async set(topics: readonly string[], bytesPerSecond: number): Promise<ReadonlyMap<number, number>> {
     await this.#client.refresh([...topics]);
     const rate = String(bytesPerSecond);
@@ -73,15 +75,15 @@ export class MoveThrottle {
       const now = await this.#values(topicOf(topic), replicasOfTopic);
       before[topic] = replicasOfTopic.map((name) => now[name] ?? null);
     }
-    // Before anything is changed: what fails on the way is taken off again.
+    // Persist the record before changing anything, so that a partly applied throttle is still removed.
     this.#remember({ topics: before, rates });
     for (const id of limited) await this.#alter(brokerOf(id), all(ratesOfBroker, rate)).catch(unlessGone);
-    // The topics last, so that no replica is held to a rate that is not there yet.
+    // Configure the topics last, so that no replica is throttled before its rate is set.
     for (const topic of topics) await this.#alter(topicOf(topic), all(replicasOfTopic, every));
     return others;
   }
 
-  /** `moving`: topics with replicas on the move, this one not among them. Throws ClusterError. */
+  /** Removes a topic's throttle. `moving` lists the other topics that still have reassignments. Throws ClusterError. */
   async release(topic: string, moving: ReadonlySet<string>): Promise<void> {
     await this.#client.refresh([topic]);
     const before = this.#record.topics[topic] ?? [];
@@ -98,7 +100,7 @@ export class MoveThrottle {
   }
 
   async #releaseRates(moving: ReadonlySet<string>): Promise<void> {
-    // Whoever else throttles a move now relies on the rates, and takes them off with it.
+    // If another tool is throttling a reassignment, it relies on the rates and removes them itself.
     for (const topic of moving) {
       const now = await this.#values(topicOf(topic), replicasOfTopic);
       if (replicasOfTopic.some((name) => (now[name] ?? '') !== '')) return;
@@ -119,7 +121,7 @@ export class MoveThrottle {
     this.#memory.write(record);
   }
 
-  /** What is set on the resource itself; a topic that is gone has nothing. */
+  /** Returns the values set on the resource itself. They are all null for a deleted topic. */
   async #values({ type, name }: Resource, names: readonly string[]): Promise<Values> {
     const resources = [{ resourceType: type, resourceName: name, configurationKeys: [...names] }];
     const body = { resources, includeSynonyms: false };
@@ -134,7 +136,7 @@ export class MoveThrottle {
     return { ...nothing, ...Object.fromEntries(own.map((config) => [config.name, config.value])) };
   }
 
-  /** A broker takes its own settings only. Null takes a config back to its default. */
+  /** Per-broker configs must be sent to that broker. A null value removes the override. */
   async #alter({ type, name }: Resource, values: Values): Promise<void> {
     const configs = Object.entries(values).map(([config, value]) => ({
       name: config,
@@ -159,7 +161,7 @@ function all(names: readonly string[], value: string | null): Values {
   return Object.fromEntries(names.map((name) => [name, value]));
 }
 
-/** A broker that is gone has no settings that matter. */
+/** Ignores network errors, because the configs of an unreachable broker have no effect. */
 function unlessGone(error: unknown): null {
   if (error instanceof NetworkError) return null;
   throw error;

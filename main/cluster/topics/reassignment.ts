@@ -1,5 +1,5 @@
-// Replicas moved by hand, of one topic or of many: AlterPartitionReassignments over the wire like any admin client, with
-// a throttle that ends with the move.
+// Handles user-requested reassignments of one or more topics, with an optional throttle that is removed when they
+// finish.
 
 import type { MoveOutputs } from '../../contract/endpoints/moves.ts';
 import type { EndpointHandlers } from '../../contract/host.ts';

@@ -1,5 +1,5 @@
-// Asks for moves of replicas, and which are under way (KIP-455): what both a person at a topic and a cluster that grows or
-// shrinks need.
+// Starts, cancels and lists partition reassignments (KIP-455). Used for manual moves and for adding or removing
+// brokers.
 
 import { groupBy } from '../../core/group-by.ts';
 import { alterPartitionReassignmentsApi } from '../../wire/protocol/messages/alter-partition-reassignments.ts';
@@ -15,7 +15,7 @@ const timeoutMs = 10_000;
 export type ReassignmentTarget = {
   readonly topic: string;
   readonly partition: number;
-  /** The preferred leader first; null: a move under way ends, and what was there stays. */
+  /** The target replicas, preferred leader first. Null cancels the reassignment in progress. */
   readonly replicas: readonly number[] | null;
 };
 
@@ -26,7 +26,7 @@ export type ReassignmentResult = {
   readonly errorMessage: string | null;
 };
 
-/** One answer a partition. Throws ClusterError where the request as a whole is refused. */
+/** Returns one result per partition. Throws ClusterError if the whole request is rejected. */
 export async function alterReassignments(
   client: ClusterClient,
   wanted: readonly ReassignmentTarget[],
@@ -52,7 +52,7 @@ export async function alterReassignments(
   );
 }
 
-/** Of some partitions of one topic, or with null of all topics. Throws ClusterError. */
+/** Lists the reassignments of the given partitions, or of all topics if `topics` is null. Throws ClusterError. */
 export async function listReassignments(
   client: ClusterClient,
   topics: readonly { readonly name: string; readonly partitionIndexes: number[] }[] | null,

@@ -1,4 +1,4 @@
-// What the partition pages ask: files from the inspection, producers from the partition's leader.
+// Handlers of the partition pages. Files are read by the segment inspector, and producers are fetched from the leader.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ProducerView, SegmentOutputs } from '../../contract/endpoints/segments.ts';
@@ -44,14 +44,14 @@ export class ReplicaLogs {
     try {
       return { replicas, producers: await producersOf(this.#client, topic, partition), producersProblem: null };
     } catch (error) {
-      // The files are there whether or not a leader is.
+      // The files can be shown even if the leader is unavailable.
       const producersProblem = errorMessage(error);
       return { replicas, producers: [], producersProblem };
     }
   }
 }
 
-/** What a partition's leader remembers of those who write to it. Throws with the reason when it does not tell. */
+/** Fetches a partition's active producers from its leader. Throws if the leader does not report them. */
 export async function producersOf(
   client: ClusterClient,
   topic: string,

@@ -23,7 +23,7 @@ function start(remembered: readonly string[] = []) {
   return { world, state, release };
 }
 
-it('a throttle goes when its move is over', async () => {
+it('a throttle is released when its reassignment finishes', async () => {
   const { world, state, release } = start();
   for (const topic of ['orders', 'payments']) {
     release.throttled(topic);
@@ -40,7 +40,7 @@ it('a throttle goes when its move is over', async () => {
   expect(state.released).toEqual(['orders beside 1', 'payments beside 0']);
 });
 
-it('it is not taken before the move was asked for, unless that never comes', async () => {
+it('a throttle whose reassignment is never requested is released after 30 s', async () => {
   const { world, state, release } = start();
   release.throttled('orders');
   await world.runFor(20_000);
@@ -49,7 +49,7 @@ it('it is not taken before the move was asked for, unless that never comes', asy
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('after a restart, and once somebody answers again, the remembered one goes', async () => {
+it('a throttle from an earlier run is released once the cluster responds', async () => {
   const { world, state } = start(['orders']);
   state.isReachable = false;
   await world.runFor(5000);
@@ -59,7 +59,7 @@ it('after a restart, and once somebody answers again, the remembered one goes', 
   expect(state.released).toEqual(['orders beside 0']);
 });
 
-it('one that is set while the last is taken off goes, too', async () => {
+it('a throttle set during the release of the previous one is also released', async () => {
   const { world, state, release } = start();
   const move = (): void => {
     release.throttled('orders');
@@ -74,7 +74,7 @@ it('one that is set while the last is taken off goes, too', async () => {
   expect(state.released).toEqual(['orders beside 0', 'orders beside 0']);
 });
 
-it('a closed one takes nothing any more', async () => {
+it('nothing is released after close', async () => {
   const { world, state, release } = start(['orders']);
   release.close();
   await world.runFor(5000);

@@ -1,5 +1,5 @@
-// A throttle that was set for a move of replicas goes when the move is over, whoever looks on: also when the page was
-// left, and after a restart of the engine. Throttles that people set by hand as configs are not its business.
+// Removes a reassignment throttle when the reassignment ends, even if no page is open or the engine has restarted.
+// Throttles that users set directly as configs are not touched.
 
 import type { Clock, Timer } from '../../runtime/runtime.ts';
 
@@ -7,14 +7,14 @@ export type ThrottleReleaseOptions = {
   readonly clock: Clock;
   /** Topics that an earlier run of the engine throttled. */
   readonly remembered: readonly string[];
-  /** Topics with replicas on the move; rejects while no broker answers. */
+  /** Returns the topics with reassignments in progress. Rejects if no broker responds. */
   underWay(): Promise<ReadonlySet<string>>;
-  /** Takes the throttle off, while replicas of other topics are on the move. Rejects when it could not. */
+  /** Removes a topic's throttle. `moving` lists the topics that still have reassignments. Rejects on failure. */
   release(topic: string, moving: ReadonlySet<string>): Promise<void>;
 };
 
 const pollIntervalMs = 1000;
-/** A throttle whose move never came (it was refused, or the app ended between the two) goes after this. */
+/** A throttle is released after this time if its reassignment was never requested successfully. */
 const moveWithinMs = 30_000;
 
 type Throttle = { sinceMs: number; isAsked: boolean };
@@ -31,13 +31,16 @@ export class ThrottleRelease {
     this.#schedulePoll();
   }
 
-  /** To be called before the throttle is set: what fails on the way is taken off again. */
+  /** Call before setting the throttle, so that a partly applied one is also removed. */
   throttled(topic: string): void {
     this.#throttles.set(topic, { sinceMs: this.#options.clock.monotonicMs(), isAsked: false });
     this.#schedulePoll();
   }
 
-  /** The move was asked for: from now on the throttle goes as soon as nothing moves. */
+  /**
+   * Records that the reassignment was requested. The throttle is now released as soon as the topic has none in
+   * progress.
+   */
   moved(topic: string): void {
     const throttle = this.#throttles.get(topic);
     if (throttle !== undefined) throttle.isAsked = true;
@@ -65,14 +68,15 @@ export class ThrottleRelease {
       if (waiting.length === 0) return;
       const moving = await this.#options.underWay();
       for (const [topic, throttle] of waiting) {
-        // Throttled anew while the question was on its way: that move has its own end.
+        // Skip a topic that was throttled again during the request, because that throttle belongs to a newer
+        // reassignment.
         if (moving.has(topic) || this.#throttles.get(topic) !== throttle) continue;
         await this.#options.release(topic, moving);
-        // One that was set meanwhile goes with its own move.
+        // Keep a throttle that was set during the release.
         if (this.#throttles.get(topic) === throttle) this.#throttles.delete(topic);
       }
     } catch {
-      // Nobody answers, or the controller is changing: the next look tries again.
+      // The cluster is unreachable or the controller is changing. The next poll retries.
     }
   }
 

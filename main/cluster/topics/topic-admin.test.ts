@@ -6,7 +6,7 @@ import { deleteRecordsApi } from '../../wire/protocol/messages/delete-records.ts
 import { ClusterClient } from '../client/cluster-client.ts';
 import { TopicAdmin } from './topic-admin.ts';
 
-test('records that some leaders deleted are told as such where another does not answer', async () => {
+test('deleteRecords reports per-partition results when one leader does not respond', async () => {
   const cluster = new SimulatedCluster(11);
   await cluster.startAll();
   const assignments = [1, 2].map((id, partitionIndex) => ({ partitionIndex, brokerIds: [id] }));

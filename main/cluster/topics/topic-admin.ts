@@ -1,5 +1,5 @@
-// What the Topics screen asks of the cluster, over the wire like any admin client: configs with their source,
-// validation by Kafka itself, partitions, elections, deletion of records. Kafka's own messages come back unchanged.
+// Handlers of the Topics screen: validation, configs, partitions, leader elections and record deletion. Kafka's error
+// messages are passed through unchanged.
 
 import type { MoveOutputs } from '../../contract/endpoints/moves.ts';
 import type { PartitionResult, TopicOutputs } from '../../contract/endpoints/topics.ts';
@@ -24,7 +24,7 @@ import { pollUntil } from '../client/until-seen.ts';
 
 const timeoutMs = 10_000;
 const unknownOffset = -1;
-/** A name that CreateTopics is asked about, never made. */
+/** A topic name used only in validate-only CreateTopics requests. */
 const probeTopic = 'highwater.defaults';
 
 type Deletion = TopicOutputs['topic.deleteRecords']['results'][number];
@@ -104,7 +104,7 @@ export class TopicAdmin {
     return { configs: (result?.configs ?? []).map(configView) };
   }
 
-  /** CreateTopics says what it would give a topic, without giving it. */
+  /** A validate-only CreateTopics request returns the configs that a new topic would get. */
   async #configDefaults(): Promise<TopicOutputs['topic.configDefaults']> {
     const topic = { name: probeTopic, numPartitions: 1, replicationFactor: -1 };
     const answer = await this.#client.sendToController(
@@ -217,7 +217,7 @@ export class TopicAdmin {
       }));
       return this.#client.send(leader, deleteRecordsApi, { topics, timeoutMs }).then(
         (answer) => (answer.topics[0]?.partitions ?? []).map(deletion),
-        // The other leaders delete theirs all the same.
+        // Report the failure per partition, because the other leaders still delete their records.
         (error: unknown) => led.flatMap(({ partitions }) => partitions.map((each) => unanswered(each, leader, error))),
       );
     });

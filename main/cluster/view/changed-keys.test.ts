@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ChangedKeys } from './changed-keys.ts';
 
-test('what went and came back has changed, and is not gone', () => {
+test('a key that is removed and added again counts as changed, not removed', () => {
   const keys = new ChangedKeys<string>();
   keys.put('orders');
   keys.remove('orders');
@@ -10,7 +10,7 @@ test('what went and came back has changed, and is not gone', () => {
   expect([[...keys.changed], [...keys.gone]]).toEqual([['orders'], []]);
 });
 
-test('news of a thing that is gone do not bring it back', () => {
+test('touching a removed key does not restore it', () => {
   const keys = new ChangedKeys<number>();
   keys.remove(4);
   keys.touch(4);

@@ -1,4 +1,4 @@
-// Which of many things changed since they were last told, and which are gone.
+// Tracks which keys have changed or been removed since the last delta.
 
 export class ChangedKeys<Key> {
   readonly #changed = new Set<Key>();
@@ -12,12 +12,12 @@ export class ChangedKeys<Key> {
     return this.#gone;
   }
 
-  /** Something about it is new; says nothing of whether it is there. */
+  /** Marks a key as changed, without undoing a removal. */
   touch(key: Key): void {
     this.#changed.add(key);
   }
 
-  /** It is there, be it again. */
+  /** Marks a key as changed and present, undoing any removal. */
   put(key: Key): void {
     this.#changed.add(key);
     this.#gone.delete(key);
@@ -28,7 +28,7 @@ export class ChangedKeys<Key> {
     this.#gone.add(key);
   }
 
-  /** All of it was told. */
+  /** Call after the changes have been published. */
   clear(): void {
     this.#changed.clear();
     this.#gone.clear();

@@ -1,11 +1,11 @@
-// The input of a cluster's view: a broker's telemetry, or what a client can see of an external broker, which is less.
-// Null or an absent counter means: not reported.
+// The input of the cluster view: a local broker's telemetry, or the subset that a client can observe of an external
+// broker. A null value or absent counter was not reported.
 
 import type { BrokerCounters, BrokerReport, GroupReport, ReplicaReport } from '../../broker/contract.ts';
 
 type Telemetry = Extract<BrokerReport, { type: 'telemetry' }>;
 type Registration = NonNullable<Telemetry['controllerBrokers']>[number];
-/** `T`, where some fields may not be known. */
+/** `T` with the given fields made nullable. */
 type Partly<T, Names extends keyof T> = Omit<T, Names> & { readonly [Name in Names]: T[Name] | null };
 
 export type SeenReplica = Partly<ReplicaReport, 'logStartOffset' | 'logEndOffset' | 'highWatermark' | 'sizeBytes'>;

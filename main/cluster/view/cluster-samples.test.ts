@@ -25,10 +25,10 @@ const group = (committedOffset: number, logEndOffset: number): GroupView => ({
 const add = (samples: ClusterSamples, second: number, view: GroupView) =>
   samples.add({ brokers: [], groups: [view] }, second * 1000, second * 1000).groups['billing'];
 
-it('time to drain is lag by what is gained; a group that falls behind never drains', () => {
+it('time to drain is lag divided by the net consumption rate, and null if the group falls behind', () => {
   const catching = new ClusterSamples();
   add(catching, 0, group(0, 5000));
-  // From which time on the first commit counts nobody knows.
+  // One commit is not enough for a rate, because its interval is unknown.
   expect(add(catching, 1, group(300, 5100))).toMatchObject({ consumedPerSecond: null, timeToDrainMs: null });
   expect(add(catching, 2, group(600, 5200))).toMatchObject({
     lag: 4600,
@@ -41,7 +41,7 @@ it('time to drain is lag by what is gained; a group that falls behind never drai
   expect(add(losing, 3, group(150, 800))?.timeToDrainMs).toBeNull();
 });
 
-it('a group that keeps up is not behind because it commits every 5 s only, and has stopped when it commits no more', () => {
+it('commits every 5 s give a steady rate, which falls to zero when they stop', () => {
   const samples = new ClusterSamples();
   const seen = Array.from({ length: 40 }, (_, second) =>
     add(samples, second, group(Math.floor(second / 5) * 500, second * 100)),
@@ -55,7 +55,7 @@ it('a group that keeps up is not behind because it commits every 5 s only, and h
   expect(stopped.at(-1)).toMatchObject({ consumedPerSecond: 0, producedPerSecond: 100, timeToDrainMs: null });
 });
 
-it('of a group that commits no offsets no rate is known', () => {
+it('rates are null for a group that commits no offsets', () => {
   const samples = new ClusterSamples();
   const sharing: GroupView = {
     ...group(0, 0),
@@ -74,7 +74,7 @@ it('of a group that commits no offsets no rate is known', () => {
   });
 });
 
-it('a first commit is no growth: a rate is known a sample later', () => {
+it('a partition’s first commit does not count as consumption', () => {
   const samples = new ClusterSamples();
   const [before] = group(0, 9000).partitions;
   add(samples, 0, {
@@ -86,19 +86,19 @@ it('a first commit is no growth: a rate is known a sample later', () => {
   expect(add(samples, 3, group(9200, 9300))).toMatchObject({ consumedPerSecond: 100, producedPerSecond: 150 });
 });
 
-it('offsets that are reset are not consumed, forwards or backwards', () => {
+it('offset resets in either direction do not count as consumption', () => {
   const samples = new ClusterSamples();
   const empty = (committed: number, end: number): GroupView => ({ ...group(committed, end), members: [] });
   for (const second of [0, 1, 2, 3, 4, 5, 6]) add(samples, second, empty(0, 9000));
   expect(add(samples, 7, empty(8000, 9000))).toMatchObject({ lag: 1000, consumedPerSecond: 0, timeToDrainMs: null });
   expect(add(samples, 8, empty(9000, 9000))).toMatchObject({ lag: 0, consumedPerSecond: 0 });
   expect(add(samples, 9, empty(100, 9000))).toMatchObject({ lag: 8900, consumedPerSecond: null, timeToDrainMs: null });
-  // A program that assigns itself partitions has no members either, and commits again and again.
+  // A consumer that assigns its own partitions also has no members, but commits repeatedly.
   for (const second of [10, 11, 12]) add(samples, second, empty(100 * (second - 8), 9000));
   expect(add(samples, 13, empty(500, 9000))).toMatchObject({ consumedPerSecond: 100 });
 });
 
-it('a reset between two runs of the members is not taken for their work', () => {
+it('a reset while the group is empty does not inflate the rate after members rejoin', () => {
   const samples = new ClusterSamples();
   const empty = (committed: number): GroupView => ({ ...group(committed, 90_000), members: [] });
   for (const second of [0, 1, 2, 3]) add(samples, second, group(100 * second, 90_000));
@@ -112,7 +112,7 @@ it('a reset between two runs of the members is not taken for their work', () => 
   expect(Math.max(...rates)).toBe(100);
 });
 
-it('history is bounded, and goes with its group', () => {
+it('history is bounded and is deleted with its group', () => {
   const samples = new ClusterSamples();
   for (let second = 0; second < samplesMax + 5; second++) add(samples, second, group(second, second));
   expect(samples.groupHistory('billing')).toHaveLength(samplesMax);

@@ -1,5 +1,5 @@
-// Takes a sample of brokers and groups from the view each second and keeps the last minutes. Pure: time comes with
-// the call. Bounded by groups, partitions and samples.
+// Samples brokers and groups once per second and keeps the last few minutes. Pure: the caller passes the time. The
+// numbers of groups, partitions and samples are bounded.
 
 import type { ClusterView, GroupView } from '../../contract/views.ts';
 import { samplesMax, type BrokerSample, type ClusterSample, type GroupSample } from '../../contract/sample-views.ts';
@@ -7,7 +7,10 @@ import { StepRate } from './step-rate.ts';
 
 const groupsMax = 500;
 const partitionsMax = 500;
-/** Of a group without members fewer commits are offsets that were reset: a program that assigns itself partitions goes on. */
+/**
+ * In a group without members, fewer commits than this are treated as an offset reset. A consumer that assigns its own
+ * partitions keeps committing.
+ */
 const commitsWithoutMembers = 3;
 
 type GroupState = { readonly samples: (GroupSample & { wallMs: number })[]; readonly pace: GroupPace };
@@ -28,7 +31,7 @@ export class ClusterSamples {
     const brokers: Record<string, BrokerSample> = {};
     for (const broker of view.brokers) {
       const { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes } = broker;
-      // What is elsewhere and silent has no figures; what is down here has none to have.
+      // An unreachable external broker keeps its null (unknown) figures, whereas a stopped local broker gets zeros.
       const isTold = broker.process === 'running' || broker.process === 'unreachable';
       const sample = isTold
         ? { bytesInPerSecond, bytesOutPerSecond, messagesInPerSecond, cpuShare, residentBytes }
@@ -78,13 +81,13 @@ function groupSample(view: GroupView, pace: GroupPace, monotonicMs: number): Gro
   return { lag: view.totalLag, ...pace.add(view, monotonicMs), partitionLags };
 }
 
-/** How fast a group reads, how fast its topics grow, and whether it will ever be through. */
+/** Computes a group's consumption rate, the growth rate of its topics, and its time to drain. */
 class GroupPace {
   readonly #committed = new StepRate();
   readonly #ends = new StepRate();
-  /** What the sums are over; of others nothing is said by how they differ. */
+  /** Identifies what the sums cover (partition count and membership). Sums with different keys are not comparable. */
   #over = '';
-  /** Right after a commit; until the next one it grows with the log, also of a group that keeps up. */
+  /** The lag right after the last commit. Between commits, lag grows even for a group that keeps up. */
   #lagAtCommit: number | null = null;
 
   add({ partitions, members, totalLag }: GroupView, nowMs: number): Pick<GroupSample, PaceFigure> {
@@ -95,7 +98,8 @@ class GroupPace {
       committed += each.committedOffset;
       ends += each.logEndOffset;
     }
-    // A partition's first commit is no growth. Offsets are reset while a group has no members: before, between or after.
+    // Restart the rates when a partition gets its first commit, which is not consumption, and when the group becomes
+    // empty or non-empty, because offsets can be reset while it is empty.
     const hasMembers = members.length > 0;
     const over = `${counted} ${hasMembers}`;
     if (over !== this.#over) {
@@ -120,7 +124,8 @@ class GroupPace {
     if (lag === null) return null;
     if (lag === 0) return 0;
     if (consumed === null || produced === null) return null;
-    // Less than a second's work, and what came between the commit and its sample, is no lag to speak of.
+    // Treat lag as drained if it is under one second of consumption plus what arrived between the commit and the
+    // sample.
     const left = Math.min(lag, this.#lagAtCommit ?? lag);
     if (consumed > 0 && left <= consumed + produced) return 0;
     const gainPerSecond = consumed - produced;

@@ -1,4 +1,4 @@
-// The view that screens show, from reports of brokers and events of processes.
+// Tests the cluster view built from broker reports and process events.
 
 import { beforeEach, expect, test } from 'vitest';
 import type { BrokerReport } from '../../broker/contract.ts';
@@ -115,7 +115,7 @@ test('a partition shows its leader’s offsets and each replica’s own', () => 
   ]);
 });
 
-test('the topics and rates of users leave out internal topics', () => {
+test('userFigures excludes internal topics', () => {
   const offsets = { ...topic, topic: '__consumer_offsets', topicId: 'offsets'.padEnd(22, 'A'), internal: true };
   const at = (logEndOffset: number, monotonicMs: number) => {
     const own = replica('leader', logEndOffset, logEndOffset);
@@ -125,7 +125,7 @@ test('the topics and rates of users leave out internal topics', () => {
   at(100, 10_000);
   at(300, 12_000);
   expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 100 });
-  // Nobody writes to a partition whose leader is frozen or dead, whatever it reported last.
+  // A frozen or dead leader receives no writes, whatever it last reported.
   for (const process of ['paused', 'killed'] as const) {
     setProcess(1, process);
     expect(state.view().partitions.map((each) => each.messagesInPerSecond)).toEqual([0, 0]);
@@ -134,14 +134,14 @@ test('the topics and rates of users leave out internal topics', () => {
   }
 });
 
-test('nobody knows what a broker takes that does not answer', () => {
+test('the rates of an unreachable broker are unknown', () => {
   setProcess(1, 'unreachable');
   const { brokers, partitions } = state.view();
   expect(brokers[0]).toMatchObject({ messagesInPerSecond: null, residentBytes: null });
   expect(partitions[0]?.messagesInPerSecond).toBeNull();
   expect(state.userFigures()).toEqual({ topicCount: 1, messagesInPerSecond: 0, isRatePartial: true });
   setProcess(1, 'running');
-  // What it took meanwhile came in a time that nobody measured.
+  // Growth while the broker was unreachable has no measured interval, so it does not count.
   const at = (monotonicMs: number, logEndOffset: number | null) =>
     state.applyTelemetry(
       1,
@@ -155,13 +155,13 @@ test('nobody knows what a broker takes that does not answer', () => {
   expect(state.view().partitions[0]?.messagesInPerSecond).toBe(100);
 });
 
-test('a replica is offline when its process is gone, before the cluster knows', () => {
+test('a replica is offline as soon as its process exits, before the ISR shrinks', () => {
   setProcess(2, 'killed');
   expect(state.view().partitions[0]?.replicas[1]).toMatchObject({ state: 'offline', logEndOffset: 10 });
   expect(state.view().partitions[0]?.inSyncReplicas).toEqual([1, 2]);
 });
 
-test('a replica in a failed log directory is offline though its broker runs', () => {
+test('a replica in a failed log directory is offline although its broker is running', () => {
   const partitions = topic.partitions.map((each) => ({ ...each, inSyncReplicas: [1], offlineReplicas: [2] }));
   state.applyTelemetry(1, telemetry({ topics: [{ ...topic, partitions }] }), 2);
   expect(state.view().partitions[0]?.replicas.map((replica) => replica.state)).toEqual(['leader', 'offline']);
@@ -176,7 +176,7 @@ test('a frozen process is offline once the controller has fenced it', () => {
   expect(state.view().brokers[1]).toMatchObject({ registration: 'fenced', process: 'paused' });
 });
 
-test('lag is the leader’s high watermark less the committed offset', () => {
+test('lag is the leader’s high watermark minus the committed offset', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const members = [{ memberId: 'm', clientId: 'c', host: 'h', partitions: [{ topic: 'orders', partition: 0 }] }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Stable', generation: 2, members, offsets };
@@ -186,13 +186,13 @@ test('lag is the leader’s high watermark less the committed offset', () => {
     totalLag: 6,
     partitions: [{ committedOffset: 4, logEndOffset: 10, lag: 6, memberId: 'm' }],
   });
-  // What kafkajs commits to begin at the end.
+  // kafkajs commits -1 to mean "start at the end".
   const reset = { ...group, offsets: offsets.map((each) => ({ ...each, committedOffset: -1 })) };
   state.applyTelemetry(2, telemetry({ groups: [reset] }), 3);
   expect(state.view().groups[0]).toMatchObject({ totalLag: null, partitions: [{ committedOffset: null, lag: null }] });
 });
 
-test('a partition that loses its leader takes no lag with it', () => {
+test('a partition keeps its lag when it loses its leader', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -202,7 +202,7 @@ test('a partition that loses its leader takes no lag with it', () => {
   expect(state.view().groups[0]).toMatchObject({ totalLag: 6, partitions: [{ logEndOffset: 10, lag: 6 }] });
 });
 
-test('a leader elsewhere that falls silent leaves the last lag, and no rate', () => {
+test('an unreachable external leader keeps the last lag and has no rate', () => {
   const offsets = [{ topic: 'orders', partition: 0, committedOffset: 4, metadata: '' }];
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   state.applyTelemetry(2, telemetry({ groups: [group] }), 2);
@@ -214,7 +214,7 @@ test('a leader elsewhere that falls silent leaves the last lag, and no rate', ()
   expect(state.view().groups[0]).toMatchObject({ totalLag: 6 });
 });
 
-test('a sum of lags without one that is not known is none', () => {
+test('total lag is null if any partition’s lag is unknown', () => {
   const offsets = [0, 1].map((partition) => ({ topic: 'orders', partition, committedOffset: 4, metadata: '' }));
   const group = { groupId: 'g', protocolType: 'consumer', state: 'Empty', generation: 2, members: [], offsets };
   const second = { ...topic, partitions: topic.partitions.flatMap((each) => [each, { ...each, partition: 1 }]) };
@@ -232,7 +232,7 @@ test('a group that moved is not removed by its former coordinator', () => {
   expect(state.view().groups).toHaveLength(0);
 });
 
-test('deltas are numbered, hold only what changed, and together with a snapshot give the view', () => {
+test('deltas are numbered and contain only what changed', () => {
   const first = state.takeDelta();
   expect(first?.number).toBe(1);
   expect(state.takeDelta()).toBeNull();
@@ -244,7 +244,7 @@ test('deltas are numbered, hold only what changed, and together with a snapshot 
   expect(second?.topics).toEqual([]);
 });
 
-test('of very many moving partitions the screens are told less often, and in the end of all', () => {
+test('figure updates for many partitions are delayed and then sent together', () => {
   const count = 2_000;
   const partitions = Array.from({ length: count }, (_, partition) => ({
     leader: 1,
@@ -279,12 +279,12 @@ test('a rate falls to zero when the leader stops mentioning the partition', () =
   expect(state.view().partitions[0]?.messagesInPerSecond).toBe(0);
 });
 
-test('a topic made anew does not show the offsets of the one that had its name', () => {
+test('a recreated topic does not show the offsets of its predecessor', () => {
   state.applyTelemetry(1, telemetry({ topics: [{ ...topic, topicId: 'anew' }] }), 3);
   expect(state.view().partitions[0]).toMatchObject({ leader: 1, logEndOffset: null, highWatermark: null });
 });
 
-test('a topic made anew with fewer partitions has no more than those', () => {
+test('a topic recreated with fewer partitions drops the extra ones', () => {
   const [first] = topic.partitions;
   const second = first === undefined ? [] : [{ ...first, partition: 1 }];
   state.applyTelemetry(1, telemetry({ topics: [{ ...topic, partitions: [...topic.partitions, ...second] }] }), 3);
@@ -294,14 +294,14 @@ test('a topic made anew with fewer partitions has no more than those', () => {
   expect(state.takeDelta()?.removedPartitions).toEqual(['orders-1']);
 });
 
-test('a deleted topic takes its partitions along', () => {
+test('deleting a topic removes its partitions', () => {
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ removedTopics: ['orders'] }), 3);
   expect(state.takeDelta()).toMatchObject({ removedTopics: ['orders'], removedPartitions: ['orders-0'] });
   expect(state.view().partitions).toEqual([]);
 });
 
-test('how many replicas must be in sync comes from the leader, and is told when it changes', () => {
+test('inSyncMin comes from the leader’s report and is included in the next delta', () => {
   expect(state.view().partitions[0]?.inSyncMin).toBeUndefined();
   state.takeDelta();
   state.applyTelemetry(1, telemetry({ replicas: [{ ...replica('leader', 12, 10), inSyncMin: 2 }] }), 2);

@@ -1,6 +1,7 @@
-// The cluster as the screens show it. Takes reports and process events, and produces a view with numbered deltas. Pure:
-// time comes with the events. Each figure has one source: metadata from the active controller, log ends and sizes from
-// the broker that holds the replica, process state from the supervisor.
+// Builds the cluster view and its numbered deltas from reports and process events. Pure: time comes with the events.
+//
+// Each figure has one source: metadata comes from the active controller, log end offsets and sizes from the broker that
+// holds the replica, and process state from the supervisor.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type {
@@ -32,10 +33,10 @@ type ClusterFacts = Omit<
   ClusterView,
   'brokers' | 'topics' | 'partitions' | 'groups' | 'events' | 'quorum' | 'monotonicMs' | 'wallMs'
 >;
-/** `partitions`: names of those with an offset, so that a moving log end finds the groups it concerns. */
+/** `partitions` holds the keys with a committed offset, to find the groups affected when a log grows. */
 type KnownGroup = { report: SeenGroup; coordinator: number; partitions: ReadonlySet<string> };
 
-/** Of more moving partitions than this in a second the screens are told less often: ten thousand move in two seconds. */
+/** Rate limit for partition figure updates. With 10,000 active partitions, they are sent every two seconds. */
 const figuresPerSecondMax = 5000;
 
 export const idleWorkload: WorkloadView = {
@@ -61,11 +62,11 @@ export class ClusterViewState {
   readonly #partitions = new Map<string, KnownPartition>();
   readonly #groups = new Map<string, KnownGroup>();
   readonly #events = new EventBuffer();
-  /** What a quorum elsewhere says of itself; null: its nodes' own reports are put together. */
+  /** The quorum as described by an external cluster. If null, it is assembled from the nodes' own reports. */
   #describedQuorum: QuorumView | null = null;
-  /** null: leaders or assignments changed since they were counted. */
+  /** Cached counts. Null after leaders or assignments have changed. */
   #replicaCounts: ReadonlyMap<number, ReplicaCounts> | null = null;
-  /** Partitions whose rate is above zero: silence about them must bring it down again. */
+  /** Partitions whose rate is above zero. Their rate must decay when reports stop mentioning them. */
   readonly #flowing = new Set<string>();
   #monotonicMs = 0;
   #wallMs = 0;
@@ -80,7 +81,7 @@ export class ClusterViewState {
     partitions: new ChangedKeys<string>(),
     groups: new ChangedKeys<string>(),
   };
-  /** Only their numbers moved. */
+  /** Partitions in which only offsets, sizes or rates changed. */
   readonly #movedPartitions = new Set<string>();
   #figuresToldMs = -Infinity;
 
@@ -96,7 +97,7 @@ export class ClusterViewState {
     return this.#topics.size;
   }
 
-  /** Without Kafka's internal topics, as the Topics screen counts. */
+  /** Returns the topic count and message rate, excluding internal topics as the Topics screen does. */
   userFigures(): Pick<WorkspaceFigures, 'topicCount' | 'isRatePartial'> & { readonly messagesInPerSecond: number } {
     let messagesInPerSecond = 0;
     for (const key of this.#flowing) {
@@ -125,7 +126,7 @@ export class ClusterViewState {
     return this.#events.newest;
   }
 
-  /** What was said in elections and rebalances, also long ago; oldest first. */
+  /** Returns the retained election or rebalance events, oldest first. */
   rareEvents(family: RareEventCategory): readonly JournalEvent[] {
     return this.#events.rare(family);
   }
@@ -152,14 +153,14 @@ export class ClusterViewState {
     this.#touchReplicasOf(id);
   }
 
-  /** They are shown with the state of their broker. */
+  /** Marks a broker's partitions as changed, because a replica's state depends on its broker's. */
   #touchReplicasOf(brokerId: number): void {
     for (const [key, { report }] of this.#partitions) {
       if (report.replicas.includes(brokerId)) this.#changes.partitions.touch(key);
     }
   }
 
-  /** It is gone for good, not down. */
+  /** Removes a broker that has permanently left the cluster. */
   removeBroker(brokerId: number): void {
     if (!this.#brokers.delete(brokerId)) return;
     this.#changes.brokers.remove(brokerId);
@@ -181,7 +182,7 @@ export class ClusterViewState {
     this.#events.add(events);
   }
 
-  /** `wallMs` is the supervisor's clock when the report came in. */
+  /** `wallMs` is the supervisor's time when the report arrived. */
   applyTelemetry(brokerId: number, report: ClusterReport, wallMs: number): void {
     const broker = this.#brokers.get(brokerId);
     if (broker === undefined) return;
@@ -205,7 +206,7 @@ export class ClusterViewState {
       this.#changes.groups.put(group.groupId);
     }
     for (const groupId of report.removedGroups) {
-      // Another broker may have taken the group over already: only its coordinator can say that it is gone.
+      // Only the current coordinator can remove a group, because another broker may already have taken it over.
       if (this.#groups.get(groupId)?.coordinator !== brokerId) continue;
       this.#groups.delete(groupId);
       this.#changes.groups.remove(groupId);
@@ -231,7 +232,7 @@ export class ClusterViewState {
     for (const [groupId, group] of this.#groups) if (group.partitions.has(key)) this.#changes.groups.touch(groupId);
   }
 
-  /** A broker reports only what changed: what it leads and did not mention has stood still. */
+  /** Brokers report only changes, so a partition that its leader does not mention has not grown. */
   #settleRates(brokerId: number, broker: KnownBroker, report: ClusterReport): void {
     const mentioned = new Set(report.replicas.map((each) => partitionName(each.topic, each.partition)));
     for (const key of this.#flowing) {
@@ -251,7 +252,7 @@ export class ClusterViewState {
   #applyTopic(topic: TopicReport): void {
     this.#replicaCounts = null;
     const before = this.#topics.get(topic.topic);
-    // Deleted and made anew between two reports: what the new one does not have is gone.
+    // The topic was recreated between two reports, so remove the partitions that the new one lacks.
     if (before !== undefined && before.topicId !== topic.topicId) {
       const kept = new Set(topic.partitions.map(({ partition }) => partition));
       for (const { partition } of before.partitions)
@@ -303,13 +304,13 @@ export class ClusterViewState {
     };
   }
 
-  /** How far a partition's records went, also when no leader can tell any more; null: not known. */
+  /** Returns a partition's last known high watermark, even if it has no leader now, or null if none is known. */
   lastEndOf(topic: string, partition: number): number | null {
     const known = this.#partitions.get(partitionName(topic, partition));
     return known === undefined ? null : lastKnownEndOf(known, this.#brokers);
   }
 
-  /** Brokers that a partition is assigned to; none when it is not known. */
+  /** Returns the brokers assigned to a partition, or an empty list if the partition is unknown. */
   replicasOf(topic: string, partition: number): readonly number[] {
     return this.#partitions.get(partitionName(topic, partition))?.report.replicas ?? [];
   }
@@ -318,7 +319,7 @@ export class ClusterViewState {
     return this.#brokerViews(this.#brokers.keys());
   }
 
-  /** What is sampled each second: the view without its many partitions. */
+  /** Returns the part of the view that is sampled every second, which excludes the large partition list. */
   samplingView(): Pick<ClusterView, 'brokers' | 'groups'> {
     return {
       brokers: this.brokerViews(),
@@ -326,12 +327,12 @@ export class ClusterViewState {
     };
   }
 
-  /** Whoever follows finds a gap in the numbers, and asks for the whole view. */
+  /** Creates a gap in the delta numbers, which makes subscribers fetch a new snapshot. */
   skipNumber(): void {
     this.#number += 1;
   }
 
-  /** What changed since the last call; null when nothing did. Each delta's number is one above the last. */
+  /** Returns the changes since the last call, or null if there are none. Deltas are numbered consecutively. */
   takeDelta(): ClusterDelta | null {
     const { brokers, topics, partitions, groups } = this.#changes;
     const lists = {
@@ -361,7 +362,7 @@ export class ClusterViewState {
     return { number: this.#number, cluster, ...lists };
   }
 
-  /** What only moved, unless so much did that it is not yet time to tell. */
+  /** Returns the pending figure updates, or nothing while the rate limit delays them. */
   #takeFigures(): readonly TopicFigures[] {
     for (const key of this.#changes.partitions.changed) this.#movedPartitions.delete(key);
     const sinceMs = this.#monotonicMs - this.#figuresToldMs;
@@ -397,13 +398,13 @@ export class ClusterViewState {
     return groupView(report, coordinator, (key) => {
       const partition = this.#partitions.get(key);
       if (partition === undefined) return null;
-      // Without a leader nobody writes: what waits for the group is still what waited when there was one.
+      // A leaderless partition receives no writes, so its last known end still gives the right lag.
       return readableEndOf(partition, this.#brokers) ?? lastKnownEndOf(partition, this.#brokers);
     });
   }
 }
 
-/** Those of `keys` that are there. */
+/** Returns the values of those `keys` that are in the map. */
 function known<Key, Value>(values: ReadonlyMap<Key, Value>, keys: Iterable<Key>): Value[] {
   return [...keys].flatMap((key) => {
     const value = values.get(key);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CounterRates } from './counter-rates.ts';
 
-test('a counter at rest has a rate of zero, and what it gains afterwards counts', () => {
+test('an idle counter has a rate of zero, and later growth is measured', () => {
   const rates = new CounterRates();
   for (let atMs = 0; atMs <= 3000; atMs += 100) rates.add(atMs, { messages: 7 });
   rates.rest();
@@ -11,7 +11,7 @@ test('a counter at rest has a rate of zero, and what it gains afterwards counts'
   expect(rates.perSecond('messages')).toBe(50);
 });
 
-test('one sample says nothing of a rate', () => {
+test('the rate is null with only one sample', () => {
   const rates = new CounterRates();
   rates.add(0, { messages: 1_000_000 });
   expect(rates.perSecond('messages')).toBeNull();

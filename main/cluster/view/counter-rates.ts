@@ -1,9 +1,9 @@
-// Rates per second from counters that only rise, over a sliding window. Pure.
+// Computes per-second rates of increasing counters over a sliding window. Pure.
 
 const windowMs = 2000;
 const samplesMax = 64;
 
-/** What nobody counts is undefined. */
+/** An unreported counter is undefined. */
 type Counters = Readonly<Record<string, number | undefined>>;
 
 export class CounterRates {
@@ -11,7 +11,7 @@ export class CounterRates {
 
   add(atMs: number, counters: Counters): void {
     this.#samples.push({ atMs, counters });
-    // One sample older than the window stays: it is where the window begins.
+    // Keep one sample older than the window as its starting point.
     while (
       this.#samples.length > 2 &&
       (this.#samples.length > samplesMax || atMs - (this.#samples[1]?.atMs ?? atMs) >= windowMs)
@@ -20,21 +20,22 @@ export class CounterRates {
     }
   }
 
-  /** Nothing grew within the window, and no samples follow for now: two say as much as all. */
+  /** Keeps only the last two samples. Call when nothing grew within the window and sampling pauses. */
   rest(): void {
     this.#samples.splice(0, this.#samples.length - 2);
   }
 
-  /** Until then a rate of 0 only says that nobody knows. */
+  /** Whether the samples span any time. Until they do, a rate of 0 means unknown. */
   get isKnown(): boolean {
     return (this.#samples.at(-1)?.atMs ?? 0) > (this.#samples[0]?.atMs ?? 0);
   }
 
   /**
-   * Growth of one counter per second over the window; 0 before the first sample. Null when nobody counts it, or only one sample has it.
+   * Returns a counter's growth per second over the window, or 0 before the first sample. Returns null if the counter is
+   * unreported or only one sample has it.
    */
   perSecond(name: string): number | null {
-    // What was unknown for a while did not grow from nothing.
+    // Start at the first sample that has the counter, instead of treating missing values as 0.
     const first = this.#samples.find(({ counters }) => counters[name] !== undefined);
     const last = this.#samples.at(-1);
     if (last !== undefined && last.counters[name] === undefined) return null;

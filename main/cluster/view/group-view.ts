@@ -1,10 +1,10 @@
-// A group as the screens show it: who has which partition, and how far behind its end each commit is. Pure.
+// Builds a group's view: the owner and lag of each partition. Pure.
 
 import type { GroupView } from '../../contract/views.ts';
 import { partitionName } from '../../core/ids.ts';
 import type { SeenGroup } from './cluster-report.ts';
 
-/** `endOf`: where the readable log of `topic-partition` ends; null while that is not known. */
+/** `endOf` returns the high watermark of a `topic-partition`, or null if it is unknown. */
 export function groupView(
   report: SeenGroup,
   coordinator: number,
@@ -33,7 +33,7 @@ export function groupView(
   });
   partitions.sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
   const lags = partitions.map((each) => each.lag).filter((lag) => lag !== null);
-  // A sum without them would say that the group is nearly through.
+  // A total that omitted partitions with an unknown end would understate the lag.
   const isEndMissing = partitions.some((each) => each.committedOffset !== null && each.lag === null);
   return {
     groupId: report.groupId,
@@ -52,7 +52,7 @@ export function groupView(
   };
 }
 
-/** Some clients commit −1 or −2 for "from the end" and "from the start": to Kafka's tools that is no commit. */
+/** Some clients commit -1 or -2 for "latest" or "earliest". Kafka's tools treat that as no commit. */
 function committedOf(offset: number | undefined): number | null {
   return offset === undefined || offset < 0 ? null : offset;
 }

@@ -12,7 +12,7 @@ const ready = (sequence: number): JournalEvent => ({
   entry: { kind: 'cluster.ready', readyMs: 1 },
 });
 
-test('an election is kept when thousands of other events have pushed it out', () => {
+test('an election event is retained after it drops out of the recent events', () => {
   const events = new EventBuffer();
   const election: JournalEvent = {
     ...ready(1),
@@ -26,7 +26,7 @@ test('an election is kept when thousands of other events have pushed it out', ()
   expect(events.rare('group')).toEqual([]);
 });
 
-test('each event is told once, and of very many the newest', () => {
+test('pending events are returned once, and capped to the newest 500', () => {
   const events = new EventBuffer();
   events.add([ready(1)]);
   expect(events.takePending().map(({ sequence }) => sequence)).toEqual([1]);

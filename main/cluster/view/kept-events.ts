@@ -1,11 +1,11 @@
-// The cluster's journal as far as it is kept for the screens: the newest events, and of rare kinds also old ones.
+// Buffers journal events for the screens: the most recent events, plus older election and rebalance events.
 
 import { eventsMax, type JournalEvent } from '../../contract/views.ts';
 
-/** Elections and rebalances are few and worth keeping when a thousand replicas change sides; each by its own bound. */
+/** Election and rebalance events have their own limits, so that a burst of replica events does not evict them. */
 const rareEventsMax = { quorum: 1000, group: 4000 } as const;
 export type RareEventCategory = keyof typeof rareEventsMax;
-/** Of more in one go the screens get the newest. */
+/** If more events arrive between two deltas, only the newest are sent. */
 const pendingEventsMax = 500;
 
 export class EventBuffer {
@@ -13,7 +13,7 @@ export class EventBuffer {
   readonly #rare: Record<RareEventCategory, JournalEvent[]> = { quorum: [], group: [] };
   #pending: JournalEvent[] = [];
 
-  /** Oldest first, as all lists here. */
+  /** The most recent events. Like all lists here, they are sorted oldest first. */
   get newest(): readonly JournalEvent[] {
     return this.#newest;
   }
@@ -35,7 +35,7 @@ export class EventBuffer {
     keepLast(this.#rare.group, rareEventsMax.group);
   }
 
-  /** Those that came since the last call. */
+  /** Returns the events added since the last call. */
   takePending(): readonly JournalEvent[] {
     const untold = this.#pending;
     this.#pending = [];

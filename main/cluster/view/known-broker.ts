@@ -1,5 +1,5 @@
-// What is known of one broker: its process from whoever runs it, its registration from the active controller, all else from
-// its own reports.
+// The known state of one broker. Process state comes from the supervisor or poller, registration from the active
+// controller, and everything else from the broker's own reports.
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { BrokerView } from '../../contract/views.ts';
@@ -11,12 +11,12 @@ export type BrokerFacts = Pick<
   BrokerView,
   'id' | 'host' | 'port' | 'controllerPort' | 'metricsPort' | 'logDir' | 'rack' | 'isAdded' | 'lastSeenWallMs'
 >;
-/** Of its process, as whoever runs it knows it. */
+/** The process state reported by the supervisor or poller. */
 export type BrokerStatus = Pick<BrokerView, 'process' | 'pid' | 'startedWallMs' | 'problem'>;
 type Registration = NonNullable<ClusterReport['controllerBrokers']>[number];
 
 export class KnownBroker {
-  /** By `topic-partition`, as it last reported them. */
+  /** The last reported state of each replica, keyed by `topic-partition`. */
   readonly replicas = new Map<string, SeenReplica>();
   #facts: BrokerFacts;
   #status: BrokerStatus;
@@ -36,32 +36,32 @@ export class KnownBroker {
     return this.#facts;
   }
 
-  /** What it says of the metadata quorum; null: nothing, or it is gone. */
+  /** The broker's last quorum report. Null if there is none or its process has exited. */
   get quorum(): QuorumReport | null {
     return this.#quorum;
   }
 
-  /** It has a process, be it frozen. */
+  /** Whether the broker has a process, even a paused one. */
   get isAlive(): boolean {
     return ['starting', 'running', 'paused', 'stopping'].includes(this.#status.process);
   }
 
-  /** Its last report is about now. One that is frozen or gone had rates, and has none. */
+  /** Whether the broker is alive and not paused. Otherwise its last reported rates no longer apply. */
   get isWorking(): boolean {
     return this.isAlive && this.#status.process !== 'paused';
   }
 
-  /** It is elsewhere and does not answer: it may be dead, frozen or busy. */
+  /** Whether this is an external broker that does not respond. It may be dead, frozen or busy. */
   get isSilent(): boolean {
     return this.#status.process === 'unreachable';
   }
 
-  /** Its replicas serve nobody: it is gone, or the cluster takes it for that. */
+  /** Whether the broker's replicas are unavailable, because it is down or fenced. */
   get isOffline(): boolean {
     return !this.isAlive || this.#registration === 'fenced';
   }
 
-  /** A topic that was deleted and made anew has the name of the old one, whose last report may still be here. */
+  /** Checks the topic id, because a stale report may belong to a deleted topic with the same name. */
   replica(partition: string, topicId: string): SeenReplica | undefined {
     const replica = this.replicas.get(partition);
     return replica?.topicId === topicId ? replica : undefined;
@@ -74,7 +74,7 @@ export class KnownBroker {
     if (!this.isAlive) this.#quorum = null;
   }
 
-  /** Whether that is news. */
+  /** Returns whether the registration changed. */
   setRegistration({ brokerEpoch, fenced, inControlledShutdown }: Registration): boolean {
     const registration = inControlledShutdown ? 'controlled-shutdown' : fenced ? 'fenced' : 'active';
     if (this.#registration === registration && this.#brokerEpoch === brokerEpoch) return false;
@@ -83,7 +83,7 @@ export class KnownBroker {
     return true;
   }
 
-  /** Whether that is news. */
+  /** Returns whether the quorum report changed. */
   setQuorum(quorum: QuorumReport | null): boolean {
     if (JSON.stringify(this.#quorum) === JSON.stringify(quorum)) return false;
     this.#quorum = quorum;

@@ -1,4 +1,4 @@
-// A partition as the screens show it: who has it comes from the metadata, how far each replica is from its own broker. Pure.
+// Builds a partition's view. The assignment comes from metadata, and each replica's offsets from its own broker. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { PartitionView, ReplicaView } from '../../contract/views.ts';
@@ -6,13 +6,13 @@ import type { CounterRates } from './counter-rates.ts';
 import type { KnownBroker } from './known-broker.ts';
 
 export type KnownPartition = {
-  /** `topic-partition`. */
+  /** The `topic-partition` key. */
   readonly key: string;
   readonly topic: TopicReport;
   readonly report: TopicReport['partitions'][number];
-  /** Of its log's end. */
+  /** Growth rate of the log end offset. */
   readonly rate: CounterRates;
-  /** High watermark that a leader of it told last; null: none did. */
+  /** The last high watermark that a leader reported, or null if none did. */
   lastEnd: number | null;
 };
 type Brokers = ReadonlyMap<number, KnownBroker>;
@@ -46,7 +46,7 @@ export function partitionView({ key, topic, report, rate }: KnownPartition, brok
   };
 }
 
-/** Nobody writes to a partition whose leader is frozen or dead; whether one is that is silent, nobody knows. */
+/** The rate is 0 if the leader is frozen or dead, and unknown if it is an unreachable external broker. */
 function messagesIn(leader: KnownBroker | undefined, rate: CounterRates): number | null {
   if (leader?.isSilent === true) return null;
   return leader?.isWorking === true ? rate.perSecond('messages') : 0;
@@ -58,12 +58,12 @@ function replicaState(id: number, report: KnownPartition['report'], brokers: Bro
   return report.inSyncReplicas.includes(id) ? 'in-sync' : 'lagging';
 }
 
-/** How far clients can read, by its leader; null while that is not known. */
+/** Returns the leader's high watermark, or null if it is unknown. */
 export function readableEndOf({ key, topic, report }: KnownPartition, brokers: Brokers): number | null {
   return brokers.get(report.leader)?.replica(key, topic.topicId)?.highWatermark ?? null;
 }
 
-/** The highest high watermark that was told of it, also by a broker that is down now; null: none was. */
+/** Returns the highest high watermark reported for the partition, even by a broker that is now down, or null. */
 export function lastKnownEndOf({ key, topic, report, lastEnd }: KnownPartition, brokers: Brokers): number | null {
   const told = report.replicas.map((id) => brokers.get(id)?.replica(key, topic.topicId)?.highWatermark ?? null);
   const ends = [lastEnd, ...told].filter((end) => end !== null);

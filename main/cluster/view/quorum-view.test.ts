@@ -16,7 +16,7 @@ test('the controller is the leader of the highest epoch whose process is up', ()
   expect(quorumView(nodes(former, node('leader', 2, 5)), 0)).toMatchObject({ leaderId: 2, epoch: 5 });
 });
 
-test('deadlines are told as the time that is left, and those that passed as none', () => {
+test('deadlines are reported as the remaining time, clamped to zero', () => {
   const leftAt = (monotonicMs: number) =>
     quorumView(new Map([[1, node('follower', 1, 4)]]), monotonicMs).nodes[0]?.deadlineInMs;
   expect([leftAt(1000), leftAt(1300)]).toEqual([200, 0]);

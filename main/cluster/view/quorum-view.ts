@@ -1,4 +1,4 @@
-// The metadata quorum, put together from what each of its nodes says of itself. Pure.
+// Assembles the metadata quorum's view from the reports of its nodes. Pure.
 
 import type { QuorumReport } from '../../broker/contract.ts';
 import type { QuorumView } from '../../contract/views.ts';
@@ -6,7 +6,9 @@ import type { KnownBroker } from './known-broker.ts';
 
 type Brokers = ReadonlyMap<number, Pick<KnownBroker, 'quorum' | 'isAlive'>>;
 
-/** The leader of the highest epoch that any node names; null while there is none, or its process is gone. */
+/**
+ * Returns the leader of the highest epoch that any node reports, or null if there is none or its process has exited.
+ */
 export function activeControllerOf(brokers: Brokers): number | null {
   let best: QuorumReport | null = null;
   for (const { quorum } of brokers.values()) {

@@ -1,4 +1,4 @@
-// How many replicas each broker holds, and how many of them lead. Pure.
+// Counts the replicas and leaders on each broker. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 

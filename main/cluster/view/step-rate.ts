@@ -1,15 +1,16 @@
-// The rate of something that grows in steps: offsets are committed every 5 s by Kafka's default, and an external cluster is
-// polled every few seconds. From step to step the rate is true; over a fixed time it would jump with each one. Pure.
+// Computes the rate of a value that grows in steps: offsets are committed every 5 s by default, and external clusters
+// are polled every few seconds. Measuring from step to step gives a steady rate, whereas a fixed window would jump with
+// every step. Pure.
 
-/** Steps within this time count, and always the last three. */
+/** The rate uses the steps within this window, and always at least the last three. */
 const windowMs = 5000;
 const stepsKept = 3;
-/** What is silent for so many of its usual intervals has stopped. */
+/** The value counts as stopped after this many of its usual intervals without a step. */
 const silentIntervals = 3;
 const silentMsMin = 3000;
-/** Until here a first step may follow; just above Kafka's default of `auto.commit.interval.ms`. */
+/** How long to wait for a first step before reporting 0. It is just above the default `auto.commit.interval.ms`. */
 const firstStepMs = 6000;
-/** After one step alone nobody knows the interval. */
+/** How long to wait for a second step, while the interval is still unknown. */
 const secondStepMs = 15_000;
 
 type Step = { readonly atMs: number; readonly value: number };
@@ -19,13 +20,13 @@ export class StepRate {
   #last = 0;
   #steps: Step[] = [];
 
-  /** Forgets everything: what comes next does not follow from what was. */
+  /** Discards the history, for when later values are not comparable with earlier ones. */
   restart(): void {
     this.#begin = null;
     this.#steps = [];
   }
 
-  /** Whether the value grew. */
+  /** Adds a sample and returns whether the value grew. */
   add(atMs: number, value: number): boolean {
     if (this.#begin === null || value < this.#last) {
       this.restart();
@@ -40,7 +41,7 @@ export class StepRate {
     return true;
   }
 
-  /** Null: not long enough to tell. `stepsMin`: fewer are taken for no growth. */
+  /** Returns null if there is too little data. Fewer than `stepsMin` steps count as no growth. */
   perSecond(nowMs: number, stepsMin = 0): number | null {
     const [first] = this.#steps;
     const last = this.#steps.at(-1);

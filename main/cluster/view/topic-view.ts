@@ -1,4 +1,4 @@
-// A topic as the screens list it. Pure.
+// Builds a topic's view. Pure.
 
 import type { TopicReport } from '../../broker/contract.ts';
 import type { TopicView } from '../../contract/views.ts';

@@ -1,4 +1,4 @@
-// The brokers of a cluster whose settings were chosen in the app. Pure.
+// Derives a topology's brokers from the settings chosen in the app. Pure.
 
 import type { LocalSettings } from '../../contract/workspace-views.ts';
 import {
@@ -10,8 +10,8 @@ import {
 } from '../../cluster/supervisor/topology.ts';
 
 /**
- * `known`: the cluster as it was; null: a new one. Its brokers keep their ids and what they are in the quorum: their data have
- * them. They keep their ports, too, unless another first port was chosen.
+ * `known` is the existing topology, or null for a new cluster. Existing brokers keep their ids and quorum roles,
+ * because their data depends on them. They also keep their ports unless the first port has changed.
  */
 export function topologyBrokersFrom(
   first: number,

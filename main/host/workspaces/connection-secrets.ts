@@ -1,5 +1,5 @@
-// The secrets of a connection: `DIR/highwater/secrets.json`, which only its owner can read. They are sent only as a
-// login, and exported only on request.
+// Stores a connection's secrets in `DIR/highwater/secrets.json`, which only its owner can read. They are sent only to
+// authenticate, and exported only on request.
 
 import * as v from 'valibot';
 import {
@@ -25,7 +25,7 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   try {
     return v.parse(secretsSchema, JSON.parse(Buffer.from(disk.readFile(path)).toString('utf8')));
   } catch (error) {
-    // Without the cause: its message would quote the file.
+    // Omit the cause, because its message would quote the secrets.
     if (error instanceof SyntaxError || error instanceof v.ValiError) {
       throw new ClusterError('WORKSPACE_DAMAGED', `${path} can't be read`, 'give the password and the key again');
     }
@@ -33,7 +33,7 @@ export function readSecrets(disk: Disk, directory: ClusterDirectory): Connection
   }
 }
 
-/** The disk makes files that only their owner may read. */
+/** The disk layer creates files that only their owner can read. */
 export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: ConnectionSecrets): void {
   const path = directory.file(fileName);
   if (secretNames(secrets).length === 0) disk.remove(path);
@@ -42,14 +42,15 @@ export function writeSecrets(disk: Disk, directory: ClusterDirectory, secrets: C
 
 type Changed<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
 
-/** A connection as it is kept. */
+/** A saved connection with its secrets. */
 export type SavedConnection = { readonly settings: ExternalSettings; readonly secrets: ConnectionSecrets };
-/** A registry as it is kept with a connection, which may be another one that shares it. */
+/** Saved registry settings with their secrets, which may come from another connection that shares the registry. */
 export type SavedRegistry = { readonly settings: RegistrySettings; readonly secrets: ConnectionSecrets };
 
 /**
- * What a changed connection may use: what a form gave, and of what is kept only what was saved for the same addresses.
- * Throws ClusterError where something is to be entered again, and where TLS would end without the person's word.
+ * Returns the secrets that a changed connection may use: those just entered, plus saved ones if the addresses are the
+ * same. Throws ClusterError if a secret must be entered again, or if TLS would be turned off without the user's
+ * consent.
  */
 export function secretsFor(
   now: ExternalSettings,
@@ -72,7 +73,7 @@ export function secretsFor(
   return { ...none, ...defined(given), ...ofRegistry };
 }
 
-/** They are for the registry that they were saved for, whatever becomes of the cluster's address. */
+/** Registry secrets are bound to the registry's URL, independently of the cluster's address. */
 function registrySecrets(
   { registry }: ExternalSettings,
   given: Changed<ConnectionSecrets>,

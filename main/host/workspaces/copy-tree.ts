@@ -46,11 +46,11 @@ async function copyFile(
     source.close();
     target.close();
   }
-  // Retention and the newest segment are judged by it.
+  // Preserve the modification time, which retention and the handling of the newest segment depend on.
   disk.setModifiedMs(to, disk.modifiedMs(from));
 }
 
-/** Bytes of all files below a path; 0 when it is missing. */
+/** Returns the total size of all files under a path, or 0 if it does not exist. */
 export function treeBytes(disk: Disk, path: string): number {
   if (!disk.exists(path)) return 0;
   if (!disk.isDirectory(path)) return fileBytes(disk, path);

@@ -4,12 +4,12 @@ import type { EngineApi } from '../../contract/host.ts';
 import type { WorkspaceFigures } from '../../contract/workspace-views.ts';
 
 export type HostedCluster = {
-  /** Resolves when it is ready to be used. */
+  /** Resolves when the cluster is ready for use. */
   start(): Promise<{ readyMs: number }>;
-  /** Ends it and gives back all it holds. */
+  /** Stops or disconnects from the cluster, and releases its resources. */
   stop(): Promise<void>;
   api(): EngineApi;
   figures(): WorkspaceFigures;
-  /** Where `highwater status` finds the page. */
+  /** Publishes the page's URL for `highwater status`. */
   setUiUrl(url: string): void;
 };

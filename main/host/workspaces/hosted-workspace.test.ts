@@ -28,7 +28,7 @@ function host() {
   return { workspace, cluster, log };
 }
 
-test('a page that follows a workspace is connected to each of its clusters', async () => {
+test('a subscription is reconnected when the workspace’s cluster restarts', async () => {
   const { workspace, cluster, log } = host();
   const end = workspace.follow((api) => api.subscribe('cluster.delta', () => undefined));
   await workspace.start(() => Promise.resolve(cluster('the first')));
@@ -42,7 +42,7 @@ test('a page that follows a workspace is connected to each of its clusters', asy
   ]);
 });
 
-test('a cluster that can not be opened leaves its reason, with advice for a screen', async () => {
+test('a failure to open is stored as the problem, with advice that suits the page', async () => {
   const { workspace } = host();
   const taken = new ClusterError('PORT_TAKEN', 'port 9092 is taken', 'give another one with --port');
   await expect(workspace.start(() => Promise.reject(taken))).rejects.toMatchObject({ code: 'PORT_TAKEN' });
@@ -54,7 +54,7 @@ test('a cluster that can not be opened leaves its reason, with advice for a scre
   expect(workspace.view).toMatchObject({ state: 'stopped', problem: null });
 });
 
-test('a cluster that was stopped while it started does not count as failed', async () => {
+test('a cluster stopped while starting is not marked as failed', async () => {
   const { workspace, cluster } = host();
   let fail = (_: Error): void => undefined;
   const starting = new Promise<{ readyMs: number }>((_, reject) => (fail = reject));
@@ -76,7 +76,7 @@ test('a cluster that is opened after the app has closed is not started', async (
   expect(log).toEqual(['it stops']);
 });
 
-test('a cluster that is stopped while it is being opened stays stopped, and can be started again', async () => {
+test('a cluster stopped while opening stays stopped and can be started again', async () => {
   const { workspace, cluster, log } = host();
   const opened: ((cluster: HostedCluster) => void)[] = [];
   const open = () => new Promise<HostedCluster>((resolve) => opened.push(resolve));

@@ -1,5 +1,5 @@
-// One workspace while the app is open: its cluster if it has one, how that fares, and who follows it. A page's subscription
-// outlives a restart of the cluster.
+// The runtime state of one workspace: its cluster (if any), its status and its subscribers. Subscriptions survive a
+// restart of the cluster.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -8,12 +8,12 @@ import type { WorkspaceState, WorkspaceView } from '../../contract/workspace-vie
 import type { HostedCluster } from './hosted-cluster.ts';
 
 export type HostedWorkspaceOptions = {
-  /** The page's address, once there is one. */
+  /** Returns the page's URL, or null if there is none yet. */
   readonly uiUrl: () => string | null;
   readonly onChange: () => void;
 };
 
-/** Subscribes at the cluster; returns the end of that. */
+/** Subscribes to a cluster and returns a function that unsubscribes. */
 type Subscribe = (api: EngineApi) => () => void;
 
 export class HostedWorkspace {
@@ -25,7 +25,7 @@ export class HostedWorkspace {
   #cluster: HostedCluster | null = null;
   #isDrilling = false;
   #isClosed = false;
-  /** Of the cluster that is being opened; a stop takes it away. */
+  /** Identifies the open in progress. `stop` clears it, which cancels the start. */
   #opening: symbol | null = null;
 
   constructor(options: HostedWorkspaceOptions) {
@@ -45,7 +45,7 @@ export class HostedWorkspace {
     return { state: this.#state, problem: this.#problem, run: this.#run, drilling: this.#isDrilling, figures };
   }
 
-  /** Subscribes now, and again at each cluster that this workspace gets; returns the end of it. */
+  /** Subscribes now, and again whenever the workspace gets a new cluster. Returns a function that unsubscribes. */
   follow(subscribe: Subscribe): () => void {
     this.#subscriptions.set(subscribe, this.#cluster === null ? null : subscribe(this.#cluster.api()));
     return () => {
@@ -54,7 +54,10 @@ export class HostedWorkspace {
     };
   }
 
-  /** Opens a cluster and lets it start; resolves while it does. Throws ClusterError when it can't be opened. */
+  /**
+   * Opens a cluster and begins to start it, without waiting until it is ready. Throws ClusterError if it cannot be
+   * opened.
+   */
   async start(open: () => Promise<HostedCluster>): Promise<void> {
     this.#become('starting');
     const opening = Symbol('opening');
@@ -70,7 +73,7 @@ export class HostedWorkspace {
     if (this.#isClosed || this.#opening !== opening) return cluster.stop();
     this.#opening = null;
     this.attach(cluster, 'starting');
-    // What fails from here on stands in the list: a start may take longer than a request.
+    // A start may outlast the request, so later failures are shown in the workspace list instead.
     this.run(cluster).catch(() => undefined);
   }
 
@@ -93,14 +96,14 @@ export class HostedWorkspace {
   /** Starts the cluster that was attached. */
   async run(cluster: HostedCluster): Promise<{ readyMs: number }> {
     this.#become('starting');
-    // Meanwhile it may have been stopped, and have another one.
+    // The workspace may have been stopped or restarted in the meantime.
     const isStarting = () => this.#cluster === cluster && this.#state === 'starting';
     try {
       const ready = await cluster.start();
       if (isStarting()) this.#become('running');
       return ready;
     } catch (error) {
-      // Its brokers' logs and what did start stay to be looked at; stopping ends them.
+      // Keep the failed cluster attached, so that its logs and running brokers can be inspected until it is stopped.
       if (isStarting()) this.#become('failed', problemText(error));
       throw error;
     }
@@ -108,7 +111,7 @@ export class HostedWorkspace {
 
   async stop(): Promise<void> {
     if (this.#cluster === null || this.#state === 'stopping') {
-      // One that is still being opened is stopped as soon as it is.
+      // A cluster that is still being opened is stopped as soon as it has opened.
       this.#opening = null;
       if (this.#state === 'failed' || this.#state === 'starting') this.#become('stopped');
       return;
@@ -124,7 +127,7 @@ export class HostedWorkspace {
     }
   }
 
-  /** For good: a cluster that is still being opened is not started. */
+  /** Stops permanently. A cluster that is still being opened is not started. */
   close(): Promise<void> {
     this.#isClosed = true;
     return this.stop();
@@ -144,7 +147,7 @@ export class HostedWorkspace {
   }
 }
 
-/** The command line's options mean nothing to somebody who looks at a screen. */
+/** Replaces advice about command-line options with advice that applies on the page. */
 function forScreens(error: unknown): unknown {
   if (!(error instanceof ClusterError)) return error;
   const advice: Readonly<Record<string, string>> = {

@@ -4,7 +4,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { controllerPortOffset, defaultPort, metricsPortOffset } from '../../cluster/supervisor/topology.ts';
 import type { Network } from '../../runtime/runtime.ts';
 
-/** Client, controller and metrics ports of one cluster, and room between. */
+/** Size of one cluster's range, which covers its client, controller and metrics ports. */
 const rangeStep = 2 * controllerPortOffset;
 const lastPort = 65_535;
 

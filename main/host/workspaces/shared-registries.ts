@@ -1,5 +1,5 @@
-// Schema registries that several connections share. Each connection keeps all that it needs, so that its directory and its
-// export are whole; those whose registry has the same name are changed together.
+// Keeps shared schema registry settings in sync. Every connection stores a full copy, so that its directory and export
+// are self-contained. Connections whose registries have the same name are updated together.
 
 import type { ConnectionSecrets, ExternalSettings } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -18,8 +18,8 @@ export class SharedRegistries {
   }
 
   /**
-   * What is kept for the registry of a connection: its own, or that of those whom it joins. `id` null: a new one. Throws
-   * ClusterError when the name belongs to another registry.
+   * Returns the connection's saved registry, or that of the connections it is joining. `id` is null for a new
+   * connection. Throws ClusterError if the name belongs to a different registry.
    */
   keptFor(id: string | null, { registry }: ExternalSettings): SavedRegistry | null {
     const own = id === null ? null : this.#keptBy(id);
@@ -34,7 +34,10 @@ export class SharedRegistries {
     );
   }
 
-  /** Those that share the registry of a connection get what it has now; connected ones use it when they connect again. */
+  /**
+   * Copies a connection's registry settings and secrets to the connections that share it. Open connections use them
+   * after reconnecting.
+   */
   async follow(id: string): Promise<void> {
     const { settings } = this.#store.get(id);
     if (settings.kind !== 'external' || settings.registry?.name === undefined) return;
@@ -46,7 +49,10 @@ export class SharedRegistries {
     }
   }
 
-  /** A file joins those that have the very same registry, secrets included; nobody else's are changed or handed to it. */
+  /**
+   * An imported file joins a shared registry only if its settings and secrets are identical. Otherwise it drops the
+   * name, so that it can neither change nor obtain other connections' secrets.
+   */
   imported(file: ExternalFile & { readonly settings: ExternalSettings }): WorkspaceFile {
     const { registry } = file.settings;
     if (registry?.name === undefined) return file;
@@ -75,7 +81,7 @@ export class SharedRegistries {
   }
 }
 
-/** Both were checked by the same schema, which gives them the same order. */
+/** Comparing JSON is safe, because both values were parsed by the same schema and have the same key order. */
 function isSame<Value>(one: Value | undefined, other: Value): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }

@@ -1,5 +1,5 @@
-// A workspace as a file that people read, keep in version control and pass on: its name and settings, never its data, and
-// secrets only where somebody asked for them. The same form stands in a workspace's directory and in an export. Pure.
+// The workspace file format, used both in a workspace's directory and for exports. It holds the name and settings but
+// never data, and holds secrets only on request, so it can be shared and kept in version control. Pure.
 
 import * as v from 'valibot';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
@@ -27,7 +27,7 @@ export function writeWorkspaceFile({ name, settings, secrets }: WorkspaceFile): 
   return `${JSON.stringify({ format, version, name, settings, secrets }, null, 2)}\n`;
 }
 
-/** Throws ClusterError naming `where` and what is wrong there. */
+/** Throws ClusterError if the file is invalid. `where` names the file in the message. */
 export function readWorkspaceFile(text: string, where: string): WorkspaceFile {
   let value: unknown;
   try {
@@ -54,10 +54,10 @@ export function readWorkspaceFile(text: string, where: string): WorkspaceFile {
   throw new ClusterError('WORKSPACE_DAMAGED', message, 'correct the value and try again');
 }
 
-/** Windows keeps these for devices: its programs can't open a folder that is called so. */
+/** Windows reserves these names for devices, so they cannot be used as folder names. */
 const deviceName = /^(con|prn|aux|nul|com\d|lpt\d)$/;
 
-/** A directory name made from what a person called it; unlike all of `taken`, also where letter case is ignored. */
+/** Derives a directory name from a workspace name. The result differs from all of `taken`, ignoring case. */
 export function workspaceId(name: string, taken: ReadonlySet<string>): string {
   const lower = new Set([...taken].map((each) => each.toLowerCase()));
   const plain = name.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase();

@@ -1,4 +1,4 @@
-// Workspaces on a simulated disk: made, read back, copied, reset, removed; damaged files are named, not fatal.
+// Tests creating, reading, copying, resetting and deleting workspaces on a simulated disk.
 
 import { expect, test } from 'vitest';
 import type { ExternalWorkspace, LocalSettings, LocalWorkspace } from '../../contract/workspace-views.ts';
@@ -13,7 +13,7 @@ function local(changes: Partial<LocalSettings> = {}): LocalWorkspace {
   return { kind: 'local', brokers: 2, racks: ['a', 'b'], profile: 'laptop', port: null, configs: {}, ...changes };
 }
 
-/** `lockedBy`: who holds the lock of every directory. */
+/** `lockedBy` is the pid that holds the lock of every directory. */
 function open({ alive = [], lockedBy = null }: { alive?: readonly number[]; lockedBy?: number | null } = {}) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
@@ -24,7 +24,7 @@ function open({ alive = [], lockedBy = null }: { alive?: readonly number[]; lock
   return { world, runtime, store, write, processes };
 }
 
-test('what is made is read back, with ports of its own that are remembered', async () => {
+test('created workspaces are read back with their own saved port ranges', async () => {
   const { store, runtime, processes } = open();
   const first = await store.create({ name: 'Orders dev', settings: local({ configs: { 'num.partitions': '2' } }) });
   const second = await store.create({ name: 'Staging', settings: local() });
@@ -37,7 +37,7 @@ test('what is made is read back, with ports of its own that are remembered', asy
   ]);
 });
 
-test('a home that nobody named has the name it is given until it is renamed', async () => {
+test('an unnamed home workspace uses homeName until it is renamed', async () => {
   const { runtime, processes } = open();
   runtime.disk.makeDirectory('/tmp/highwater-EtcXmz/highwater');
   const home = '/tmp/highwater-EtcXmz';
@@ -48,7 +48,7 @@ test('a home that nobody named has the name it is given until it is renamed', as
   expect(store.get(id).name).toBe('Try-out');
 });
 
-test('on Windows, where paths have two kinds of slashes, the home is one of the workspaces and not a second one', async () => {
+test('a Windows home path with mixed slashes is not listed as a second workspace', async () => {
   const { runtime, processes } = open();
   const there = { root: 'C:\\Users\\a\\.highwater', runtime, processes };
   await new WorkspaceStore({ ...there, home: null }).create({ name: 'default', settings: local() });
@@ -58,7 +58,7 @@ test('on Windows, where paths have two kinds of slashes, the home is one of the 
   expect(store.isAdopted('default')).toBe(false);
 });
 
-test('a port of another workspace and a name that is taken are refused by name', async () => {
+test('a port or name used by another workspace is rejected', async () => {
   const { store } = open();
   await store.create({ name: 'one', settings: local({ port: 20000 }) });
   await expect(store.create({ name: 'two', settings: local({ port: 20001 }) })).rejects.toMatchObject({
@@ -68,7 +68,7 @@ test('a port of another workspace and a name that is taken are refused by name',
   await expect(store.create({ name: 'one', settings: local() })).rejects.toMatchObject({ code: 'NAME_TAKEN' });
 });
 
-test('workspaces that are made at once have neither a name nor a port in common', async () => {
+test('concurrently created workspaces get distinct names and ports', async () => {
   const { store } = open();
   const names = ['one', 'two', 'one'];
   const made = await Promise.allSettled(names.map((name) => store.create({ name, settings: local() })));
@@ -76,7 +76,7 @@ test('workspaces that are made at once have neither a name nor a port in common'
   expect(store.list().workspaces).toMatchObject([{ settings: { port: 19092 } }, { settings: { port: 19292 } }]);
 });
 
-test('a copy has ports of its own; a reset frees the data and keeps the settings', async () => {
+test('a duplicate gets its own ports, and a reset deletes data but keeps settings', async () => {
   const { store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local() });
   runtime.disk.makeDirectory(`${root}/${id}/node-1/orders-0`);
@@ -102,9 +102,9 @@ test('a copy has ports of its own; a reset frees the data and keeps the settings
 
 test.each([
   ['in use while another runs it', 4711],
-  // After a crash and a restart of the machine any program may have its process id.
+  // After a crash and reboot, the pid may belong to any program.
   ['free when that one is gone and another program has its process id', null],
-])('a directory that `up` made is shown under its own name, and as %s', (_what, lockedBy) => {
+])('a directory created by `up` is listed under its own name, and as %s', (_what, lockedBy) => {
   const { store, write, runtime } = open({ alive: [4711], lockedBy });
   runtime.disk.makeDirectory(`${root}/mine/highwater`);
   const brokers = [{ id: 1, port: 19500, controllerPort: 19600, rack: null }];
@@ -131,7 +131,7 @@ const elsewhere: ExternalWorkspace = {
   readOnly: true,
 };
 
-test('a connection keeps its secrets in a file of their own, and takes no ports', async () => {
+test('a connection stores its secrets in a separate file', async () => {
   const { store, runtime } = open();
   const secrets = { password: 'pa,ss', privateKey: null };
   const id = await store.create({ name: 'Shop', settings: elsewhere, secrets });
@@ -151,7 +151,7 @@ test('a connection keeps its secrets in a file of their own, and takes no ports'
   expect(runtime.disk.exists(`${root}/${copy}`)).toBe(false);
 });
 
-test('a file holds secrets only where they are given to it', () => {
+test('a workspace file contains secrets only if they are passed in', () => {
   const secrets = { password: 'pa,ss', privateKey: null };
   const plain = writeWorkspaceFile({ name: 'Shop', settings: elsewhere });
   expect(readWorkspaceFile(plain, 'the file')).toEqual({ name: 'Shop', settings: elsewhere });
@@ -160,7 +160,7 @@ test('a file holds secrets only where they are given to it', () => {
   );
 });
 
-test('a damaged workspace is named and hides no other', async () => {
+test('a damaged workspace is reported without hiding the others', async () => {
   const { store, write } = open();
   await store.create({ name: 'good', settings: local() });
   const bad = await store.create({ name: 'bad', settings: local() });
@@ -180,22 +180,22 @@ test.each([
     'WORKSPACE_DAMAGED',
     /settings\.brokers/,
   ],
-])('a file that holds %s is refused and says what is wrong', (_what, text, code, message) => {
+])('a file that holds %s is rejected with the reason', (_what, text, code, message) => {
   expect(() => readWorkspaceFile(text, 'the file')).toThrowError(
     expect.objectContaining({ code, message: expect.stringMatching(message) as string }) as Error,
   );
 });
 
-test('ids are made from names and are unlike the others', () => {
+test('workspaceId derives a unique directory name', () => {
   expect(workspaceId('Bestellungen für Köln', new Set())).toBe('bestellungen-fur-koln');
   expect(workspaceId('a', new Set(['a', 'a-2']))).toBe('a-3');
   expect(workspaceId('漢字', new Set())).toBe('workspace');
-  // A folder `Orders` that `up --data` made is this one on a file system that ignores letter case.
+  // On a case-insensitive file system, `orders` would be the same folder as an existing `Orders`.
   expect(workspaceId('orders', new Set(['Orders']))).toBe('orders-2');
   expect(workspaceId('AUX', new Set())).toBe('aux-1');
 });
 
-test('files that somebody put into a workspace outlive its reset and its end; all log directories go and are copied', async () => {
+test('all log directories are copied and deleted, but the user’s files survive reset and deletion', async () => {
   const { world, store, runtime, write } = open();
   const { disk } = runtime;
   const id = await store.create({ name: 'one', settings: local() });
@@ -222,7 +222,7 @@ test('files that somebody put into a workspace outlive its reset and its end; al
   expect(store.list().workspaces.map(({ name }) => name)).toEqual(['two']);
 });
 
-test('a new name changes nothing of a cluster: brokers that came later keep their ids, ports and places in the quorum', async () => {
+test('renaming a workspace keeps the ids, ports and quorum roles of added brokers', async () => {
   const { world, store, runtime, write } = open();
   const id = await store.create({ name: 'one', settings: local({ brokers: 3, racks: [] }) });
   const path = store.pathOf(id);
@@ -240,7 +240,7 @@ test('a new name changes nothing of a cluster: brokers that came later keep thei
     rack: null,
     ...changes,
   });
-  // As `up --port 0 --sasl --schema-registry` and `broker add`, `add`, `remove 4` leave it.
+  // The topology after `up --port 0 --sasl --schema-registry`, two `broker add` and `broker remove 4`.
   const before = {
     ...readTopology(path),
     schemaRegistryPort: 21_000,
@@ -260,7 +260,7 @@ test('a new name changes nothing of a cluster: brokers that came later keep thei
   const copy = store.pathOf(await world.settle(store.duplicate(id, 'two', true)));
   expect(readTopology(copy)).toMatchObject({
     brokers: [{ id: 1 }, { id: 2 }, { id: 3 }, { id: 5, isObserver: true }],
-    // Whoever had to log in to read these records has to here, too.
+    // The copy requires the same authentication as the original.
     secured: { users: { alice: 'secret' } },
   });
 });

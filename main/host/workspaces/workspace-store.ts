@@ -1,7 +1,9 @@
-// The workspaces on the disk: one directory each below the root. `DIR/highwater/workspace.json` holds the name; the
-// settings are the cluster's own `cluster.json`, so that `highwater up --data DIR`
-// runs the same one. A directory that `up` made has no workspace file and is shown under its own name. A connection to a
-// cluster elsewhere has its settings in `workspace.json`, and what is secret in a file of its own.
+// Stores workspaces on disk, one directory each under the root.
+//
+// `DIR/highwater/workspace.json` holds the name. A local cluster's settings are in its own `cluster.json`, so
+// `highwater up --data DIR` runs the same cluster. A directory created by `up` has no workspace file and is listed
+// under its directory name. An external connection keeps its settings in `workspace.json` and its secrets in a separate
+// file.
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import type {
@@ -31,9 +33,9 @@ const host = '127.0.0.1';
 export type StoredWorkspace = Omit<WorkspaceFile, 'secrets'> & {
   readonly id: string;
   readonly path: string;
-  /** Which secrets are kept for a connection. */
+  /** The names of the secrets saved for a connection. */
   readonly secrets: readonly (keyof ConnectionSecrets)[];
-  /** Pid of another Highwater that runs it. */
+  /** Pid of another Highwater process that is running this workspace. */
   readonly runBy: number | null;
 };
 
@@ -46,15 +48,17 @@ export class WorkspaceStore {
   readonly root: string;
   readonly #runtime: Runtime;
   readonly #processes: Processes;
-  /** A directory elsewhere that this app was started with. */
+  /** The directory that the app was started with, if it is outside the root. */
   readonly #adopted: { readonly id: string; readonly path: string } | null;
 
-  /** Copies that are being made. `ids`: whose data must stay as they are meanwhile. */
+  /** Copies in progress. `ids` lists the workspaces whose data must not change meanwhile. */
   readonly #copies = new Set<{ readonly ids: string[]; readonly made: Promise<string> }>();
   #isClosed = false;
   #lastChange: Promise<unknown> = Promise.resolve();
 
-  /** What the home directory is called until somebody names it; a made-up directory's own name says nothing. */
+  /**
+   * The display name of the home workspace until the user names it. A generated directory name would be meaningless.
+   */
   readonly #unnamedHome: { readonly path: string; readonly name: string } | null;
 
   constructor(options: {
@@ -62,7 +66,7 @@ export class WorkspaceStore {
     runtime: Runtime;
     processes: Processes;
     home: string | null;
-    /** Null: as its directory is. */
+    /** If null, the directory's name is used. */
     homeName?: string | null;
   }) {
     this.root = options.root;
@@ -102,7 +106,7 @@ export class WorkspaceStore {
     return this.#adopted?.id === id;
   }
 
-  /** The id of a data directory; null when it is none of ours. */
+  /** Returns the workspace id of a data directory, or null if it is not a workspace. */
   idOf(path: string): string | null {
     return this.#ids().find((id) => comparable(this.pathOf(id)) === comparable(path)) ?? null;
   }
@@ -162,7 +166,7 @@ export class WorkspaceStore {
     this.#writeFile(id, file);
   }
 
-  /** Another directory with the same settings on ports of its own; with its data when asked for. */
+  /** Creates a workspace with the same settings and its own ports, optionally with a copy of the data. */
   async duplicate(id: string, name: string, withData: boolean): Promise<string> {
     const ids = withData ? [id] : [];
     const copy = { ids, made: this.#duplicate(id, name, withData, ids) };
@@ -174,7 +178,7 @@ export class WorkspaceStore {
     }
   }
 
-  /** Whether data are copied from it or to it. */
+  /** Whether the workspace is the source or target of a data copy in progress. */
   isBeingCopied(id: string): boolean {
     return [...this.#copies].some(({ ids }) => ids.includes(id));
   }
@@ -208,22 +212,23 @@ export class WorkspaceStore {
         this.#rewriteClusterId(`${this.pathOf(copy)}/${node}/meta.properties`, clusterId);
       }
     } catch (error) {
-      // Half a copy would start as a damaged cluster, and half a log directory is not known as one.
+      // A partial copy would start as a damaged cluster. Delete its log directories explicitly, because `remove` does
+      // not recognize incomplete ones.
       for (const node of nodes) disk.removeTree(`${this.pathOf(copy)}/${node}`);
       this.#directory(copy).remove();
       throw error;
     }
   }
 
-  /** Copies that are not whole are given up; resolves when nothing of them is left. */
+  /** Aborts the copies in progress, and resolves when their files have been deleted. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled([...this.#copies].map(({ made }) => made));
   }
 
   /**
-   * Gives a cluster that never ran other ports that are free now: those that were free when it was made may have become another
-   * app's since. False: somebody named them, or may know them.
+   * Moves a cluster that has never run to a free port range, because another app may have taken its ports since it was
+   * created. Returns false if the user chose the ports or clients may already know them.
    */
   moveUnused(id: string): Promise<boolean> {
     return this.#inTurn(() => this.#moveUnused(id));
@@ -243,14 +248,14 @@ export class WorkspaceStore {
     return true;
   }
 
-  /** One change after another: names and ports are chosen by those that are there. */
+  /** Serializes changes, because names and ports are chosen based on the existing workspaces. */
   #inTurn<Result>(change: () => Promise<Result>): Promise<Result> {
     const changed = this.#lastChange.then(change);
     this.#lastChange = changed.catch(() => undefined);
     return changed;
   }
 
-  /** What a reset would free. */
+  /** Returns the number of bytes that a reset would free. */
   dataBytes(id: string): number {
     this.get(id);
     return this.#directory(id)
@@ -258,11 +263,11 @@ export class WorkspaceStore {
       .reduce((sum, each) => sum + treeBytes(this.#runtime.disk, each), 0);
   }
 
-  /** Brokers' directories and logs go; settings, name and drill runs stay. Answers how many bytes that freed. */
+  /** Deletes the brokers' data and log files, and keeps the name, settings and drill runs. Returns the bytes freed. */
   reset(id: string): number {
     const freed = this.dataBytes(id);
     const directory = this.#directory(id);
-    // First the new id: brokers that find data of another cluster say so instead of serving it.
+    // Change the cluster id first. After a partial reset, brokers then reject the old data instead of serving it.
     const topology = directory.readTopology();
     if (topology !== null) directory.writeTopology({ ...topology, clusterId: randomUuid(this.#runtime.random) });
     for (const each of directory.dataPaths()) this.#runtime.disk.removeTree(each);
@@ -294,13 +299,13 @@ export class WorkspaceStore {
       path: directory.path,
       secrets: settings?.kind === 'external' ? secretNames(readSecrets(disk, directory)) : [],
       name: file?.name ?? this.#nameOf(directory.path),
-      // An adopted directory that was not started yet holds nothing.
+      // An adopted directory that has not been started yet has no stored settings.
       settings: settings ?? { kind: 'local', brokers: 3, racks: [], profile: 'laptop', port: null, configs: {} },
       runBy: pid === this.#processes.pid ? null : pid,
     };
   }
 
-  /** Secrets may come later: an import has none. Throws before anything is written when the address can't be read. */
+  /** Secrets are optional, since an import may have none. Throws before writing anything if the address is invalid. */
   #writeConnection(id: string, file: WorkspaceFile & { readonly settings: ExternalWorkspace }): void {
     const { disk } = this.#runtime;
     const directory = this.#directory(id);
@@ -388,7 +393,10 @@ export class WorkspaceStore {
   }
 }
 
-/** A copy asks its clients for the same logins. With data it has the same brokers, whose ids stand in their files. */
+/**
+ * Gives a copy the original's security settings. A copy with data also keeps the broker ids, which are stored in that
+ * data.
+ */
 function likeOrigin(copy: Topology, { logDirs, secured, brokers }: Topology, withData: boolean): Topology {
   const places = copy.brokers.map((place, index) => {
     const { id, isObserver } = brokers[index] ?? place;
@@ -421,7 +429,7 @@ function settingsOf(topology: Topology): LocalWorkspace {
   };
 }
 
-/** Windows writes the same path with either slash. */
+/** Normalizes slashes, because Windows accepts either kind. */
 const comparable = (path: string): string => path.replaceAll('\\', '/');
 
 function baseName(path: string): string {

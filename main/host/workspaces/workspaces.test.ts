@@ -1,4 +1,4 @@
-// What is secret stays here: on a simulated disk, as a page and a file see it.
+// Tests the workspace endpoints on a simulated disk, in particular that secrets do not reach pages or exports.
 
 import { expect, test } from 'vitest';
 import type { InputOf } from '../../contract/contract.ts';
@@ -30,7 +30,7 @@ const secured: ExternalWorkspace = {
   readOnly: false,
 };
 
-/** `opening`: null opens it at once. */
+/** If `opening` returns null, the cluster opens immediately. */
 function open(opening: () => Promise<HostedCluster> | null = () => null) {
   const world = new SimulatedWorld({ seed: 1 });
   const runtime = world.runtimeFor(1);
@@ -55,7 +55,7 @@ function open(opening: () => Promise<HostedCluster> | null = () => null) {
   return { app, handlers: app.handlers, store, world, runtime };
 }
 
-test('what Kafka hides is in no list and in no export without secrets, and is kept when the form sends it back', async () => {
+test('secret configs are hidden in lists and exports, and survive an update that sends the placeholder', async () => {
   const { handlers, store } = open();
   const { id } = await handlers['workspaces.create']({ name: 'orders', settings: local });
   const { workspaces } = await handlers['workspaces.list']({});
@@ -71,7 +71,7 @@ test('what Kafka hides is in no list and in no export without secrets, and is ke
   expect(store.get(id).settings).toMatchObject({ configs: { ...configs, 'num.partitions': '3' } });
 });
 
-test('a hidden value that nobody knows is asked for', async () => {
+test('a placeholder without a saved value is rejected', async () => {
   const { handlers } = open();
   const made = handlers['workspaces.create']({ name: 'orders', settings: { ...local, configs: hidden } });
   await expect(made).rejects.toMatchObject({ code: 'HIDDEN_VALUE' });
@@ -91,7 +91,7 @@ async function connection() {
 
 const elsewhere = { ...secured, bootstrap: 'evil.example:9093' };
 
-test('a saved password goes to the addresses that it was saved for and to no other', async () => {
+test('a saved password is reused only for the addresses it was saved for', async () => {
   const { change, tryIt, password } = await connection();
   await expect(tryIt(elsewhere)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
   await expect(change(elsewhere)).rejects.toMatchObject({ code: 'SAVED_FOR_OTHERS' });
@@ -101,13 +101,13 @@ test('a saved password goes to the addresses that it was saved for and to no oth
   expect(password()).toBe('theirs');
 });
 
-test('a password does not follow by way of a connection that needs none', async () => {
+test('a saved password is dropped when the address changes together with a switch to a protocol without SASL', async () => {
   const { change, password } = await connection();
   await change({ ...elsewhere, protocol: 'SSL' });
   expect(password()).toBeNull();
 });
 
-test('TLS ends only with the person’s word', async () => {
+test('turning off TLS requires the user’s consent', async () => {
   const { change, tryIt, password } = await connection();
   const open = { ...secured, protocol: 'SASL_PLAINTEXT' } as const;
   await expect(tryIt(open)).rejects.toMatchObject({ code: 'ENDS_ENCRYPTION' });
@@ -116,7 +116,7 @@ test('TLS ends only with the person’s word', async () => {
   expect(password()).toBe('saved');
 });
 
-test('a registry’s secrets are in no list and no export, and go only where they were saved for', async () => {
+test('registry secrets are absent from lists and exports, and reused only for the same registry', async () => {
   const { handlers, store } = open();
   const registry = {
     url: 'https://one.example,https://two.example',
@@ -153,7 +153,7 @@ test('a registry’s secrets are in no list and no export, and go only where the
   expect(store.secretsOf(id)).toMatchObject({ password: 'saved', registryPassword: null, registryKey: null });
 });
 
-test('a registry that connections share is entered once and changed in all of them', async () => {
+test('a shared registry is entered once and updated in all of its connections', async () => {
   const { handlers, store } = open();
   const registry = {
     name: 'payments',
@@ -181,12 +181,12 @@ test('a registry that connections share is entered once and changed in all of th
   expect(store.get(shop).settings).toMatchObject({ registry: moved, bootstrap: secured.bootstrap });
   expect(store.secretsOf(shop)).toMatchObject({ password: 'saved', registryPassword: 'new' });
   expect(store.get(alone).settings).toMatchObject({ registry: { url: 'https://one.example' } });
-  // Whoever leaves keeps what it had, and changes nobody's any more.
+  // A connection that stops sharing keeps its settings and no longer affects the others.
   await update(stage, 'stage', { ...moved, name: undefined });
   await update(stage, 'stage', { ...moved, name: undefined, login: 'none' });
   expect(store.secretsOf(shop).registryPassword).toBe('new');
 
-  // A file may name it, and gets neither its secrets nor a say in it.
+  // An imported file that names the registry can neither obtain its secrets nor change it.
   const { text } = await handlers['workspaces.export']({ id: shop });
   const { id } = await handlers['workspaces.import']({ text, name: 'from a colleague' });
   expect(store.secretsOf(id).registryPassword ?? null).toBeNull();
@@ -197,7 +197,7 @@ test('a registry that connections share is entered once and changed in all of th
   expect(store.get(copy.id).settings).toHaveProperty('registry.name', 'payments');
 });
 
-test('a cluster that is being opened is neither changed nor deleted', async () => {
+test('a workspace cannot be deleted while it is being opened', async () => {
   const { handlers, store } = open(() => new Promise(() => undefined));
   const { id } = await handlers['workspaces.create']({ name: 'theirs', settings: secured, secrets: { password: 'p' } });
   void handlers['workspaces.start']({ id });
@@ -205,7 +205,7 @@ test('a cluster that is being opened is neither changed nor deleted', async () =
   expect(store.get(id).name).toBe('theirs');
 });
 
-test('an imported cluster gets other ports where its own would overlap with those of another', async () => {
+test('an imported cluster gets new ports if its own overlap with another workspace', async () => {
   const { handlers, store } = open();
   const plain: Local = { ...local, brokers: 3, configs: {} };
   await handlers['workspaces.create']({ name: 'here', settings: { ...plain, port: 20_000 } });
@@ -214,7 +214,7 @@ test('an imported cluster gets other ports where its own would overlap with thos
   expect(store.get(id).settings).toMatchObject({ port: 19_092 });
 });
 
-test('a cluster that never ran goes to other ports when another app has taken its own; named ports stay', async () => {
+test('a cluster that never ran moves to free ports if its own are taken, unless the user chose them', async () => {
   const taken = new ClusterError('PORT_TAKEN', 'port 19092 is taken');
   const answers = [taken, null, taken];
   const { handlers, store, runtime } = open(() => {
@@ -231,7 +231,7 @@ test('a cluster that never ran goes to other ports when another app has taken it
   expect(store.get(named.id).settings).toMatchObject({ port: 20_000 });
 });
 
-test('a cluster does not start while it is copied, and an app that ends meanwhile leaves no half of one', async () => {
+test('a workspace cannot start during a copy, and closing the app deletes the partial copy', async () => {
   const { app, handlers, store, world, runtime } = open();
   const { id } = await handlers['workspaces.create']({ name: 'one', settings: { ...local, configs: {} } });
   const node = `${store.pathOf(id)}/node-1`;

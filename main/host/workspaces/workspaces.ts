@@ -1,5 +1,5 @@
-// The app's workspaces, each with a cluster that may be running: the endpoints that list, change, start and stop them. Finds the
-// cluster that a request addresses.
+// Implements the endpoints that list, change, start and stop workspaces, and routes other requests to a workspace's
+// cluster.
 
 import type { Channel, ClusterChannel, PushPayloads } from '../../contract/contract.ts';
 import type { ConnectionSecrets, ConnectionStep, ExternalSettings } from '../../contract/connection-views.ts';
@@ -26,29 +26,29 @@ import { WorkspaceStore, type StoredWorkspace } from './workspace-store.ts';
 export type WorkspacesOptions = {
   readonly runtime: Runtime;
   readonly processes: Processes;
-  /** Where workspaces live. */
+  /** The directory that contains the workspaces. */
   readonly root: string;
-  /** The root goes when the app ends. */
+  /** If true, the root is deleted when the app exits. */
   readonly isRootEphemeral: boolean;
-  /** The cluster that the app was started with, prepared. */
+  /** The already prepared cluster that the app was started with. */
   readonly home: {
     readonly dataDir: string;
     readonly ephemeral: boolean;
     readonly cluster: HostedCluster;
     reopen(): Promise<HostedCluster>;
   };
-  /** Prepares the cluster of a workspace, or the way to it; throws ClusterError when it can't. */
+  /** Prepares a workspace's local cluster or connects to its external one. Throws ClusterError on failure. */
   open(workspace: StoredWorkspace, secrets: ConnectionSecrets): Promise<HostedCluster>;
-  /** What Kafka would say to broker configs. */
+  /** Validates broker configs as Kafka would. */
   checkConfigs(configs: Readonly<Record<string, string>>): readonly ConfigProblem[];
 };
 
 type ConfigProblem = { readonly name: string; readonly message: string; readonly severity: 'error' | 'warning' };
 
 const figuresIntervalMs = 1000;
-/** Changes within this time are told together. */
+/** Changes within this time are published together. */
 const coalesceMs = 50;
-/** Of a workspace that nobody has started since the app is open. */
+/** The status of a workspace that has not been started since the app opened. */
 const notHosted = { state: 'stopped', problem: null, run: 0, drilling: false, figures: null } as const;
 
 export class Workspaces implements AppApi {
@@ -91,7 +91,7 @@ export class Workspaces implements AppApi {
     for (const { cluster } of this.#hosted.values()) cluster?.setUiUrl(url);
   }
 
-  /** Stops all that runs. */
+  /** Stops all workspaces. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -99,7 +99,7 @@ export class Workspaces implements AppApi {
     const hosted = [...this.#hosted.values()];
     const ended = await Promise.allSettled([this.#store.close(), ...hosted.map((workspace) => workspace.close())]);
     if (this.#options.isRootEphemeral) this.#options.runtime.disk.removeTree(this.#options.root);
-    // Told when all others have ended, too: whoever hears of it ends the process.
+    // Throw only after all workspaces have stopped, because the caller exits the process on an error.
     const failed = ended.find((each) => each.status === 'rejected');
     if (failed !== undefined) throw failed.reason;
   }
@@ -218,12 +218,12 @@ export class Workspaces implements AppApi {
     const { settings } = file;
     return this.#store.create({ name: wanted, settings }).catch((error: unknown) => {
       if (!(error instanceof ClusterError) || error.code !== 'PORT_TAKEN') throw error;
-      // The ports of the machine that it comes from need not be free here.
+      // The exporting machine's ports may be in use here, so pick free ones.
       return this.#store.create({ name: wanted, settings: { ...settings, port: null } });
     });
   }
 
-  /** `id` null: of a new one. Throws ClusterError. */
+  /** `id` is null for a new workspace. Throws ClusterError. */
   #secretsFor(
     id: string | null,
     settings: ExternalSettings,
@@ -267,7 +267,7 @@ export class Workspaces implements AppApi {
       uiUrl: () => this.#uiUrl,
       onChange: () => this.#changed(),
     });
-    // Pages may ask for what does not exist: only real workspaces are kept.
+    // Pages may pass ids that do not exist, so cache only real workspaces.
     if (id === this.homeId || this.#store.list().workspaces.some((each) => each.id === id))
       this.#hosted.set(id, hosted);
     return hosted;
@@ -295,7 +295,7 @@ export class Workspaces implements AppApi {
     this.#requireWhole(this.#store.get(id));
   }
 
-  /** What changes while it is copied would be a cluster of two moments. */
+  /** Rejects changes during a copy, which would make the copy inconsistent. */
   #requireWhole({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id)) return;
     throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is whole');
@@ -318,7 +318,7 @@ export class Workspaces implements AppApi {
     if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `mend ${problem.name}`);
   }
 
-  /** Tells the list once a second while somebody looks and something runs. */
+  /** Publishes the list once per second while a cluster is running and there are subscribers. */
   #tick(): void {
     const { clock } = this.#options.runtime;
     this.#timer = clock.at(nextBeat(clock.monotonicMs(), figuresIntervalMs), () => {
@@ -341,7 +341,9 @@ export class Workspaces implements AppApi {
   }
 }
 
-/** A page has never seen the values that are secret: it sends back what stands in their place. */
+/**
+ * Replaces placeholders with the saved values. The page never sees secret configs, so it sends the placeholders back.
+ */
 function withValues(settings: WorkspaceSettings, before: WorkspaceSettings | null): WorkspaceSettings {
   if (settings.kind === 'external') return settings;
   const known = before?.kind === 'local' ? before.configs : {};

@@ -21,17 +21,17 @@ import { brokerNotEmptyError, ReplicaHandover, roundsMax, type HandoverWatch } f
 export type FleetEndpoint = Extract<keyof ClusterOutputs, `broker.${'add' | 'remove' | 'cancelMoves'}`>;
 
 const timeoutMs = 10_000;
-/** One that was killed is fenced when its session ends, 9 s later with Kafka's defaults. */
+/** A killed broker is fenced when its session expires, which takes 9 s with Kafka's defaults. */
 const fencedWithinMs = 20_000;
 
-/** Replicas on their way because a broker comes or goes; one such change at a time. */
+/** The reassignments for adding or removing one broker. Only one such change runs at a time. */
 type Move = { readonly brokerId: number; readonly isLeaving: boolean; isCancelled: boolean };
 
 export type BrokerFleetOptions = {
   readonly runtime: Runtime;
   readonly supervisor: Supervisor;
   readonly cordons: CordonStore;
-  /** A process came or went. */
+  /** Called when a broker process was started or removed. */
   readonly onProcess: () => void;
   readonly onChange: (change: FleetChange | null) => void;
 };
@@ -43,7 +43,7 @@ export class BrokerFleet {
   readonly #cordon: LeavingCordon;
   readonly #handover: ReplicaHandover;
   #move: Move | null = null;
-  /** Ends with the last move, however that ended. */
+  /** Resolves when the latest move has finished, successfully or not. */
   #settled: Promise<void> = Promise.resolve();
   #isJoining = false;
 
@@ -61,7 +61,7 @@ export class BrokerFleet {
     this.#handover = new ReplicaHandover(this.#client, runtime.clock);
   }
 
-  /** Waits for what is cancelled by it: a broker that stays must not stay cordoned. */
+  /** Cancels the current move and waits for its cleanup, so that a remaining broker is not left cordoned. */
   async close(): Promise<void> {
     this.cancel();
     await this.#settled;
@@ -70,7 +70,7 @@ export class BrokerFleet {
 
   handlers(): Pick<EndpointHandlers, FleetEndpoint> {
     return {
-      // Replicas may move for minutes: how far they are stands in the view, and what became of them, too.
+      // Replicas may take minutes to move, so respond early. Progress and errors appear in the cluster view.
       'broker.add': async ({ rack = null, takesShare = true, waitsForMoves = false }) => {
         const brokerId = await this.#join(rack);
         if (takesShare && waitsForMoves) await this.#takeShare(brokerId);
@@ -92,7 +92,7 @@ export class BrokerFleet {
     };
   }
 
-  /** One that can't start is not kept. */
+  /** Starts a new broker, and removes it again if it fails to start. */
   async #join(rack: string | null): Promise<number> {
     this.#requireIdle();
     this.#isJoining = true;
@@ -101,7 +101,7 @@ export class BrokerFleet {
       this.#options.onProcess();
       const ready = serving.then(() => this.#cordon.clearInherited(brokerId));
       await ready.catch(async (error: unknown) => {
-        // What went wrong first is told, not what follows from it.
+        // Report the original error rather than a cleanup failure.
         await this.#drop(brokerId).catch(() => undefined);
         throw error;
       });
@@ -129,24 +129,27 @@ export class BrokerFleet {
     });
   }
 
-  /** Resolves when it has handed over everything and is gone, its files, too. Throws ClusterError; then it stays. */
+  /**
+   * Moves all replicas off a broker, and then deletes it with its files. Throws ClusterError if the broker cannot be
+   * emptied, in which case it stays.
+   */
   async #remove(brokerId: number): Promise<void> {
     this.#requireRemovable(brokerId);
     await this.#moving({ brokerId, isLeaving: true, isCancelled: false }, async (move) => {
       await this.#requireNoVote(brokerId);
       try {
-        // Nobody puts a new topic where replicas are being taken away.
+        // Cordon the broker so that new topics are not placed on it.
         if (this.#isRunning(brokerId)) await this.#cordon.set(brokerId);
         await this.#leave(brokerId, move);
       } catch (error) {
-        // What went wrong first is told. One that does not run now gets its setting back when it serves again.
+        // Report the original error. A broker that is down now has its cordon lifted when it is serving again.
         await this.liftCordons(null).catch(() => undefined);
         throw error;
       }
       await this.#supervisor.dropBroker(brokerId);
       this.#options.onProcess();
       this.#cordon.forget(brokerId);
-      // Somebody may have named it for a new topic after it had stopped. Such replicas never held a record.
+      // A new topic may have been explicitly assigned to the broker after it stopped. Such replicas hold no records.
       await this.#answersWithout(brokerId, { includeFencedBrokers: true });
       await this.#empty(brokerId, move);
     });
@@ -161,8 +164,11 @@ export class BrokerFleet {
   }
 
   /**
-   * Stops and unregisters it. The controller has it cordoned until then, since only its own heartbeats say otherwise. False: it
-   * got a replica before the controller knew, or somebody named it for one. Then it runs on, with the records it may hold.
+   * Stops and unregisters the broker. The controller keeps it cordoned meanwhile, because only its own heartbeats can
+   * change that.
+   *
+   * Returns false if it still has a replica, which was assigned explicitly or before the cordon took effect. The broker
+   * is then restarted, since it may hold records.
    */
   async #retire(brokerId: number): Promise<boolean> {
     const wasAlive = this.#supervisor.isAlive(brokerId);
@@ -183,7 +189,7 @@ export class BrokerFleet {
     }
   }
 
-  /** Brokers that stay although their removal began get their setting back, once they serve. */
+  /** Restores the cordon setting of running brokers whose removal did not complete. */
   async liftCordons(leaving = this.#move): Promise<void> {
     for (const brokerId of this.#cordon.brokerIds) {
       if (leaving?.brokerId !== brokerId && this.#isRunning(brokerId)) await this.#cordon.lift(brokerId);
@@ -194,7 +200,10 @@ export class BrokerFleet {
     return this.#supervisor.brokers().some(({ id, state }) => id === brokerId && state === 'running');
   }
 
-  /** Until the broker that is asked first knows that this one is fenced, or gone: then it knows every replica it was given. */
+  /**
+   * Waits until the queried broker sees this one as fenced or unregistered. By then it also knows every replica
+   * assigned to it.
+   */
   #answersWithout(brokerId: number, which: { readonly includeFencedBrokers: boolean }): Promise<void> {
     const isGone = async (): Promise<boolean> => {
       const { brokers } = await this.#client.sendToAny(describeClusterApi, { endpointType: 1, ...which });
@@ -208,7 +217,9 @@ export class BrokerFleet {
     this.#supervisor.requireRemovable(brokerId);
   }
 
-  /** One that came later may have got a vote since (KIP-853). Gone with it, it would count as a dead voter for ever. */
+  /**
+   * An added broker may have become a voter (KIP-853). Removing it would leave a permanently dead voter in the quorum.
+   */
   async #requireNoVote(brokerId: number): Promise<void> {
     const { replicas } = await describeQuorum(this.#client);
     if (!replicas.some(({ id, isVoter }) => id === brokerId && isVoter)) return;
@@ -219,7 +230,7 @@ export class BrokerFleet {
     );
   }
 
-  /** What has arrived stays where it is, the rest stays where it was. */
+  /** Cancels the current move. Replicas that have already moved are not moved back. */
   cancel(): void {
     if (this.#move !== null) this.#move.isCancelled = true;
   }
@@ -262,7 +273,7 @@ export class BrokerFleet {
       await action(move);
       this.#options.onChange(null);
     } catch (error) {
-      // Who cancelled it knows.
+      // A cancellation is not reported as a problem.
       if (move.isCancelled) this.#options.onChange(null);
       else this.#tell(move, { done: 0, of: 0 }, error);
       throw error;

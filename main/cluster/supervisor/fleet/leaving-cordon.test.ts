@@ -9,7 +9,7 @@ import { LeavingCordon, type CordonRecord } from './leaving-cordon.ts';
 const name = 'cordoned.log.dirs';
 const id = 2;
 
-/** `begin`: an app that has this cluster, and what an earlier one noted. */
+/** `begin` simulates an app start, with the cordons saved by earlier runs. */
 async function started() {
   const cluster = new SimulatedCluster(1, 3, { 'log.dirs': '/data,/data-b' });
   await cluster.startAll();
@@ -35,14 +35,14 @@ async function started() {
   };
 }
 
-test('a broker that stays has the setting that its user gave it, also after a crash on the way', async () => {
+test('lifting a cordon restores the user’s setting, even after an app crash', async () => {
   const { begin, settle, give, given } = await started();
   await give('/data-b');
   await settle(begin().set(id));
   expect(await given()).toBe('*');
   const next = begin();
   expect(next.brokerIds).toEqual([id]);
-  // Another removal began before the first one was undone.
+  // A second removal starts before the first one was undone.
   await settle(next.set(id));
   await settle(next.lift(id));
   expect([await given(), next.brokerIds]).toEqual(['/data-b', []]);
@@ -52,7 +52,7 @@ test('a broker that stays has the setting that its user gave it, also after a cr
   expect(await given()).toBe('');
 });
 
-test('who changes the setting meanwhile keeps their value, and a new broker of the same id begins without any', async () => {
+test('a value changed during the cordon is kept, and clearInherited removes it', async () => {
   const { begin, settle, give, given } = await started();
   const cordon = begin();
   await settle(cordon.set(id));

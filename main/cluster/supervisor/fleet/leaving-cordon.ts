@@ -1,5 +1,5 @@
-// A broker that hands over its replicas gets no new ones: all its log directories are cordoned (KIP-1066). When it stays,
-// the setting is again what its user had made of it. That is noted on disk, for a crash on the way.
+// Cordons all log directories of a leaving broker (KIP-1066), so that it receives no new replicas. If the broker stays
+// after all, the user's original setting is restored. That setting is saved on disk to survive a crash.
 
 import { describeConfigsApi } from '../../../wire/protocol/messages/describe-configs.ts';
 import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incremental-alter-configs.ts';
@@ -10,7 +10,7 @@ import { pollUntil } from '../../client/until-seen.ts';
 import { requireOk } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 
-/** By broker: the setting as it was; null: not set. */
+/** Each broker's original setting, or null if it was not set. */
 export type CordonRecord = Readonly<Record<string, string | null>>;
 
 export type CordonStore = {
@@ -33,12 +33,12 @@ export class LeavingCordon {
     this.#memory = memory;
   }
 
-  /** Those that were not lifted: brokers that did not run, or an app that was killed. */
+  /** Brokers whose cordon has not been lifted, for example because they were down or the app was killed. */
   get brokerIds(): readonly number[] {
     return Object.keys(this.#memory.read()).map(Number);
   }
 
-  /** Throws ClusterError. */
+  /** Saves the broker's current setting and cordons all of its log directories. Throws ClusterError. */
   async set(brokerId: number): Promise<void> {
     const record = this.#memory.read();
     if (record[brokerId] === undefined) {
@@ -49,7 +49,7 @@ export class LeavingCordon {
     await pollUntil(this.#clock, async () => (await this.#ownSettings(brokerId)).get(setting) === all);
   }
 
-  /** Of a broker that stays. Whoever has changed the setting meanwhile keeps their value. Throws ClusterError. */
+  /** Restores the original setting, unless it was changed in the meantime. Throws ClusterError. */
   async lift(brokerId: number): Promise<void> {
     const before = this.#memory.read()[brokerId];
     if (before === undefined) return;
@@ -58,13 +58,15 @@ export class LeavingCordon {
     this.forget(brokerId);
   }
 
-  /** The broker is gone. */
+  /** Discards the saved setting of a broker. */
   forget(brokerId: number): void {
     const { [brokerId]: _, ...others } = this.#memory.read();
     this.#memory.write(others);
   }
 
-  /** Settings outlive their broker in the metadata: a new one of the same id begins without them. Throws ClusterError. */
+  /**
+   * Deletes dynamic configs that a new broker inherited from a removed broker with the same id. Throws ClusterError.
+   */
   async clearInherited(brokerId: number): Promise<void> {
     const names = [...(await this.#ownSettings(brokerId)).keys()];
     if (names.length === 0) return;
@@ -74,7 +76,7 @@ export class LeavingCordon {
     for (const { errorCode, errorMessage } of answer.responses) requireOk(errorCode, errorMessage);
   }
 
-  /** What was set on this very broker while it ran. */
+  /** Returns the dynamic configs set specifically for this broker. */
   async #ownSettings(brokerId: number): Promise<ReadonlyMap<string, string | null>> {
     await findBroker(this.#client, brokerId);
     const resources = [{ resourceType: resourceType.broker, resourceName: String(brokerId), configurationKeys: null }];

@@ -1,4 +1,4 @@
-// Real brokers under a virtual clock: a broker is emptied or filled while its partitions move, and while answers are old.
+// Tests emptying and filling a simulated broker during concurrent reassignments and with stale metadata.
 
 import { expect, test, vi } from 'vitest';
 import { SimulatedCluster } from '../../../broker/simulated/simulated-cluster.test-kit.ts';
@@ -9,7 +9,7 @@ import { ReplicaHandover } from './replica-handover.ts';
 
 const brokers = (...ids: number[]) => ids.map((id) => ({ id, rack: null }));
 
-/** Five brokers, of which the last is down: a move to it lasts until it starts. */
+/** Starts five brokers and stops the last, so that a reassignment to it stays in progress until it restarts. */
 async function started(...placed: number[][]) {
   const cluster = new SimulatedCluster(1, 5);
   await cluster.startAll();
@@ -41,21 +41,21 @@ async function started(...placed: number[][]) {
   };
 }
 
-test('a move to the broker that leaves gets another target, and no further replica', async () => {
+test('a reassignment to the leaving broker is redirected without adding a replica', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
-test('a move that adds a replica on the broker that leaves adds it elsewhere', async () => {
+test('a reassignment that adds a replica on the leaving broker adds it elsewhere', async () => {
   const { handover, watch, settle, move, replicas } = await started([1, 2]);
   await move([1, 2, 5]);
   await settle(handover.empty(5, brokers(1, 2, 3, 4), watch));
   expect(await replicas()).toEqual([[1, 2, 3]]);
 });
 
-test('a move off the broker that leaves is waited for, and ends where its user wanted', async () => {
+test('a user’s reassignment off the leaving broker is awaited and keeps its target', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 2, 3, 5), watch);
@@ -65,7 +65,7 @@ test('a move off the broker that leaves is waited for, and ends where its user w
   expect(await replicas()).toEqual([[1, 5]]);
 });
 
-test('cancelling takes back the moves of the removal, and not that of the user', async () => {
+test('cancelling reverts the removal’s reassignments but not the user’s', async () => {
   const { handover, watch, user, settle, move, replicas } = await started([1, 4], [1, 4]);
   await move([1, 5]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
@@ -81,7 +81,7 @@ test('cancelling takes back the moves of the removal, and not that of the user',
   ]);
 });
 
-test('a broker that still tells the middle of a finished move is waited for', async () => {
+test('waits for a broker whose metadata still shows a finished reassignment', async () => {
   const { cluster, client, handover, watch, settle, replicas } = await started([1, 4]);
   const emptied = handover.empty(4, brokers(1, 5), watch);
   await cluster.world.runFor(1000);
@@ -92,7 +92,7 @@ test('a broker that still tells the middle of a finished move is waited for', as
   expect(await replicas()).toEqual([[1, 5]]);
 });
 
-test('a plan from an old answer does not change the replication factor', async () => {
+test('a plan based on stale metadata does not change the replication factor', async () => {
   const { client, handover, watch, settle, move, replicas } = await started([1, 2, 4]);
   const old = await settle(client.metadata(5000));
   await move([1, 4]);
@@ -101,7 +101,7 @@ test('a plan from an old answer does not change the replication factor', async (
   expect(await replicas()).toEqual([[1, 2]]);
 });
 
-test('a broker that joins takes no part of a partition on the move', async () => {
+test('a joining broker receives no replicas of partitions that are being reassigned', async () => {
   const { cluster, handover, watch, settle, move, replicas } = await started([1, 2], [1, 2], [1, 2], [1, 2]);
   for (const partition of [0, 1, 2, 3]) await move([1, 5], partition);
   const filled = handover.fill({ id: 4, rack: null }, brokers(1, 2, 5), watch);

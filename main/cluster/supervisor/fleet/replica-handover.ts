@@ -1,5 +1,5 @@
-// Moves replicas to a broker that joins, and off one that leaves. Every partition keeps its replication factor, also one that
-// somebody else moves meanwhile.
+// Moves replicas onto a joining broker and off a leaving one. Every partition keeps its replication factor, even if
+// another client reassigns it concurrently.
 
 import type { FleetChange } from '../../../contract/views.ts';
 import { partitionName } from '../../../core/ids.ts';
@@ -14,12 +14,12 @@ import { alterReassignments, listReassignments, type ReassignmentTarget } from '
 
 const timeoutMs = 10_000;
 const pollIntervalMs = 200;
-/** On the move at once: more only take each other's bandwidth. */
+/** Limit on concurrent reassignments. More would only compete for bandwidth. */
 const movesAtOnceMax = 200;
-/** Somebody may make topics while a broker empties; after so many rounds it is their turn to stop. */
+/** Emptying a broker is repeated because new topics may be placed on it meanwhile. It fails after this many rounds. */
 export const roundsMax = 10;
 
-/** The partition was deleted, is there already, or has other replicas than the plan took it to have. */
+/** Errors that indicate a stale plan: the partition was deleted, has already moved, or has different replicas now. */
 const outdated: readonly number[] = [
   ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
   ErrorCode.NO_REASSIGNMENT_IN_PROGRESS,
@@ -31,7 +31,7 @@ export type HandoverWatch = {
   onProgress(progress: Pick<FleetChange, 'done' | 'of'>): void;
 };
 
-/** `replicas` are those that it will have, without those that its move removes. */
+/** `replicas` is the target assignment, without the replicas being removed. */
 type MovingPartition = PlacedPartition & { readonly removing: readonly number[] };
 
 export class ReplicaHandover {
@@ -43,7 +43,9 @@ export class ReplicaHandover {
     this.#clock = clock;
   }
 
-  /** Gives a broker its share. Partitions on the move are left alone. Throws ClusterError. */
+  /**
+   * Moves a share of the replicas to a new broker, skipping partitions that are being reassigned. Throws ClusterError.
+   */
   async fill(joining: SpreadBroker, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
     const moving = await this.#moving();
     const plan = planJoining(await this.#targets(moving), joining, others);
@@ -53,7 +55,10 @@ export class ReplicaHandover {
     );
   }
 
-  /** Takes every replica off a broker. A move off it is waited for, one to it gets another target. Throws ClusterError. */
+  /**
+   * Moves every replica off a broker. Existing reassignments off it are awaited, and those to it are redirected. Throws
+   * ClusterError.
+   */
   async empty(brokerId: number, others: readonly SpreadBroker[], watch: HandoverWatch): Promise<void> {
     for (let round = 0; round < roundsMax; round++) {
       const moving = await this.#moving();
@@ -97,8 +102,9 @@ export class ReplicaHandover {
   }
 
   /**
-   * Gives moves under way another target. They are cancelled first, or the controller would go on waiting for the replica on the
-   * leaving broker. The factor may change here, because the user's move may have changed it.
+   * Redirects reassignments in progress. They are cancelled first, because the controller would otherwise keep waiting
+   * for the replica on the leaving broker. The replication factor may change here, because the user's reassignment may
+   * have changed it.
    */
   async #redirect(moves: readonly PlacedPartition[]): Promise<readonly PlacedPartition[]> {
     await this.#reassign(moves.map(cancelling));
@@ -133,14 +139,14 @@ export class ReplicaHandover {
       if (done === moves.length) break;
       await pause(this.#clock, pollIntervalMs);
     }
-    // A broker hears of the end after the controller, and until then it tells both the old and the new replicas.
+    // Brokers learn of the completion after the controller does, and until then list both the old and the new replicas.
     const wanted = new Map(moves.map((each) => [nameOf(each), each.replicas.join()]));
     const isAsWanted = (each: PlacedPartition): boolean =>
       !wanted.has(nameOf(each)) || wanted.get(nameOf(each)) === each.replicas.join();
     await pollUntil(this.#clock, async () => (await this.#partitions()).every(isAsWanted));
   }
 
-  /** By partition name. */
+  /** Returns the reassignments in progress, keyed by `topic-partition`. */
   async #moving(): Promise<ReadonlyMap<string, MovingPartition>> {
     const partitions = (await listReassignments(this.#client, null)).flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, replicas, removingReplicas: removing }) => {
@@ -150,7 +156,7 @@ export class ReplicaHandover {
     return new Map(partitions.map((each) => [nameOf(each), each]));
   }
 
-  /** Every partition with the replicas that it has once its move is over. */
+  /** Returns every partition with the replicas that it will have after its reassignment. */
   async #targets(moving: ReadonlyMap<string, MovingPartition>): Promise<PlacedPartition[]> {
     return (await this.#partitions()).map((each) => moving.get(nameOf(each)) ?? each);
   }
