@@ -132,7 +132,8 @@ export class TransactionAdmin {
       markers: [marker],
     });
     const errorCode = answer.markers[0]?.topics[0]?.partitions[0]?.errorCode ?? ErrorCode.UNKNOWN_SERVER_ERROR;
-    if (errorCode !== ErrorCode.NONE) throw refusalOf(errorCode, `the transaction on ${topic}-${partition} goes on`);
+    if (errorCode !== ErrorCode.NONE)
+      throw refusalOf(errorCode, `the transaction on ${topic}-${partition} could not be aborted`);
   }
 
   async #coordinatorOf(transactionalId: string): Promise<number> {

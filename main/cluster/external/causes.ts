@@ -123,7 +123,7 @@ export function loginFailure(error: unknown, mechanism: string): Cause {
     }
     case 'refused':
       if (mechanism === 'OAUTHBEARER') {
-        const advice = 'check who asks for the token, its scope and audience, and the clocks of both machines';
+        const advice = 'check the client id, the token’s scope and audience, and the clocks of both machines';
         return { message: error.message, advice };
       }
       return {

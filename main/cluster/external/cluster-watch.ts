@@ -173,7 +173,7 @@ export class ClusterWatch {
   }
 
   async #poll(): Promise<void> {
-    const { clock, onPoll: onLook } = this.#options;
+    const { clock, onPoll } = this.#options;
     const startedMs = clock.monotonicMs();
     const silences = this.#silences;
     this.#isPolling = true;
@@ -192,7 +192,7 @@ export class ClusterWatch {
       this.#endedMs = clock.monotonicMs();
       this.#over = round;
     }
-    onLook();
+    onPoll();
   }
 
   /** Rejects only on a network error. An error response still shows that the broker is alive. */
@@ -207,7 +207,7 @@ export class ClusterWatch {
 
   #onPulse(id: number): void {
     if (this.#isStopped) return;
-    const { client, controllerClient = client, otherClients = [], onPoll: onLook } = this.#options;
+    const { client, controllerClient = client, otherClients = [], onPoll } = this.#options;
     const isSilent = this.#pulse.isSilent(id);
     if (isSilent) this.#silences += 1;
     for (const each of new Set([client, controllerClient, ...otherClients])) each.noteSilent(id, isSilent);
@@ -216,7 +216,7 @@ export class ClusterWatch {
     // A broker is back, so the cached data may be stale.
     if (!isSilent) this.#observer.scheduleFullPoll();
     if (!isSilent && !this.#isPolling) this.#plan(0);
-    onLook();
+    onPoll();
   }
 
   #publishProblem(): void {

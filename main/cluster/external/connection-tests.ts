@@ -62,7 +62,7 @@ export class ConnectionTests {
 
   async progress(testId: string, seen: number): Promise<ConnectionProgress> {
     const test = this.#tests.get(testId);
-    if (test === undefined) throw new ClusterError('UNKNOWN_TEST', 'this test has expired', 'begin another');
+    if (test === undefined) throw new ClusterError('UNKNOWN_TEST', 'this test has expired', 'start a new test');
     if (test.steps.length <= seen && test.report === null) await this.#news(test);
     return { steps: test.steps.slice(seen), report: test.report };
   }

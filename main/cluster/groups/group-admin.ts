@@ -75,7 +75,7 @@ export class GroupAdmin {
     const committed = await this.#coordinator.committed(groupId);
     const plan = await this.#plan(input, committed);
     if (plan.blocked !== null) throw new ClusterError('NON_EMPTY_GROUP', plan.blocked, 'stop its members first');
-    if (plan.rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition is concerned');
+    if (plan.rows.length === 0) throw new ClusterError('NOTHING_TO_RESET', 'no partition matches the selection');
     const change = this.#undo.remember(groupId, 'reset', committed, plan.rows);
     const errors = await this.#coordinator.commit(
       groupId,

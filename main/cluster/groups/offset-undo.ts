@@ -216,6 +216,6 @@ function hasMovedOn(
   return new ClusterError(
     'GROUP_MOVED_ON',
     `Group ${groupId} has moved on: the ${kind} left ${name} ${place(after)}, and now it is ${place(now)}.`,
-    'reset it to where it should go on',
+    'reset its offsets instead',
   );
 }

@@ -51,7 +51,7 @@ export function batchFields(batch: RecordBatch): readonly FieldView[] {
       43,
       51,
       batch.producerId,
-      batch.hasProducerId ? 'Who wrote it, for idempotence' : 'Not an idempotent producer',
+      batch.hasProducerId ? 'Id of the idempotent producer' : 'Not an idempotent producer',
     ),
     field('producerEpoch', 51, 53, batch.producerEpoch, 'Rises when a producer is fenced or starts again'),
     field(
@@ -105,13 +105,13 @@ export function recordFields(
   const blob = (name: string, length: number): void => {
     const from = at;
     if (length < 0) return;
-    if (at + length > bytes.length) throw new RangeError(`${name} ends behind the batch`);
+    if (at + length > bytes.length) throw new RangeError(`${name} extends past the end of the batch`);
     at += length;
     add(name, from, preview(bytes.subarray(from, at)), `${length} bytes`);
   };
   let from = at;
   const length = varint();
-  add('length', from, length, 'Bytes of this record behind this field (zigzag varint)');
+  add('length', from, length, 'Bytes of this record after this field (zigzag varint)');
   from = at;
   at += 1;
   add('attributes', from, bytes.readInt8(from), 'Unused in format 2');
@@ -150,7 +150,7 @@ function readVarint(bytes: Buffer, start: number): { readonly value: bigint; rea
   let raw = 0n;
   for (let index = 0; index < 10; index++) {
     const byte = bytes[start + index];
-    if (byte === undefined) throw new RangeError('a varint ends behind the batch');
+    if (byte === undefined) throw new RangeError('a varint extends past the end of the batch');
     raw |= BigInt(byte & 0x7f) << BigInt(7 * index);
     if (byte < 0x80) return { value: (raw >> 1n) ^ -(raw & 1n), next: start + index + 1 };
   }

@@ -98,7 +98,7 @@ test('the fields of a batch and of its records cover every byte, compressed or n
 
 test('a topic name with path traversal is rejected', () => {
   const { inspector: inspect } = inspector();
-  expect(() => inspect.segments({ ...place, topic: '../node-2/orders' })).toThrow('there can be no topic');
+  expect(() => inspect.segments({ ...place, topic: '../node-2/orders' })).toThrow('is not a valid topic name');
 });
 
 test('the compaction preview keeps the last record per key and names the superseding offset', async () => {

@@ -152,7 +152,7 @@ export class SegmentInspector {
   #files({ topic, partition, brokerId }: ReplicaLocation): PartitionFiles {
     // The name becomes part of a path. Kafka's rule for topic names rules out path traversal.
     if (!/^[a-zA-Z0-9._-]{1,249}$/.test(topic) || topic === '.' || topic === '..') {
-      throw new InspectionError('INVALID_TOPIC_EXCEPTION', `there can be no topic ${topic}`, null);
+      throw new InspectionError('INVALID_TOPIC_EXCEPTION', `${topic} is not a valid topic name`, null);
     }
     const files = this.#filesOf(brokerId, topic, partition);
     if (!files.exists) {
@@ -188,7 +188,7 @@ function listRecords(batch: RecordBatch): {
   const list: StoredRecordView[] = [];
   let bytes = batch.bytes;
   if (batch.isLegacy) {
-    return { list, bytes, all: false, problem: `Records of message format ${batch.magic} are not taken apart here.` };
+    return { list, bytes, all: false, problem: `Records of message format ${batch.magic} are not decoded here.` };
   }
   try {
     const cursor = new RecordCursor(batch);

@@ -42,8 +42,12 @@ export async function firstMessages(
       leaderWaitMs,
     );
     if (found !== null) return found;
-    const advice = 'try again when it has a leader that answers';
-    throw new ClusterError('LEADER_NOT_AVAILABLE', `nobody can tell what ${topic}-${partition} holds`, advice);
+    const advice = 'try again when its leader is available';
+    throw new ClusterError(
+      'LEADER_NOT_AVAILABLE',
+      `${topic}-${partition} can’t be read, so its contents are unknown`,
+      advice,
+    );
   };
   const partitions = client.topic(topic)?.partitions ?? [];
   return (await Promise.all(partitions.map((_, partition) => firstOf(partition)))).flat();

@@ -82,6 +82,6 @@ function withSchemaErrors<Result>(make: () => Result): Result {
     return make();
   } catch (error) {
     if (!(error instanceof InvalidSchema || error instanceof ValueProblem)) throw error;
-    throw new ClusterError('INVALID_SCHEMA', `no message can be made: ${error.message}`, null, error);
+    throw new ClusterError('INVALID_SCHEMA', `no message can be generated: ${error.message}`, null, error);
   }
 }

@@ -197,7 +197,9 @@ export class MessageProducer {
         return { kind: 'answered', answer: await this.#client.send(leader, produceApi, body.write) };
       }
       const isSent = await this.#client.post(leader, produceApi, request);
-      return isSent ? { kind: 'answered', answer: null } : { kind: 'unsent', reason: 'its leader has gone' };
+      return isSent
+        ? { kind: 'answered', answer: null }
+        : { kind: 'unsent', reason: 'the connection to its leader closed' };
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       return body.isSent ? { kind: 'lost' } : { kind: 'unsent', reason: error.message };
@@ -217,14 +219,14 @@ function numbered(identity: ProducerIdentity | null, log: string): BatchOptions 
  */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {
   const where = `${topic}-${partition}`;
-  const advice = `Look at the end of ${topic} before you go on.`;
+  const advice = `Check the end of ${topic} before you retry.`;
   if (code === ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND) {
     const message = `the leader of ${where} has written the records, but too few replicas have them: they can still be lost`;
     return new ClusterError(errorName(code), message, advice);
   }
   return new ClusterError(
     'REQUEST_TIMED_OUT',
-    `nothing confirms that ${where} has the records; they may have been written`,
+    `${where} did not acknowledge the records; they may have been written`,
     advice,
   );
 }

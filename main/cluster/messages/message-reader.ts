@@ -262,7 +262,7 @@ function unread(topic: string, partition: number, answer: FetchedPartition | und
     const name = errorName(answer.errorCode);
     return refusalOf(answer.errorCode, `the leader of ${where} answers ${name}`, 'try again in a moment');
   }
-  const advice = 'try again when it has a leader that answers';
+  const advice = 'try again when its leader is available';
   return new ClusterError('LEADER_NOT_AVAILABLE', `the leader of ${where} can’t be reached`, advice);
 }
 

@@ -111,6 +111,6 @@ function tooSlow(): ClusterError {
   return new ClusterError(
     'FILTER_TOO_SLOW',
     `the filter took more than ${recordTimeoutMs / 1000} s over one message`,
-    'use a simpler expression, or begin behind that message',
+    'use a simpler expression, or start after that message',
   );
 }

@@ -86,7 +86,7 @@ export async function removeController(client: ClusterClient, id: number): Promi
   const voter = quorum.replicas.find((each) => each.id === id && each.isVoter);
   if (voter === undefined) {
     const ids = quorum.replicas.filter(({ isVoter }) => isVoter).map((each) => each.id);
-    throw new ClusterError('VOTER_NOT_FOUND', `node ${id} does not vote`, `those that do: ${ids.join(', ')}`);
+    throw new ClusterError('VOTER_NOT_FOUND', `node ${id} does not vote`, `the voters are ${ids.join(', ')}`);
   }
   const body = { clusterId: client.clusterId, voterId: id, voterDirectoryId: voter.directoryId ?? zeroUuid };
   ensureDone(await client.sendToAny(removeRaftVoterApi, body, changeTimeoutMs));
@@ -107,7 +107,7 @@ async function dynamicQuorum(client: ClusterClient): Promise<QuorumDescription> 
   throw new ClusterError(
     'UNSUPPORTED_VERSION',
     'the voters of this cluster are those of its configuration (kraft.version 0)',
-    'make them dynamic first, for good: highwater quorum upgrade',
+    'make them dynamic first (this cannot be undone): highwater quorum upgrade',
   );
 }
 

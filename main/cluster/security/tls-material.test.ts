@@ -11,9 +11,9 @@ test('a client key is not overwritten by a client whose name differs only in cas
   const own = disk.readFile('/tls/client-Alice.pem');
   world.disk(1).ignoresCase = true;
   await expect(createCertificates({ ...options, clients: ['alice'] })).rejects.toThrow(
-    'the certificate of "alice" can\'t lie beside client-Alice.pem',
+    'the certificate of "alice" would overwrite client-Alice.pem',
   );
-  await expect(addClients({ ...options, clients: ['alice'] })).rejects.toThrow('takes both names for the same');
+  await expect(addClients({ ...options, clients: ['alice'] })).rejects.toThrow('ignores letter case');
   expect(disk.readFile('/tls/client-Alice.pem')).toEqual(own);
   world.disk(1).ignoresCase = false;
   expect(await addClients({ ...options, clients: ['alice'] })).toEqual(['alice']);

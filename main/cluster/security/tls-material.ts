@@ -109,7 +109,7 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
     throw new ClusterError(
       'CERTIFICATE_KEY_MISSING',
       `${directory.authorityKeyFile} is missing, and a certificate is to be signed with it`,
-      'put it back, or create everything anew with "highwater certs --force": clients must then trust the new ca.pem',
+      'put it back, or recreate all certificates with "highwater certs --force": clients must then trust the new ca.pem',
     );
   }
   return {
@@ -170,7 +170,7 @@ function rejectCaseCollision(disk: Disk, directory: TlsDirectory, name: string):
   if (other === undefined || there.includes(own)) return;
   throw new ClusterError(
     'CERTIFICATE_NAME_TAKEN',
-    `the certificate of "${name}" can't lie beside ${other}: this file system takes both names for the same`,
+    `the certificate of "${name}" would overwrite ${other}: this file system ignores letter case`,
     'choose a name that differs in more than upper and lower case, or put it elsewhere: --out DIR',
   );
 }
@@ -187,7 +187,7 @@ function factsOf(disk: Disk, file: string, read: (pem: string) => CertificateFac
     throw new ClusterError(
       'CERTIFICATE_DAMAGED',
       `${file} can't be read: ${errorMessage(error)}`,
-      'restore it, or remove the directory that it is in: all of it is made anew, and clients must trust the new ca.pem',
+      'restore it, or remove its directory: all certificates are then recreated, and clients must trust the new ca.pem',
       error,
     );
   }

@@ -202,7 +202,7 @@ export class WorkspaceStore {
     const { disk, clock } = this.#runtime;
     const throwIfCancelled = (): void => {
       if (this.#isClosed)
-        throw new ClusterError('COPY_ENDED', 'the app ended before the copy was whole', 'copy it again');
+        throw new ClusterError('COPY_ENDED', 'the app ended before the copy was complete', 'copy it again');
     };
     const nodes = logDirectories(disk, from);
     try {

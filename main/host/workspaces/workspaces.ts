@@ -298,7 +298,7 @@ export class Workspaces implements AppApi {
   /** Rejects changes during a copy, which would make the copy inconsistent. */
   #requireWhole({ id, name }: StoredWorkspace): void {
     if (!this.#store.isBeingCopied(id)) return;
-    throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is whole');
+    throw new ClusterError('WORKSPACE_BUSY', `${name} is being copied`, 'wait until the copy is complete');
   }
 
   #requireStopped(id: string, what: string): void {
@@ -315,7 +315,7 @@ export class Workspaces implements AppApi {
       return;
     }
     const problem = this.#options.checkConfigs(settings.configs).find(({ severity }) => severity === 'error');
-    if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `mend ${problem.name}`);
+    if (problem !== undefined) throw new ClusterError('INVALID_CONFIG', problem.message, `correct ${problem.name}`);
   }
 
   /** Publishes the list once per second while a cluster is running and there are subscribers. */

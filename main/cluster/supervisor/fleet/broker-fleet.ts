@@ -226,7 +226,7 @@ export class BrokerFleet {
     throw new ClusterError(
       'BROKER_VOTES',
       `broker ${brokerId} is a quorum voter and cannot be removed`,
-      `take its vote first: highwater quorum remove-controller ${brokerId}`,
+      `remove it from the quorum first: highwater quorum remove-controller ${brokerId}`,
     );
   }
 
