@@ -1,13 +1,12 @@
-// Lines of a table: CSV as RFC 4180 has it, with any separator. A quote that never closes spoils its own line and no
-// other. Ours instead of a library's, since an import has to tell `""` from an empty cell, which means null, and has to
-// name the line of a problem. Pure.
+// Parses RFC 4180 CSV with any separator. An unclosed quote invalidates only its own line. No library is used, because
+// an import must distinguish `""` from an empty cell (null) and report the line number of each error. Pure.
 
 import { countLines, noCells, rowCharactersMax, type LineEnd, type Row, type RowReader } from './rows.ts';
 
 export type TableLine = {
   readonly line: number;
   readonly text: string;
-  /** Null is an empty cell without quotes. */
+  /** An empty unquoted cell is null. */
   readonly cells: readonly (string | null)[];
   readonly problem: string | null;
 };
@@ -21,14 +20,14 @@ export class TableReader {
   #text = '';
   #line = 1;
 
-  /** `isSpaced`: each separator is followed by a space, which belongs to no cell. */
+  /** `isSpaced` means that each separator is followed by a space that is not part of the cell. */
   constructor(separator: string, lineEnd: LineEnd, isSpaced = false) {
     this.#separator = separator;
     this.#lineEnd = lineEnd;
     this.#isSpaced = isSpaced;
   }
 
-  /** Blank lines are left out. */
+  /** Skips blank lines. */
   take(piece: string, isLast: boolean): readonly TableLine[] {
     this.#text += piece;
     const found: TableLine[] = [];
@@ -69,14 +68,17 @@ export class TableReader {
     return cell === '' ? null : cell;
   }
 
-  /** A line with quotes in it, which may hold line ends. `end` is that of the last one, or of the text. */
+  /**
+   * Parses a row that contains quotes and may span lines. `end` is the position of its final line ending, or the end of
+   * the text.
+   */
   #quotedLine(from: number, isLast: boolean): { cells: (string | null)[]; end: number } | 'open' | 'broken' {
     const text = this.#text;
     const cells: (string | null)[] = [];
     let lineEnd = -1;
     for (let at = from; ;) {
       let end = at;
-      // Some programs put a space behind each separator.
+      // Some programs write a space after each separator.
       while (text[end] === ' ') end += 1;
       if (text[end] === '"') {
         const quote = end;
@@ -87,7 +89,7 @@ export class TableReader {
         while (text[end] === ' ' || (text[end] === '\r' && this.#lineEnd === '\n')) end += 1;
       } else {
         if (lineEnd < at) lineEnd = placeOf(text, this.#lineEnd, at);
-        // Within the line: a file may have no separator at all.
+        // Search only the current line. Otherwise a file without separators would take quadratic time.
         end = at + placeOf(text.slice(at, lineEnd), this.#separator, 0);
         cells.push(this.#cell(text.slice(at, end).replace(/\r$/, ''), cells.length));
       }
@@ -99,20 +101,20 @@ export class TableReader {
   }
 }
 
-/** The end of the text where there is none. */
+/** Like `indexOf`, but returns the text's length if there is no match. */
 function placeOf(text: string, sign: string, from: number): number {
   const at = text.indexOf(sign, from);
   return at < 0 ? text.length : at;
 }
 
-/** Two quotes are one in the text. */
+/** A doubled quote is an escaped quote and does not close the cell. */
 function closingQuote(text: string, open: number): number {
   let at = text.indexOf('"', open + 1);
   while (at >= 0 && text[at + 1] === '"') at = text.indexOf('"', at + 2);
   return at;
 }
 
-/** Names for columns: trimmed, numbered where they are missing or repeated. */
+/** Trims column names, and numbers those that are missing or duplicated. */
 export function columnNames(head: readonly (string | null)[]): readonly string[] {
   const names: string[] = [];
   for (const [index, cell] of head.entries()) {
@@ -124,16 +126,16 @@ export function columnNames(head: readonly (string | null)[]): readonly string[]
 
 export type TableShape = {
   readonly columns: readonly string[];
-  /** Excel's `sep=;` is the first line. */
+  /** Whether the first line is Excel's `sep=;` directive. */
   readonly hasSeparatorLine: boolean;
-  /** Lines above the table, as a title or a date. */
+  /** The number of lines above the table, such as a title or a date. */
   readonly titleLines: number;
   readonly hasHead: boolean;
-  /** See TableReader. */
+  /** Whether each separator is followed by a space that is not part of the cell. */
   readonly isSpaced: boolean;
 };
 
-/** The records of a table as rows. Titles are told as lines that can't be read, so that nothing is left out unseen. */
+/** Converts table lines to rows. Title lines are reported as invalid rows, so that nothing is skipped silently. */
 export class TableRows implements RowReader {
   readonly #reader: TableReader;
   readonly #shape: TableShape;
@@ -163,7 +165,7 @@ export class TableRows implements RowReader {
     const { columns } = this.#shape;
     const extra = cells.slice(columns.length).filter((cell) => cell !== null).length;
     const count = extra > 0 ? columns.length + extra : cells.length;
-    // Fewer cells are a line without its last ones; a single one is a note, or the end of a pasted block.
+    // A short row is valid and lacks its last columns. A single cell is a note or the end of a pasted block, not a row.
     const isOther = extra > 0 || (cells.length === 1 && columns.length > 1);
     const named = columns.slice(0, cells.length).map((name, index) => [name, cells[index] ?? null] as const);
     const words = count === 1 ? '1 cell' : `${count} cells`;

@@ -1,5 +1,5 @@
-// What the beginning of a file says of all of it: its form, its columns, and what only a person can tell. Every choice of
-// a person takes the place of a guess. Pure.
+// Infers a file's format, its columns and the questions for the user from its beginning. The user's choices override
+// the guesses. Pure.
 
 import { formOfKind, guessForm, layoutOf, readerOf, type FormKind, type ImportForm } from './import-form.ts';
 import { columnsOf, guessDateOrder, guessMapping, type Mapping, type RecordPlan } from './import-records.ts';
@@ -13,31 +13,31 @@ export type Choices = {
   readonly mapping?: Partial<Mapping>;
 };
 
-/** `head`: does the first line name the columns? `dates`: does the day or the month come first? */
+/** `head` asks whether the first line is a header. `dates` asks whether the day or the month comes first. */
 export type Question = 'head' | 'dates';
 
 export type Understanding = RecordPlan & {
   readonly columns: readonly string[];
-  /** To be answered before anything is written. */
+  /** Questions that the user must answer before the import starts. */
   readonly questions: readonly Question[];
-  /** The first line, where it may be the head. */
+  /** The first line, shown when asking whether it is a header. */
   readonly firstLine: string;
-  /** One that could begin with the day or with the month. */
+  /** An example of a date whose day and month are ambiguous. */
   readonly unclearDate: string | null;
-  /** False: not even the first row ends within the beginning. */
+  /** False if the sample does not contain a complete row. */
   readonly hasRows: boolean;
 };
 
 const sampleRowsMax = 1000;
 
-/** `beginning`: all of the text, or its first part. */
+/** `beginning` is the entire text if `isWhole`, and otherwise a prefix of it. */
 export function understand(
   beginning: string,
   isWhole: boolean,
   fileName: string | null,
   choices: Choices = {},
 ): Understanding {
-  // The last line may be cut; one that is longer than the beginning is all there is to judge by.
+  // Drop the last line, which may be truncated, unless it makes up most of the sample.
   const lastEnd = Math.max(beginning.lastIndexOf('\n'), beginning.lastIndexOf('\r'));
   const sample = isWhole || lastEnd < beginning.length / 2 ? beginning : beginning.slice(0, lastEnd + 1);
   const guessed =

@@ -1,5 +1,5 @@
-// Cuts parts out of a JSON text without parsing and rewriting them, which would round long numbers, shorten 1.10 and
-// reorder numeric keys. Pure.
+// Slices and indents JSON text without reserializing it, which would round long numbers, shorten 1.10 and reorder
+// numeric keys. Pure.
 
 import { numberOf } from './exact-number.ts';
 import { jsonExtent } from './json-extent.ts';
@@ -7,7 +7,7 @@ import { isArray, isObject, JsonNumber, parseJson, type Json } from './json-tree
 
 export type JsonMember = {
   readonly name: string;
-  /** The text of its value, as it stands. */
+  /** The source text of the member's value. */
   readonly text: string;
 };
 
@@ -20,7 +20,7 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** Members of a JSON object in their order, repeated names included; null when the text is not one. */
+/** Returns an object's members in order, including duplicate names, or null if the text is not a JSON object. */
 export function jsonMembers(text: string): readonly JsonMember[] | null {
   if (!/^\s*\{/.test(text) || !isJson(text)) return null;
   const members: JsonMember[] = [];
@@ -36,7 +36,7 @@ export function jsonMembers(text: string): readonly JsonMember[] | null {
   return members;
 }
 
-/** The texts of a JSON list's items; null when the text is not one. */
+/** Returns the source text of each array item, or null if the text is not a JSON array. */
 export function jsonItems(text: string): readonly string[] | null {
   if (!/^\s*\[/.test(text) || !isJson(text)) return null;
   const items: string[] = [];
@@ -51,8 +51,8 @@ export function jsonItems(text: string): readonly string[] | null {
 }
 
 /**
- * A line for each member and item; every token stays as it is. What is not JSON is returned unchanged. Longer than
- * `lengthMax` it is cut soon after that, for who shows no more.
+ * Puts each member and item on its own line without changing any token. Invalid JSON is returned unchanged. Output
+ * stops shortly after it exceeds `lengthMax`.
  */
 export function indentJson(text: string, lengthMax = Infinity): string {
   if (!isJson(text)) return text;
@@ -95,10 +95,10 @@ export function indentJson(text: string, lengthMax = Infinity): string {
   return parts.join('');
 }
 
-/** Like JSON.parse, but numbers that it would change are JsonNumbers. Throws when the text is not JSON. */
+/** Like JSON.parse, but numbers that it would alter become JsonNumbers. Throws if the text is not JSON. */
 export function parseExact(text: string): unknown {
   const parsed: unknown = JSON.parse(text);
-  // Long ones, zeros at the end of a fraction, exponents: most texts have none.
+  // Use the slower exact parser only for long numbers, trailing zeros and exponents. Most texts have none.
   return /\d{16}|\.\d*0(?!\d)|\d[eE]/.test(text) ? plainValue(parseJson(text, { depthMax: Infinity })) : parsed;
 }
 
@@ -109,8 +109,8 @@ function plainValue(value: Json): unknown {
 }
 
 /**
- * Characters that are written as \uXXXX, as people read them. The text stays JSON and means the same: what has no look of
- * its own (controls, halves of characters) stays escaped.
+ * Replaces \uXXXX escapes with their characters. The result is equivalent JSON: invisible characters, lone surrogates,
+ * quotes and backslashes stay escaped.
  */
 export function plainCharacters(json: string): string {
   if (!json.includes('\\u')) return json;
@@ -124,7 +124,7 @@ export function plainCharacters(json: string): string {
   );
 }
 
-/** Where the value at a path stands, or the last one on the way to it. The text must be JSON. */
+/** Returns the text range of the value at `path`, or of its deepest existing ancestor. The text must be valid JSON. */
 export function extentOfValue(
   text: string,
   path: readonly (string | number)[],
@@ -138,7 +138,7 @@ export function extentOfValue(
   return { from, to: endOfValue(text, from) };
 }
 
-// The rest walks over text that is known to be JSON.
+// The remaining functions assume that the text is valid JSON.
 
 function startOfPart(text: string, from: number, part: string | number): number | null {
   const isList = text[from] === '[';

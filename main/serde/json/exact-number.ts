@@ -1,15 +1,15 @@
-// Numbers with all their digits. JavaScript rounds 1669859068457630241 and drops the zero of 1.10. In such cases the
-// text is kept, and numbers are compared digit by digit. Pure.
+// Exact numbers. JavaScript rounds 1669859068457630241 and drops the zero of 1.10, so such numbers keep their text and
+// are compared digit by digit. Pure.
 
 import { JsonNumber } from './json-tree.ts';
 
-/** A number where it is written as JavaScript writes it. */
+/** Returns a plain number if it prints as the same text, and a JsonNumber otherwise. */
 export function numberOf(text: string): number | JsonNumber {
   const number = Number(text);
   return String(number) === text ? number : new JsonNumber(text);
 }
 
-/** Negative, zero or positive as a is less than b, the same or more; null when one of them is not a number. */
+/** Compares two decimal strings like a sort comparator. Returns null if either is not a number. */
 export function compareNumbers(a: string, b: string): number | null {
   const [left, right] = [partsOf(a), partsOf(b)];
   if (left === null || right === null) return null;
@@ -19,9 +19,9 @@ export function compareNumbers(a: string, b: string): number | null {
 
 type Parts = {
   readonly sign: -1 | 0 | 1;
-  /** Without zeros at either end. */
+  /** The significant digits, without leading or trailing zeros. */
   readonly digits: string;
-  /** How many digits are before the point. */
+  /** The number of digits before the decimal point. */
   readonly whole: number;
 };
 

@@ -1,9 +1,9 @@
-// JSON as a tree with its exact numbers and the order of its keys. JSON.parse loses both: 9007199254740993 becomes another number,
-// and the key "1" moves in front of "b". A registry compares schemas by their text, so neither may change. Pure.
+// A JSON tree that preserves exact numbers and key order. JSON.parse loses both: it rounds 9007199254740993 and moves
+// the key "1" before "b". A registry compares schemas by their text, so neither may change. Pure.
 
 import { endOfString } from './json-extent.ts';
 
-/** A number as it was written. */
+/** A number that keeps its source text. */
 export class JsonNumber {
   readonly text: string;
   constructor(text: string) {
@@ -18,13 +18,13 @@ export class JsonProblem extends Error {
   override readonly name = 'JsonProblem';
 }
 
-/** Nobody nests schemas this deeply; a parser without a limit would end with a full stack. */
+/** Deeper than any real schema. Without a limit, the parser could overflow the stack. */
 const defaultDepthMax = 500;
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const spacePattern = /[ \t\r\n]*/y;
 const spaceAndCommentsPattern = /[ \t\r\n]*(?:(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)[ \t\r\n]*)*/y;
 
-/** Throws JsonProblem. Avro's own parser takes comments, the others do not. */
+/** Throws JsonProblem. `comments` exists because Avro's parser accepts them. */
 export function parseJson(
   text: string,
   options: { readonly comments?: boolean; readonly depthMax?: number } = {},
@@ -155,7 +155,7 @@ class Parser {
   }
 }
 
-/** What can be printed: parsed JSON, and plain objects whose undefined properties are left out. */
+/** Parsed JSON or plain JavaScript values. Undefined properties are omitted when printed. */
 export type Printable =
   | null
   | undefined
@@ -167,7 +167,7 @@ export type Printable =
   | ReadonlyMap<string, Printable>
   | { readonly [key: string]: Printable };
 
-/** Without spaces. */
+/** Prints compact JSON without whitespace. */
 export function printJson(value: Printable): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'string') return quoted(value);
@@ -185,7 +185,7 @@ function isList(value: object): value is readonly Printable[] {
   return Array.isArray(value);
 }
 
-/** Java's JSON library writes control characters with capitals; the rest is as in JavaScript. */
+/** Escapes control characters with upper-case hex digits, as Java's JSON library does. */
 function quoted(text: string): string {
   return JSON.stringify(text).replace(/\\u00[01][0-9a-f]/g, (code) => `\\u${code.slice(2).toUpperCase()}`);
 }

@@ -12,7 +12,7 @@ function recordsOf(seed: number): readonly PackedRecord[] {
   });
 }
 
-it.each([1, 2, 3, 4, 5])('any records come back as they were, portion after portion (seed %i)', (seed) => {
+it.each([1, 2, 3, 4, 5])('round-trips consecutive batches of random records (seed %i)', (seed) => {
   const packer = new RecordPacker();
   for (const records of [recordsOf(seed), recordsOf(seed + 100)]) {
     for (const record of records) packer.add(record);
@@ -22,7 +22,7 @@ it.each([1, 2, 3, 4, 5])('any records come back as they were, portion after port
   expect(unpackRecords(packer.take())).toEqual([]);
 });
 
-it('bytes that end early or tell of more than there is are refused, whatever was hit', () => {
+it('rejects truncated bytes and invalid lengths', () => {
   const packer = new RecordPacker();
   const long = { partition: 1, timestamp: 5, key: new Uint8Array(70_000).fill(7), value: null };
   packer.add({ ...long, headers: [{ key: 'h', value: Uint8Array.of(1) }] });

@@ -1,18 +1,18 @@
-// Thousands of records as one run of bytes: a page that handed on an object for each of them would stand still meanwhile.
-// Each is its partition, its timestamp behind a sign that there is one, key, value, the count of its headers, and those.
-// Numbers are big-endian; a length of −1 is null. Pure.
+// Packs thousands of records into one buffer, because passing an object per record would block the page. Each record
+// consists of its partition, a timestamp flag, the timestamp, the key, the value, the header count and the headers.
+// Numbers are big-endian, and a length of −1 means null. Pure.
 
 import { bytesOfName, nameOfBytes } from '../../core/header-name.ts';
 import type { RecordHeader } from './record-text.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 
 export type PackedRecord = {
-  /** null: by the key. */
+  /** Null to partition by key. */
   readonly partition: number | null;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
-  /** null: now. */
+  /** Null to use the current time. */
   readonly timestamp: Timestamp | null;
 };
 
@@ -50,7 +50,7 @@ export class RecordPacker {
     this.#count += 1;
   }
 
-  /** What was added so far, valid until the next record is; begins anew. */
+  /** Returns the packed records and resets the packer. The bytes are valid only until the next `add`. */
   take(): Uint8Array {
     const taken = this.#bytes.subarray(0, this.#end);
     [this.#end, this.#count] = [0, 0];
@@ -79,7 +79,7 @@ export class RecordPacker {
   }
 }
 
-/** Keys and values are parts of the bytes given. Throws a RangeError where those are not what a packer made. */
+/** Keys and values are views into `bytes`. Throws a RangeError if the bytes are malformed. */
 export function unpackRecords(bytes: Uint8Array): readonly PackedRecord[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;

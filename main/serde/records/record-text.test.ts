@@ -15,7 +15,7 @@ import { randomRecord } from './records.test-data.ts';
 
 const decodedParts = { key: '7', value: '{\n"id": 1669859068457630241}' };
 
-/** As RFC 4180 has it. */
+/** Splits a CSV line according to RFC 4180. */
 function cellsOf(line: string): string[] {
   return Array.from(line.trimEnd().matchAll(/(?:^|,)(?:"((?:[^"]|"")*)"|([^",]*))/g), ([, quoted, plain]) =>
     quoted === undefined ? (plain ?? '') : quoted.replaceAll('""', '"'),
@@ -28,7 +28,7 @@ const plainly = (record: FileRecord): string =>
     part instanceof Uint8Array ? hexOf(part) : part,
   );
 
-test('any record comes back from every form, byte for byte', () => {
+test('round-trips random records through JSON and CSV byte for byte', () => {
   const random = seededRandom(16, 'records');
   for (let round = 0; round < 1000; round++) {
     const record = randomRecord(random);
@@ -47,7 +47,7 @@ test('any record comes back from every form, byte for byte', () => {
 const plain = { partition: 0, offset: 1, timestamp: 1_767_225_600_000, timestampType: 'CreateTime', headers: [] };
 const text = (part: string): Uint8Array => bytesOfUtf8(part);
 
-test('JSON values stand in the line as they are, bytes carry a sign and what a schema made of them', () => {
+test('embeds JSON values unchanged, and writes binary values as Base64 with their decoded form', () => {
   const record = { ...plain, key: text('1669859068457630241'), value: text('{"b":1.10,"a":1669859068457630241}') };
   expect(encodeJson(record)).toBe(
     '{"partition":0,"offset":1,"timestamp":"2026-01-01T00:00:00.000Z","key":"1669859068457630241",' +
@@ -58,7 +58,7 @@ test('JSON values stand in the line as they are, bytes carry a sign and what a s
   );
 });
 
-test('no cell of a CSV file runs as a formula or is rounded by a spreadsheet', () => {
+test('escapes CSV cells that a spreadsheet would evaluate or round', () => {
   for (const danger of ['=1+1', '+49 170', '-1+1', '@SUM(1)', '\t=1', '\r=1', '\uff1d1', '1669859068457630241']) {
     const [, , , , key, value] = cellsOf(encodeCsv({ ...plain, key: text(danger), value: text(danger) }));
     expect([key, value]).toEqual([`'${danger}`, `'${danger}`]);
@@ -72,7 +72,7 @@ const readable = ({ key, value, headers }: Pick<MessageRecord, 'key' | 'value' |
   headers: headers.map((header) => [header.key, header.value && utf8Of(header.value)]),
 });
 
-test('files that released versions exported are read as they were meant', () => {
+test('reads files exported by earlier versions', () => {
   const line = (rest: string): string => `{"partition":0,"offset":7,"timestamp":"2026-01-01T00:00:00.000Z",${rest}}`;
   const record = decodeJson(line('"key":"g","value":"@home","headers":{"h":"w"}'));
   expect(record).toMatchObject({ partition: 0, offset: 7, timestamp: 1_767_225_600_000 });
@@ -89,7 +89,7 @@ test('files that released versions exported are read as they were meant', () => 
   expect(cells("'tis", 'base64:AP8=')).toMatchObject({ key: "'tis", value: 'base64:AP8=' });
 });
 
-test('what is not a record says which part is wrong', () => {
+test('reports which part of an invalid record is wrong', () => {
   expect(() => decodeJson('[1]')).toThrow('not a JSON object');
   expect(() => decodeJson('{"timestamp":"order-5"}')).toThrow('"order-5" is not a time');
   expect(() => decodeJson('{"headers":"x"}')).toThrow('headers are a JSON object');

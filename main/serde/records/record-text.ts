@@ -1,41 +1,41 @@
-// A record as a text in a file, and back, byte for byte: as a JSON object on one line, or as a line of CSV. Pure.
+// Converts a record to a JSON line or a CSV line and back, byte for byte. Pure.
 //
-// JSON: {"partition":0,"offset":7,"timestamp":"2026-01-01T00:00:00.000Z","key":"a","value":{"id":1.10},"headers":{"h":"w"}}
-//   null                    null
-//   "text"                  the text as UTF-8
-//   {…} […] 1.10 true       in key or value: the JSON text as it stands, digits, order and spaces
-//   {"base64":"AP8="}       bytes that are not readable text; may be followed by "decoded", what a schema made of them,
-//                           which is there for people and is not read
-//   "headers": {"h":"w"}    or [{"key":"h","value":"w"},…] where a name is repeated
-//   "timestamp"             ISO 8601, or milliseconds since 1970 where no date says it: −1, and all but four-digit years
-//   "timestampType"         only when it is not CreateTime
+// A JSON line has the members partition, offset, timestamp, key, value and headers. Keys and values are written as:
+// - `null`: a null key or value
+// - `"text"`: UTF-8 text
+// - `{…}`, `[…]`, `1.10`, `true`: that JSON text itself, with its digits, key order and whitespace
+// - `{"base64":"AP8="}`: binary data. An optional "decoded" member shows the decoded value and is ignored on import.
 //
-// CSV: partition,offset,timestamp,timestampType,key,value,headers, and decodedKey,decodedValue for people where a schema
-// was used. In key and value:
-//   an empty cell           null
-//   '                       an apostrophe in front: the text that follows it as it stands. It guards an empty text, what
-//                           a spreadsheet would run as a formula (= + - @ tab, line end) or round (long numbers), and
-//                           texts that begin with one of these signs
-//   base64:AP8=             bytes that are not readable text
-//   headers                 the JSON of above
-// An apostrophe stands also before timestamps that a spreadsheet would round.
+// "headers" is `{"h":"w"}`, or `[{"key":"h","value":"w"},…]` if a name is repeated. "timestamp" is ISO 8601, or epoch
+// milliseconds if it is negative or after the year 9999. "timestampType" appears only if it is not CreateTime.
 //
-// Files of earlier versions have no column timestampType. There an apostrophe guards formulas only, and an empty cell may
-// have been an empty text: it is read as null.
+// CSV has the columns partition, offset, timestamp, timestampType, key, value and headers (as JSON). If a schema was
+// used, the informational columns decodedKey and decodedValue follow. Keys and values are written as:
+// - an empty cell: null
+// - `base64:AP8=`: binary data
+// - a leading apostrophe: the literal text after it
+//
+// The apostrophe escapes the empty string, text that a spreadsheet would evaluate (= + - @, tab, newline) or round
+// (long numbers), and text that starts with one of these markers. It also precedes long numeric timestamps.
+//
+// Files from earlier versions have no timestampType column. In them, the apostrophe escapes only formulas, and an empty
+// cell is read as null although it may have been an empty string.
 
 import { base64Of, bytesOfBase64, bytesOfUtf8, readableText } from '../../core/bytes.ts';
 import { isoTime, timeOfIso } from '../../core/iso-time.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 import { isJson, jsonItems, jsonMembers } from '../json/exact-json.ts';
 
-/** `key` as header-name.ts has it: bytes that are not UTF-8 stand as "\\udcff" in a file. */
+/**
+ * `key` is encoded as in header-name.ts: a byte that is not valid UTF-8 appears in a file as an escape like "\udcff".
+ */
 export type RecordHeader = { readonly key: string; readonly value: Uint8Array | null };
 
-/** What Kafka holds of a record. Everything that is shown, searched or written is made from it. */
+/** A record as Kafka stores it. Display, search and export all start from this type. */
 export type MessageRecord = {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
-  /** In their order; names may be repeated. */
+  /** In their original order. Names may repeat. */
   readonly headers: readonly RecordHeader[];
   readonly timestamp: Timestamp;
   readonly timestampType: string;
@@ -43,24 +43,24 @@ export type MessageRecord = {
 
 export type PlacedRecord = MessageRecord & { readonly partition: number; readonly offset: number };
 
-/** A record from a file; null is what the file does not tell. */
+/** A record read from a file. Partition, offset and timestamp are null if the file omits them. */
 export type FileRecord = Omit<MessageRecord, 'timestamp'> & {
   readonly partition: number | null;
   readonly offset: number | null;
   readonly timestamp: Timestamp | null;
 };
 
-/** What a chosen decoder made of key and value, a JSON text or another: stands beside their bytes. */
+/** The key and value as text from the chosen decoder, which is exported next to the raw bytes. */
 export type DecodedParts = { readonly key?: string | null; readonly value?: string | null };
 
-/** The text can't be read as a record; the message says which part and why. */
+/** Thrown when text cannot be read as a record. The message names the invalid part. */
 export class RecordTextError extends Error {
   override readonly name = 'RecordTextError';
 }
 
 const createTime = 'CreateTime';
 
-/** One line, without its end. */
+/** Returns one line without a line ending. */
 export function encodeJson(record: PlacedRecord, decoded: DecodedParts = {}): string {
   const { partition, offset, timestamp, timestampType, headers } = record;
   const moment = momentText(timestamp);
@@ -100,12 +100,12 @@ export const csvColumns = ['partition', 'offset', 'timestamp', 'timestampType', 
 const decodedColumns = ['decodedKey', 'decodedValue'] as const;
 const releasedColumns = csvColumns.filter((column) => column !== 'timestampType');
 
-/** The first line, with its end. */
+/** Returns the CSV header line, including its line ending. */
 export function csvHead(withDecoded = false): string {
   return csvLine(withDecoded ? [...csvColumns, ...decodedColumns] : csvColumns);
 }
 
-/** One line, with its end. `decoded` fills two more columns. */
+/** Returns one line, including its line ending. `decoded` adds two columns. */
 export function encodeCsv(record: PlacedRecord, decoded?: DecodedParts): string {
   return csvLine([
     String(record.partition),
@@ -119,12 +119,12 @@ export function encodeCsv(record: PlacedRecord, decoded?: DecodedParts): string 
   ]);
 }
 
-/** Whether a file with this head is an export: only then do its cells hold signs. */
+/** Whether the header belongs to a Highwater export. Only then are escape markers in cells interpreted. */
 export function isExportHead(head: readonly string[]): boolean {
   return releasedColumns.every((column) => head.includes(column));
 }
 
-/** From the cells of a line, quotes already taken off, and those of the head. Throws RecordTextError. */
+/** Builds a record from the header and the unquoted cells of a line. Throws RecordTextError. */
 export function decodeCells(head: readonly string[], cells: readonly string[]): FileRecord {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
   const isReleased = !head.includes('timestampType');
@@ -150,13 +150,13 @@ function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: b
   return asJson && standsAsJson(text) ? text : JSON.stringify(text);
 }
 
-/** Lists and objects need no quotes, unless they take several lines or read as the sign for bytes. */
+/** Arrays and objects are embedded unquoted, unless they span lines or could be mistaken for the Base64 wrapper. */
 function standsAsJson(text: string): boolean {
   return /^(?:\{.*\}|\[.*\])$/.test(text) && !/^\{\s*"base64"/.test(text) && isJson(text);
 }
 
 function oneLine(json: string): string {
-  // Line ends stand between tokens only: inside of texts JSON escapes them.
+  // This is safe because JSON escapes newlines in strings, so raw ones occur only between tokens.
   return json.replace(/[\r\n]+/g, ' ');
 }
 
@@ -166,7 +166,7 @@ export function bytesOfJson(text: string): Uint8Array | null {
   return signedBytes(text) ?? bytesOfUtf8(text);
 }
 
-/** {"base64":"…"}, else null: other objects with such a member are values. */
+/** Decodes the {"base64":"…"} wrapper. Returns null for any other object, even one with a "base64" member. */
 function signedBytes(text: string): Uint8Array | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const [first, ...others] = jsonMembers(text) ?? [];
@@ -217,7 +217,7 @@ function cellOfBytes(bytes: Uint8Array | null): string {
 
 const base64Sign = 'base64:';
 
-/** Also the wide signs that spreadsheets in East Asia take for formulas. */
+/** Escapes text that a spreadsheet would alter, including the full-width formula characters of East Asian locales. */
 function guarded(text: string): string {
   const isUnsafe = /^[\s'=+\-@\uff1d\uff0b\uff0d\uff20]/.test(text) || /^\d{16,}(?:\.\d*)?$/.test(text);
   return isUnsafe || text.startsWith(base64Sign) ? `'${text}` : text;
@@ -238,7 +238,7 @@ function csvLine(cells: readonly string[]): string {
   return `${quoted.join(',')}\r\n`;
 }
 
-/** A date of four-digit years, else the number. */
+/** Returns an ISO 8601 date for the years 1970 to 9999, and the raw number otherwise. */
 function momentText(timestamp: Timestamp): string {
   if (typeof timestamp === 'string') return timestamp;
   const isDate = timestamp >= 0 && timestamp < 253_402_300_800_000;

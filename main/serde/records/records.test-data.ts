@@ -1,11 +1,11 @@
-// Records as they are found in topics, and then some: for tests that hold what comes out against what went in.
+// Random records, both realistic and extreme, for round-trip tests.
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import type { PlacedRecord } from './record-text.ts';
 
 type Random = { below(limit: number): number };
 
-/** Texts that some reader on the way takes for something else. */
+/** Strings that a JSON parser, CSV parser or spreadsheet could misinterpret. */
 const traps = [
   '',
   ' ',
@@ -56,7 +56,7 @@ function randomBytes(random: Random): Uint8Array | null {
   }
 }
 
-/** The same records for the same seed. */
+/** Deterministic for a given seed. */
 export function randomRecord(random: Random): PlacedRecord {
   const names = ['h', 'h', 'trace-id', '2', '1', '__proto__', 'key', '', 'Z\udcfcrich'];
   const timestamps = [

@@ -1,10 +1,9 @@
-// Bytes read one after another, for the decoders of Avro and Protobuf. Every refusal says where in the bytes and where in
-// the message it was. Pure.
+// A sequential byte reader for the Avro and Protobuf decoders. Errors include the byte offset and the field path. Pure.
 
 import { readBase128 } from '../../core/base-128.ts';
 import { utf8Of } from '../../core/bytes.ts';
 
-/** Why bytes and schema don't go together. */
+/** Thrown when bytes do not match the schema. */
 export class SchemaProblem extends Error {
   override readonly name = 'SchemaProblem';
 }
@@ -13,7 +12,7 @@ export class ByteReader {
   readonly #bytes: Uint8Array;
   readonly #view: DataView;
   readonly #end: number;
-  /** Names of the fields that lead to where the reader is. */
+  /** The path of the field being read. */
   readonly path: string[] = [];
   at: number;
 
@@ -70,7 +69,7 @@ export class ByteReader {
     return this.#view.getBigUint64(this.at - 8, true);
   }
 
-  /** Base 128, lowest first; 64 bits. */
+  /** Reads a 64-bit base-128 varint, least significant group first. */
   varint(what: string): bigint {
     return readBase128(() => this.byte(what)) ?? this.fail(`${what} is longer than 10 bytes`);
   }
@@ -87,7 +86,7 @@ export class ByteReader {
   within<Result>(name: string, read: () => Result): Result {
     this.path.push(name);
     const result = read();
-    // Not in `finally`: a problem names the place where it was met.
+    // Deliberately not in `finally`, so that the path still points at the field that failed.
     this.path.pop();
     return result;
   }
@@ -97,7 +96,7 @@ export class ByteReader {
   }
 }
 
-/** 1.1 in four bytes is 1.10000002384185791015625: the shortest number that has the same bytes is what was meant. */
+/** The float 1.1 widens to 1.10000002384185791015625. Returns the shortest decimal that maps to the same float. */
 function shortestFloat(value: number): number {
   for (let digits = 6; digits < 9; digits++) {
     const short = Number(value.toPrecision(digits));
@@ -106,7 +105,7 @@ function shortestFloat(value: number): number {
   return value;
 }
 
-/** A number where it is exact, else a bigint. */
+/** Returns a number if the value is a safe integer, and a bigint otherwise. */
 export function exact(value: bigint): number | bigint {
   return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : value;
 }

@@ -1,14 +1,15 @@
-// Bytes in a JSON text: as hex, in which readers show them, or in the way of each format. Pure.
+// Parses bytes from JSON strings, either in the hex form that the readers display or in each format's own encoding.
+// Pure.
 
 import { bytesOfBase64 } from '../../core/bytes.ts';
 
-/** Null: the text does not begin with 0x, or is not pairs of digits. */
+/** Returns null unless the text is 0x followed by pairs of hex digits. */
 export function bytesOfHexText(text: string): Uint8Array<ArrayBuffer> | null {
   if (!/^0x(?:[0-9a-f]{2})*$/i.test(text)) return null;
   return Uint8Array.from(text.slice(2).match(/../g) ?? [], (pair) => parseInt(pair, 16));
 }
 
-/** Avro's own way is a character for each byte. Null: a character has no byte. */
+/** Decodes Avro's JSON encoding of one character per byte. Returns null if a character is above 255. */
 export function bytesOfCharacters(text: string): Uint8Array<ArrayBuffer> | null {
   const bytes = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) {
@@ -23,7 +24,7 @@ export function avroBytes(text: string): Uint8Array<ArrayBuffer> | null {
   return bytesOfHexText(text) ?? bytesOfCharacters(text);
 }
 
-/** Protobuf's own way is Base64, also the one for addresses. */
+/** Accepts hex, or Protobuf's JSON encoding: standard or URL-safe Base64. */
 export function protobufBytes(text: string): Uint8Array<ArrayBuffer> | null {
   const hex = bytesOfHexText(text);
   if (hex !== null) return hex;

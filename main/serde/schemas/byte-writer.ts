@@ -1,4 +1,4 @@
-// Bytes written one after another, for the writers of Avro and Protobuf: the other side of byte-reader.ts. Pure.
+// A growable byte buffer for the Avro and Protobuf writers, and the counterpart of byte-reader.ts. Pure.
 
 import { base128 } from '../../core/base-128.ts';
 
@@ -13,12 +13,12 @@ export class ByteWriter {
     return this.#length;
   }
 
-  /** A copy of what was written. */
+  /** Returns a copy of the bytes written so far. */
   written(): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(0, this.#length);
   }
 
-  /** Forgets what was written since then. */
+  /** Discards everything after `length`. */
   cutTo(length: number): void {
     this.#length = length;
   }
@@ -53,7 +53,7 @@ export class ByteWriter {
     this.#view.setBigUint64(at, BigInt.asUintN(64, value), true);
   }
 
-  /** Base 128, lowest first; negative ones as 64 bits. */
+  /** Writes a base-128 varint, least significant group first. Negative values use 64-bit two's complement. */
   varint(value: bigint | number): void {
     if (typeof value === 'number' && value >= 0 && value < 0x80) return this.byte(value);
     for (const byte of base128(BigInt(value))) this.byte(byte);

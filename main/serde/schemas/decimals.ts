@@ -1,12 +1,12 @@
-// Decimal numbers with all their digits. Pure.
+// Arbitrary-precision decimal numbers. Pure.
 
-/** unscaled / 10^scale */
+/** The value is unscaled / 10^scale. */
 export type Decimal = { readonly unscaled: bigint; readonly scale: number };
 
-/** 1e999999999 is a short text for a number that fills the memory. */
+/** Without a limit, a short input like 1e999999999 would exhaust memory. */
 const exponentMax = 1000;
 
-/** Null: the text is not a number, or has an exponent beyond 1000. */
+/** Returns null if the text is not a number or its exponent exceeds ±1000. */
 export function decimalOf(text: string): Decimal | null {
   const parts = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d{1,9}))?$/.exec(text.trim());
   if (parts === null) return null;
@@ -18,14 +18,14 @@ export function decimalOf(text: string): Decimal | null {
   return scale < 0 ? { unscaled: digits * 10n ** BigInt(-scale), scale: 0 } : { unscaled: digits, scale };
 }
 
-/** The same number with so many digits behind the point; null when it has more. */
+/** Returns the unscaled value at the wanted scale, or null if digits would be lost. */
 export function withScale({ unscaled, scale }: Decimal, wanted: number): bigint | null {
   if (scale <= wanted) return unscaled * 10n ** BigInt(wanted - scale);
   const part = 10n ** BigInt(scale - wanted);
   return unscaled % part === 0n ? unscaled / part : null;
 }
 
-/** 5, 5.0 and 5e3, but not 5.5. */
+/** Parses an integer. Accepts 5, 5.0 and 5e3, and returns null for 5.5. */
 export function wholeOf(text: string): bigint | null {
   const decimal = decimalOf(text);
   return decimal && withScale(decimal, 0);
@@ -37,14 +37,14 @@ export function decimalText({ unscaled, scale }: Decimal): string {
   return unscaled < 0n ? `-${text}` : text;
 }
 
-/** Two's complement, highest byte first, as few bytes as hold it. */
+/** Encodes as big-endian two's complement in the fewest possible bytes. */
 export function bytesOfInteger(value: bigint): Uint8Array<ArrayBuffer> {
   let length = 1;
   while (BigInt.asIntN(length * 8, value) !== value) length += 1;
   return signExtended(value, length);
 }
 
-/** Null: it needs more bytes. */
+/** Returns null if the value does not fit in `length` bytes. */
 export function bytesOfLength(value: bigint, length: number): Uint8Array<ArrayBuffer> | null {
   return BigInt.asIntN(length * 8, value) === value ? signExtended(value, length) : null;
 }

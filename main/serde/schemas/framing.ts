@@ -1,9 +1,9 @@
-// How a message names its schema, as Confluent's serializers write it: in front of the bytes, or in a header beside them. Pure.
+// Identifies a message's schema as Confluent's serializers do, either in a payload prefix or in a header. Pure.
 
 import { bytesOfHexText } from './byte-text.ts';
 import { ByteWriter } from './byte-writer.ts';
 
-/** `places`: of a Protobuf message in its file, from outside to inside; null for other formats. */
+/** `places` holds the Protobuf message indexes, outermost first, and is null for other formats. */
 export function framed(id: number, places: readonly number[] | null, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.byte(0);
@@ -15,7 +15,7 @@ export function framed(id: number, places: readonly number[] | null, payload: Ui
 
 export type HeaderName = '__key_schema_id' | '__value_schema_id';
 
-/** The value of that header, for clients that keep the bytes bare. */
+/** Builds the value of a schema header, for clients that write the payload without framing. */
 export function schemaHeader(guid: string, places: readonly number[] | null): Uint8Array<ArrayBuffer> {
   const out = new ByteWriter();
   out.byte(1);
@@ -24,7 +24,7 @@ export function schemaHeader(guid: string, places: readonly number[] | null): Ui
   return out.written();
 }
 
-/** How many and which, but a single 0 for the first message, which is what most files have. */
+/** Writes the count and the message indexes. The common case of the first message is abbreviated to a single 0. */
 function writePlaces(out: ByteWriter, places: readonly number[] | null): void {
   if (places === null) return;
   if (places.length === 1 && places[0] === 0) return out.byte(0);

@@ -1,4 +1,4 @@
-/** The text is not a schema, or uses something that is missing. */
+/** Thrown when a schema is malformed or has an unresolved reference. */
 export class InvalidSchema extends Error {
   override readonly name = 'InvalidSchema';
 }

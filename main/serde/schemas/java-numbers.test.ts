@@ -10,7 +10,7 @@ test.each([
   [9_999_999, '9999999.0'],
   [12_345_678.5, '1.23456785E7'],
   [-1e21, '-1.0E21'],
-])('Java prints the double %d as %s', (value, text) => {
+])('formats the double %d as %s, like Java', (value, text) => {
   expect(javaDouble(value)).toBe(text);
 });
 
@@ -22,6 +22,6 @@ test.each([
   ['12.5e-1', '1.25'],
   ['-0.0', '0.0'],
   ['-7', '-7'],
-])('Java prints the decimal %s as %s', (value, text) => {
+])('formats the decimal %s as %s, like Java', (value, text) => {
   expect(asBigDecimal(new JsonNumber(value)).text).toBe(text);
 });

@@ -1,14 +1,14 @@
-// Numbers as Java prints them: the texts that registries keep were printed by it. Pure.
+// Formats numbers as Java does, because the schema text in registries was printed by Java. Pure.
 
 import { JsonNumber } from '../json/json-tree.ts';
 
-/** An integer keeps its digits; anything else goes through a double. */
+/** Integers keep their digits. Other numbers are converted to a double. */
 export function asJavaDouble(number: JsonNumber): JsonNumber {
   if (/^-?\d+$/.test(number.text)) return number.text === '-0' ? new JsonNumber('0') : number;
   return new JsonNumber(javaDouble(Number(number.text)));
 }
 
-/** `Double.toString`. */
+/** Equivalent to Java's `Double.toString`. */
 export function javaDouble(value: number): string {
   if (value === 0) return Object.is(value, -0) ? '-0.0' : '0.0';
   const size = Math.abs(value);
@@ -20,7 +20,10 @@ export function javaDouble(value: number): string {
   return `${mantissa.includes('.') ? mantissa : `${mantissa}.0`}E${Number(exponent)}`;
 }
 
-/** `BigDecimal.toString`: all digits stay, and only very small numbers and those with an exponent get one. */
+/**
+ * Equivalent to Java's `BigDecimal.toString`: keeps all digits, and uses an exponent only for very small numbers or a
+ * negative scale.
+ */
 export function asBigDecimal(number: JsonNumber): JsonNumber {
   const parts = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/.exec(number.text);
   if (parts === null) return number;

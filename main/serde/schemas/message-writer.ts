@@ -1,4 +1,4 @@
-// The door to writing: JSON as the bytes that a schema of any format makes of it. Pure.
+// Encodes JSON values with an Avro, Protobuf or JSON schema. Pure.
 
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
@@ -11,9 +11,12 @@ import { protoWriter } from './protobuf/proto-writer.ts';
 
 export type WritingSchema = {
   readonly kind: 'AVRO' | 'PROTOBUF' | 'JSON';
-  /** With all that it refers to. */
+  /** The schema text, including all referenced schemas. */
   readonly text: string;
-  /** Of Protobuf: its own file is the first one, as a registry gives them; else the one whose messages no other uses. */
+  /**
+   * Protobuf only. If true (the default), the first file is the main one, as in a registry. If false, the main file is
+   * the one that no other file uses.
+   */
   readonly isMainFirst?: boolean;
 };
 
@@ -23,22 +26,25 @@ export function protoTypes({ text, isMainFirst = true }: WritingSchema): Message
 }
 
 export type MessageWriter = {
-  /** Of Protobuf, by full names. */
+  /** The full names of the Protobuf message types. Empty for other formats. */
   readonly messages: readonly string[];
   /**
-   * `message`: of Protobuf, null for the first one. Throws InvalidSchema for one that is not there; what it returns throws
-   * ValueProblem.
+   * `message` is the Protobuf message type, or null for the first one. Throws InvalidSchema for an unknown type. The
+   * returned writer throws ValueProblem.
    */
   writing(message: string | null): ValueWriter;
-  /** Of Protobuf, the message that framing names. */
+  /** Returns the Protobuf message type for the message indexes of the framing. */
   messageAt(places: readonly number[]): string | null;
-  /** A written value as JSON that is written as the same value; null: what readers show is. */
+  /**
+   * Returns JSON that encodes back to the same value as `payload`, or null if the decoder's usual output should be
+   * used.
+   */
   toEdit(payload: Uint8Array): string | null;
 };
 
 export type ValueWriter = {
   readonly write: (value: Json) => Uint8Array<ArrayBuffer>;
-  /** Where the Protobuf message is in its file; null for other formats. */
+  /** The Protobuf message indexes, or null for other formats. */
   readonly places: readonly number[] | null;
 };
 
@@ -76,7 +82,7 @@ export function messageWriter(schema: WritingSchema): MessageWriter {
 
 const withoutMessages = { messages: [], messageAt: () => null, toEdit: () => null };
 
-/** Throws JsonProblem for what is no JSON, ValueProblem for what does not fit. */
+/** Throws JsonProblem for invalid JSON, and ValueProblem if the value does not match the schema. */
 export function writeJson(writer: ValueWriter, json: string): Uint8Array<ArrayBuffer> {
   return writer.write(parseJson(json));
 }

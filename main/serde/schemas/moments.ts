@@ -1,4 +1,4 @@
-// Dates and times as people write them, and as the nanoseconds that schemas count. Pure.
+// Converts between date and time strings and nanosecond counts. Pure.
 
 import { isoTime, timeOfIso } from '../../core/iso-time.ts';
 
@@ -6,8 +6,8 @@ const perSecond = 1_000_000_000n;
 export const dayNanoseconds = 86_400n * perSecond;
 
 /**
- * ISO 8601 with three, six or nine digits behind the second, as many as are needed. Null where no calendar reaches.
- * `isLocal`: of no zone.
+ * Formats as ISO 8601 with 3, 6 or 9 fractional digits, as needed. `isLocal` omits the zone. Returns null outside the
+ * range of dates.
  */
 export function isoOfNanoseconds(nanoseconds: bigint, isLocal = false): string | null {
   const part = ((nanoseconds % perSecond) + perSecond) % perSecond;
@@ -24,14 +24,14 @@ export function isoOfNanoseconds(nanoseconds: bigint, isLocal = false): string |
 const datePattern = /^((?:[+-]\d{6}|\d{4})-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?)?$/i;
 const timePattern = /^(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/;
 
-/** `zone` is null where the text has none. */
+/** `zone` is null if the text has no time zone. */
 export type Moment = { readonly nanoseconds: bigint; readonly hasTime: boolean; readonly zone: string | null };
 
-/** Null: the text is not a date, with or without a time. */
+/** Parses a date with an optional time. Returns null if the text is invalid. */
 export function momentOf(text: string): Moment | null {
   const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
   const dayMs = timeOfIso(`${date}T00:00:00.000Z`);
-  // The thirtieth of February is read as a day of March.
+  // Reject dates like February 30, which the parser rolls over into March.
   if (dayMs === null || isoTime(dayMs)?.startsWith(date) !== true) return null;
   const ofDay = time === undefined ? 0n : timeOfDay(time);
   if (ofDay === null) return null;
@@ -41,7 +41,7 @@ export function momentOf(text: string): Moment | null {
   return { nanoseconds, hasTime: time !== undefined, zone };
 }
 
-/** Nanoseconds since midnight; null: the text is not a time of day. */
+/** Returns nanoseconds since midnight, or null if the text is not a time of day. */
 export function timeOfDay(text: string): bigint | null {
   const match = timePattern.exec(text.trim());
   if (match === null) return null;
@@ -51,7 +51,7 @@ export function timeOfDay(text: string): bigint | null {
   return BigInt(hours * 3600 + minutes * 60 + seconds) * perSecond + BigInt((match[4] ?? '').padEnd(9, '0'));
 }
 
-/** "1.5s", as Protobuf writes lengths of time. */
+/** Formats a duration as in Protobuf's JSON mapping, such as "1.5s". */
 export function durationText(nanoseconds: bigint): string {
   const size = nanoseconds < 0n ? -nanoseconds : nanoseconds;
   const fraction = (size % perSecond).toString().padStart(9, '0').replace(/0+$/, '');

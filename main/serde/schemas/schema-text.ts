@@ -1,18 +1,21 @@
-// Schemas as people copy them: the text itself, a registry's answer around it, or several one after another, where one
-// refers to the others. Pure.
+// Extracts schemas from pasted text: a bare schema, a registry response, or several of either where one references the
+// others. Pure.
 
 import { jsonExtent } from '../json/json-extent.ts';
 import { InvalidSchema } from './invalid-schema.ts';
 
 export type SchemaText = {
   readonly text: string;
-  /** Names of the schemas that it refers to, as far as a registry told them. */
+  /** The names of the referenced schemas, if the text was a registry response. */
   readonly references: readonly string[];
 };
 
 const registryTypes: Readonly<Record<string, string>> = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' };
 
-/** The schemas in a text, each without what a registry put around it. Throws InvalidSchema for those of another language. */
+/**
+ * Splits the text into schemas and unwraps registry responses. Throws InvalidSchema for a response in another schema
+ * format.
+ */
 export function schemaTexts(text: string, language: 'Avro' | 'Protobuf'): readonly SchemaText[] {
   const documents = /^\s*["{[]/.test(text) ? documentsOf(text) : [text];
   return documents.map((document) => {
@@ -28,7 +31,7 @@ function documentsOf(text: string): readonly string[] {
     while (/[\s,;]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) return documents;
     const extent = jsonExtent(text, at, true);
-    // What is wrong with the rest is said by whoever reads it.
+    // Pass a malformed remainder on, so that the schema parser reports the error.
     const end = typeof extent === 'object' ? extent.end : text.length;
     documents.push(text.slice(at, end));
     at = end;
@@ -45,7 +48,7 @@ function unwrapped(document: string): Unwrapped {
   } catch {
     return plain;
   }
-  // `jq .schema` leaves the schema as a text within quotes; the name of a type is one, too.
+  // `jq .schema` prints the schema as a JSON string. A bare type name is also a string, but must keep its quotes.
   if (typeof value === 'string') return /[{[\s]/.test(value) ? { ...plain, schema: value } : plain;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return plain;
   const { schema, schemaType, references } = value as Readonly<Record<string, unknown>>;
@@ -54,7 +57,7 @@ function unwrapped(document: string): Unwrapped {
   return { schema, references: names, language: registryTypes[String(schemaType ?? 'AVRO')] ?? null };
 }
 
-/** Adds to the problem of a schema what else has to be pasted. */
+/** Runs `compile`. If it throws InvalidSchema, adds the names of the references that may need to be pasted as well. */
 export function withReferences<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {
     return compile();

@@ -1,12 +1,11 @@
-// Values that a schema made of bytes, as a JSON text: numbers of 64 bits with all their digits, members in the order of
-// the message. Pure.
+// Prints decoded values as JSON, keeping all digits of 64-bit integers and the order of members. Pure.
 
-/** Objects are maps, since names that look like numbers change places in an object; long numbers are bigints. */
+/** Decoded objects are Maps, because a plain object would reorder numeric keys. Large integers are bigints. */
 export type Members = Map<string, unknown>;
 
 export function jsonOfValue(value: unknown): string {
   if (typeof value === 'bigint') return value.toString();
-  // JSON has no word for these; null would be another value.
+  // JSON cannot represent NaN or Infinity, and null would be a different value.
   if (typeof value === 'number' && !Number.isFinite(value)) return `"${value}"`;
   if (Object.is(value, -0)) return '-0';
   if (Array.isArray(value)) return `[${value.map(jsonOfValue).join(',')}]`;

@@ -1,4 +1,4 @@
-// Why a value can't be written by a schema, and where in the value. Pure.
+// The error for a value that does not match its schema, including the path within the value. Pure.
 
 import { printJson, type Json } from '../json/json-tree.ts';
 
@@ -7,7 +7,7 @@ export type ValuePath = readonly (string | number)[];
 export class ValueProblem extends Error {
   override readonly name = 'ValueProblem';
   readonly path: ValuePath;
-  /** Without the place. */
+  /** The message without the path. */
   readonly reason: string;
 
   constructor(path: ValuePath, reason: string) {
@@ -17,7 +17,7 @@ export class ValueProblem extends Error {
   }
 }
 
-/** `items[2].price` */
+/** Formats a path like `items[2].price`. */
 export function pathText(path: ValuePath): string {
   const text = path.map((part) => {
     if (typeof part === 'number') return `[${part}]`;
@@ -26,7 +26,7 @@ export function pathText(path: ValuePath): string {
   return text.join('').replace(/^\./, '');
 }
 
-/** Where a writer is in the value. */
+/** Tracks a writer's current path within a value, for error messages. */
 export class ValuePlace {
   #path: (string | number)[] = [];
 
@@ -37,12 +37,12 @@ export class ValuePlace {
   within<Result>(part: string | number, write: () => Result): Result {
     this.#path.push(part);
     const result = write();
-    // Not in `finally`: a problem names the place where it was met.
+    // Deliberately not in `finally`, so that the path still points at the field that failed.
     this.#path.pop();
     return result;
   }
 
-  /** The problem of what is tried; null: it went well. */
+  /** Runs `write` and returns its ValueProblem, or null if it succeeds. */
   attempt(write: () => void): ValueProblem | null {
     const depth = this.#path.length;
     try {
@@ -58,7 +58,7 @@ export class ValuePlace {
 
 const shownLengthMax = 40;
 
-/** For the words of a problem. */
+/** Formats a value for an error message, truncated if it is long. */
 export function shown(value: Json): string {
   const text = printJson(value);
   return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;

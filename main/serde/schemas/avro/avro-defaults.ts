@@ -1,4 +1,4 @@
-// Whether a default in a schema is a value of its type. Pure.
+// Checks that a default value in an Avro schema matches its type. Pure.
 
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { typeOf, type AvroType } from './avro-types.ts';

@@ -1,4 +1,4 @@
-// The schema of messages out of a text that people pasted, or a registry answered: perhaps with others that it uses. Pure.
+// Finds the main Avro schema in pasted text or a registry response, which may also contain referenced schemas. Pure.
 
 import { JsonProblem } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
@@ -11,7 +11,7 @@ export function avroDocument(text: string): AvroType {
   const texts = schemaTexts(text, 'Avro');
   const types = withReferences(texts, () => parsed(texts.map((each) => each.text)));
   const used = types.map((type) => typesIn(type));
-  // The one that no other uses is what messages are written with.
+  // The main schema is the one that no other schema references.
   const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));
   const main = types.findLast((type) => !isUsed(type)) ?? types.at(-1);
   if (main === undefined) throw new InvalidSchema('there is no schema in this text');
@@ -27,7 +27,7 @@ function parsed(texts: readonly string[]): readonly AvroType[] {
   }
 }
 
-/** The named types that a schema consists of, its own included. */
+/** Collects the named types that a schema uses, including itself. */
 function typesIn(root: AvroType): ReadonlySet<AvroType> {
   const found = new Set<Named>();
   const add = (type: AvroType): void => {

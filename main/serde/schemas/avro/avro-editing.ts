@@ -1,5 +1,5 @@
-// A value as JSON to be edited. Readers show values of a union alone, and two of its branches may look the same: an
-// OrderPlaced and an OrderCancelled with the same fields, a text and an enum. Then the branches are named. Pure.
+// Converts Avro bytes to editable JSON. Readers normally omit union branch names, but two branches can look the same,
+// such as a string and an enum, or two records with the same fields. In that case the branches are named. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { SchemaProblem } from '../byte-reader.ts';
@@ -9,7 +9,7 @@ import { avroReader } from './avro-reader.ts';
 import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
 
-/** What it returns is null for bytes of another schema. */
+/** The returned function yields null if the bytes do not match the schema. */
 export function avroEditing(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [avroReader(type), avroReader(type, { namesBranches: true }), avroWriter(type)];
   const isWrittenAs = (json: string, value: string): boolean => {

@@ -1,4 +1,4 @@
-// Reads Avro schemas as Java's library does (1.12), with its rules for names, unions and defaults. Pure.
+// Parses Avro schemas with the rules of the Java library (1.12) for names, unions and defaults. Pure.
 
 import {
   isArray,
@@ -40,33 +40,30 @@ const typeAttributes = new Set([
 const enumAttributes = new Set([...typeAttributes, 'default']);
 const fieldAttributes = new Set(['default', 'doc', 'name', 'order', 'type', 'aliases']);
 const orders = ['ascending', 'descending', 'ignore'];
-/** Of new schemas; older registries took letters of all alphabets. */
+/** New schemas need ASCII names. Older registries accepted any Unicode letter. */
 const [newName, olderName] = [/^[A-Za-z_][A-Za-z\d_]*$/, /^[\p{L}_][\p{L}\p{Nd}_]*$/u];
 const sizeMax = 2 ** 31 - 1;
 
 export type AvroRules = {
-  /**
-   * Older schemas were registered under looser rules: their defaults need not fit, and their namespaces may be of any characters,
-   * like com.my-shop.
-   */
+  /** Whether to apply today's rules. Older schemas may have invalid defaults and namespaces such as com.my-shop. */
   readonly isNew: boolean;
-  /** For reading messages: names of any characters, and types that several texts define. */
+  /** Accepts any name and duplicate type definitions. Used for decoding messages. */
   readonly isLenient?: boolean;
 };
 
-/** Parses one text after another: each may use the types of those before it. */
+/** Parses schemas in sequence. Each may use the types defined by earlier ones. */
 export class AvroParser {
   readonly #types = new Map<string, Named>();
   readonly #rules: AvroRules;
   #pending: { reference: Reference; given: string; space: string; place: string }[] = [];
-  /** The field that is read. */
+  /** The field being parsed, for error messages. */
   #place = '';
 
   constructor(rules: AvroRules) {
     this.#rules = rules;
   }
 
-  /** Throws InvalidSchema, and JsonProblem for a text that is not JSON. */
+  /** Throws InvalidSchema, or JsonProblem if the text is not JSON. */
   parse(text: string): AvroType {
     const type = this.#read(text);
     this.#resolve();
@@ -74,7 +71,7 @@ export class AvroParser {
     return type;
   }
 
-  /** Texts that use each other's types in any order. */
+  /** Parses schemas that may reference each other in any order. */
   parseAll(texts: readonly string[]): readonly AvroType[] {
     const types = texts.map((text) => this.#read(text));
     this.#resolve();
@@ -103,7 +100,7 @@ export class AvroParser {
     if (!isObject(schema)) throw new InvalidSchema(`${shortened(schema)} is not an Avro type`);
     const type = schema.get('type');
     if (type === undefined) throw new InvalidSchema(`"type" is missing in ${shortened(schema)}`);
-    // {"type": {"type": "long"}} and {"type": ["null", "long"]} mean what is inside.
+    // {"type": {"type": "long"}} and {"type": ["null", "long"]} are equivalent to the inner type.
     if (typeof type !== 'string') return this.#type(type, space);
     if (isPrimitiveName(type)) return { kind: type, properties: propertiesOf(schema, typeAttributes) };
     switch (type) {
@@ -264,7 +261,7 @@ function propertiesOf(schema: JsonObject, known: ReadonlySet<string>): Propertie
   return new Map([...schema].filter(([key]) => !known.has(key)));
 }
 
-/** Java takes "1.5", "NaN" and "Infinity" in quotes for defaults of floating-point numbers. */
+/** Java accepts quoted floating-point defaults such as "1.5", "NaN" and "Infinity". */
 function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
   const value = field.get('default');
   if (typeof value !== 'string' || (type.kind !== 'float' && type.kind !== 'double')) return value;
@@ -273,7 +270,7 @@ function defaultOf(field: JsonObject, type: AvroType): Json | undefined {
   return Number.isFinite(number) ? new JsonNumber(javaDouble(number)) : value;
 }
 
-/** Java compares branches by their names; those of other types are their kinds. */
+/** Java identifies a union branch by its name, or by its kind if it has no name. */
 function nameInUnion(branch: AvroType, schema: Json | undefined): string {
   if (branch.kind === 'reference') return String(schema);
   return 'name' in branch ? fullName(branch.name) : branch.kind;

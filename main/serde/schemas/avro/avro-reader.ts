@@ -1,5 +1,5 @@
-// Avro's binary form (1.12), read by the schema it was written with: no resolution against a second schema. Logical
-// types are shown as people write them. Pure.
+// Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
+// are formatted for display. Pure.
 
 import { ByteReader, exact, hexText } from '../byte-reader.ts';
 import { decimalText, integerOfBytes } from '../decimals.ts';
@@ -13,17 +13,19 @@ type Read = (reader: ByteReader) => unknown;
 const blocksItemsMax = 1_000_000;
 const depthMax = 200;
 
-/** Which values of unions stand with the name of their type, as in Avro's own JSON: {"string": "text"}. */
+/** Which union values are wrapped in their type name, as in Avro's JSON encoding: {"string": "text"}. */
 type NamedBranches = 'none' | 'alike' | 'all';
 
 type ReadBytes = (bytes: Uint8Array, from: number) => unknown;
 
-/** What it returns throws SchemaProblem when the bytes were written with another schema. */
+/** The returned function throws SchemaProblem if the bytes do not match the schema. */
 export function avroReader(type: AvroType, { namesBranches = false } = {}): ReadBytes {
   return whole(new Compiler(namesBranches ? 'all' : 'none').compile(type));
 }
 
-/** With the types of values that would look like those of another branch; null: the schema has no such union. */
+/**
+ * Like `avroReader`, but names union branches that would otherwise be ambiguous. Returns null if the schema has none.
+ */
 export function avroTypedReader(type: AvroType): ReadBytes | null {
   const compiler = new Compiler('alike');
   const read = compiler.compile(type);
@@ -63,7 +65,7 @@ function bytesOf(reader: ByteReader): Uint8Array {
 class Compiler {
   readonly #named: NamedBranches;
   hasNamed = false;
-  /** A type may hold itself, so it is looked up when it is read. */
+  /** A record can contain itself, so recursive references look up their reader at read time. */
   readonly #records = new Map<AvroType, { read: Read | null }>();
 
   constructor(named: NamedBranches) {
@@ -161,7 +163,7 @@ function primitiveReader(type: Primitive): Read {
   return (reader) => momentText(BigInt(read(reader) as number | bigint), logical);
 }
 
-/** The number itself where no calendar reaches. */
+/** Falls back to the raw number outside the range of dates. */
 function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
@@ -171,7 +173,7 @@ function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decima
   return logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1);
 }
 
-/** Blocks with a count each, the last one empty; a negative count is followed by the block's size in bytes. */
+/** Reads counted blocks up to the empty one. A negative count is followed by the block's size in bytes. */
 function forEachInBlocks(reader: ByteReader, take: () => void): void {
   let total = 0;
   for (;;) {

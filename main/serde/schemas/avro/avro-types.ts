@@ -1,11 +1,11 @@
-// An Avro schema as data: what Java's library keeps of one, in its order. Pure.
+// The parsed form of an Avro schema. It keeps the same information, in the same order, as the Java library. Pure.
 
 import type { Json } from '../../json/json-tree.ts';
 
 export const primitiveNames = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const;
 export type PrimitiveName = (typeof primitiveNames)[number];
 
-/** Attributes that Avro itself gives no meaning, `logicalType` among them. */
+/** Attributes outside Avro's core schema syntax, including `logicalType`. */
 export type Properties = ReadonlyMap<string, Json>;
 
 export type AvroType = Primitive | Collection | Union | Named | Reference;
@@ -14,7 +14,7 @@ export type Primitive = { readonly kind: PrimitiveName; readonly properties: Pro
 export type Collection = { readonly kind: 'array' | 'map'; readonly items: AvroType; readonly properties: Properties };
 export type Union = { readonly kind: 'union'; readonly branches: readonly AvroType[] };
 export type Named = RecordType | EnumType | FixedType;
-/** A named type that is defined elsewhere in the schema, or around this place. */
+/** A reference to a named type that is defined elsewhere, possibly an enclosing type. */
 export type Reference = { readonly kind: 'reference'; target: Named | null };
 
 type NamedParts = {
@@ -39,14 +39,14 @@ export type Field = {
   readonly name: string;
   readonly type: AvroType;
   readonly doc: string | null;
-  /** undefined: none. */
+  /** Undefined if the field has no default. */
   readonly default: Json | undefined;
   readonly order: string;
   readonly aliases: readonly string[];
   readonly properties: Properties;
 };
 
-/** `space` is '' for names outside any namespace. */
+/** `space` is the namespace, or '' if there is none. */
 export type AvroName = { readonly name: string; readonly space: string };
 
 export function avroName(given: string, space: string): AvroName {
@@ -58,7 +58,7 @@ export function fullName({ name, space }: AvroName): string {
   return space === '' ? name : `${space}.${name}`;
 }
 
-/** The type itself, also behind a reference. */
+/** Resolves a reference to its target. Other types are returned unchanged. */
 export function typeOf(type: AvroType): Exclude<AvroType, Reference> {
   if (type.kind !== 'reference') return type;
   if (type.target === null) throw new Error('a reference was not resolved');

@@ -12,7 +12,7 @@ const write = (schema: unknown, json: string): Uint8Array =>
 const hexOf = (schema: unknown, json: string): string => Buffer.from(write(schema, json)).toString('hex');
 const record = (...fields: object[]) => ({ type: 'record', name: 'R', namespace: 'shop', fields });
 
-test('a value that was written is read back the same, whatever the schema', () => {
+test('round-trips random values of random schemas', () => {
   for (let seed = 1; seed <= 400; seed++) {
     const { schema, json } = randomAvro(seededRandom('avro', seed));
     const type = avroDocument(JSON.stringify(schema));
@@ -31,11 +31,11 @@ test.each([
   ['a record by its name', ['null', record({ name: 'a', type: 'int' })], '{"shop.R":{"a":1}}', '0202'],
   ['a record by its fields', ['null', record({ name: 'a', type: 'int' })], '{"a":1}', '0202'],
   ['a time beside a text', ['null', { type: 'int', logicalType: 'date' }], '"1970-01-03"', '0204'],
-])('of a union, %s', (_name, schema, json, hex) => {
+])('selects the union branch for %s', (_name, schema, json, hex) => {
   expect(hexOf(schema, json)).toBe(hex);
 });
 
-test('fields that are left out have their default, or null where that is possible', () => {
+test('writes the default for an omitted field, or null if it is nullable', () => {
   const schema = record(
     { name: 'a', type: 'int', default: 7 },
     { name: 'b', type: 'bytes', default: '\u00ff0x' },
@@ -84,11 +84,11 @@ test.each([
     '{"e":"C"}',
     'e: one of A, B is needed, not "C"',
   ],
-])('%j refuses %s: %s', (schema, json, message) => {
+])('%j rejects %s: %s', (schema, json, message) => {
   expect(() => write(schema, json)).toThrow(message);
 });
 
-test('what other tools write is taken, too: long numbers in quotes, bytes as characters, times of other zones', () => {
+test('accepts quoted longs, bytes as characters, and times with zone offsets', () => {
   expect(hexOf('long', '"9007199254740993"')).toBe('8280808080808020');
   expect(hexOf('bytes', '"\\u00ffA"')).toBe('04ff41');
   const millis = { type: 'long', logicalType: 'timestamp-millis' };

@@ -1,5 +1,5 @@
-// JSON as Avro's binary form, as people write it: decimals, dates and times as they read them, unions without naming the
-// branch. What the reader shows, the writer takes. Pure.
+// Encodes JSON as Avro binary data. Accepts everything that the reader displays: formatted decimals, dates and times,
+// and union values without a branch name. Pure.
 
 import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
@@ -12,7 +12,7 @@ import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type R
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchesFor, branchName, branchNamed } from './union-branches.ts';
 
-/** What it returns throws ValueProblem for a value that does not fit. */
+/** The returned function throws ValueProblem if a value does not match the schema. */
 export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => {
     const writer = new AvroWriter();
@@ -24,7 +24,7 @@ export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuf
 class AvroWriter {
   readonly out = new ByteWriter();
   readonly #place = new ValuePlace();
-  /** A default in a schema has bytes as characters from 0 to 255, whatever they mean. */
+  /** Set while writing a schema default, which encodes bytes as characters 0 to 255 and ignores logical types. */
   #isDefault = false;
 
   write(type: AvroType, value: Json): void {
@@ -113,7 +113,7 @@ class AvroWriter {
     this.write(branch, value);
   }
 
-  /** One block with its count, and the empty one that ends the list. */
+  /** Writes one counted block, followed by the empty block that ends the collection. */
   #block(count: number, write: () => void): void {
     if (count > 0) {
       this.out.zigzag(count);
@@ -173,7 +173,7 @@ class AvroWriter {
 
   #integer(kind: 'int' | 'long', logical: LogicalType | null, value: Json): bigint {
     const moment = logical !== null && typeof value === 'string' ? this.#moment(logical, value) : null;
-    // Other tools put long numbers into quotes, so that JavaScript does not round them.
+    // Other tools quote long numbers so that JavaScript does not round them.
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const whole = moment ?? wholeOf(text) ?? this.#fail(wordsFor(logical), value);
     const bits = kind === 'int' ? 32 : 64;
@@ -181,7 +181,7 @@ class AvroWriter {
     return whole;
   }
 
-  /** Null: the text is no date or time, but may be the number itself. */
+  /** Returns null if the text is not a date or time. It may still be the raw number. */
   #moment(logical: LogicalType, text: string): bigint | null {
     if (logical.kind === 'decimal' || logical.kind === 'uuid') return null;
     const nanoseconds = logical.kind === 'time' ? timeOfDay(text) : this.#momentOf(logical, text);

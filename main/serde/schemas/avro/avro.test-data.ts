@@ -1,9 +1,9 @@
-// Avro schemas of every type, and values of them as readers show them: for tests that hold what comes out against what went in.
+// Random Avro schemas covering all types, with values in the readers' JSON form, for round-trip tests.
 
 import { base64Of, hexOf } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; next(): number; bytes(count: number): Uint8Array };
-/** A schema and a way to make its values. */
+/** A schema and a function that generates its values. */
 type Made = { readonly schema: unknown; readonly value: () => string };
 
 const texts = ['', 'a', 'é🌊', '0x12', '{"a":1}', '5', '2026-01-01', 'line\nend', '"quoted"', '\ufeffmarked'];
@@ -65,7 +65,7 @@ class Maker {
     };
   }
 
-  /** Branches that JSON tells apart. */
+  /** Uses only branches that are distinguishable in JSON. */
   #union(depth: number): Made {
     const text = this.#pick([
       () => ({ schema: 'string', value: () => this.#text() }),

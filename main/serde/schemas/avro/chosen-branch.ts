@@ -1,4 +1,4 @@
-// Values of a union as JSON that is written as the branch that was meant. Pure.
+// Represents union values in JSON so that the writer selects the intended branch. Pure.
 
 import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
@@ -6,14 +6,14 @@ import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
 import { branchesFor, branchName, branchNamed } from './union-branches.ts';
 
-/** The value alone, as people write it, unless it would be taken for another branch. */
+/** Returns the bare value, or wraps it in the branch name if the writer would otherwise choose another branch. */
 export function valueOfBranch(branches: readonly AvroType[], index: number, value: Json): Json {
   const branch = branches[index];
   if (branch === undefined || chosenBranch(branches, value)?.index === index) return value;
   return new Map([[branchName(branch), value]]);
 }
 
-/** As the writer chooses it, with the value inside of its name; null: it is of none. */
+/** Returns the branch that the writer would choose and the unwrapped value, or null if no branch matches. */
 export function chosenBranch(
   branches: readonly AvroType[],
   value: Json,

@@ -1,4 +1,4 @@
-// What Avro's logical types add to the type below them. One that does not fit its type means nothing, as in Avro itself. Pure.
+// Avro's logical types. As the specification requires, one that does not match its underlying type is ignored. Pure.
 
 import { JsonNumber } from '../../json/json-tree.ts';
 import { dayNanoseconds } from '../moments.ts';

@@ -1,11 +1,11 @@
-// Which branch of a union a value means. People write the value alone; Avro's own JSON names the branch around it:
-// {"string": "text"}. Pure.
+// Determines the union branch of a JSON value. Users write the bare value, while Avro's JSON encoding wraps it in the
+// branch name: {"string": "text"}. Pure.
 
 import { isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { fullName, typeOf, type AvroType } from './avro-types.ts';
 import { logicalTypeOf } from './logical-types.ts';
 
-/** Places of the branches that the value may be of, the likeliest first. */
+/** Returns the indexes of the branches that could hold the value, most likely first. */
 export function branchesFor(branches: readonly AvroType[], value: Json): readonly number[] {
   return branches
     .map((branch, index) => ({ index, rank: rankOf(branch, value) }))
@@ -14,7 +14,7 @@ export function branchesFor(branches: readonly AvroType[], value: Json): readonl
     .map(({ index }) => index);
 }
 
-/** {"shop.Order": …}, {"string": …}: the branch and the value inside; null when no branch is called so. */
+/** Unwraps a value like {"shop.Order": …} or {"string": …}. Returns null if no branch has that name. */
 export function branchNamed(
   branches: readonly AvroType[],
   value: Json,
@@ -27,7 +27,7 @@ export function branchNamed(
   return null;
 }
 
-/** Whether readers show values of another branch in the same way: then only its name tells what a value is. */
+/** Whether another branch has the same JSON representation, so that only the branch name distinguishes them. */
 export function looksLikeAnother(branch: AvroType, branches: readonly AvroType[]): boolean {
   return branches.some((other) => other !== branch && lookOf(other) === lookOf(branch));
 }
@@ -61,7 +61,7 @@ function namesOf(branch: AvroType): readonly string[] {
   return typeof logical === 'string' ? [own.kind, `${own.kind}.${logical}`, logical] : [own.kind];
 }
 
-/** Lower is likelier; null: it can't be. */
+/** A lower rank is more likely. Null means that the branch cannot hold the value. */
 function rankOf(branch: AvroType, value: Json): number | null {
   const own = typeOf(branch);
   const logical = logicalTypeOf(own);

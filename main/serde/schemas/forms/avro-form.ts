@@ -1,4 +1,4 @@
-// A form for values of an Avro schema. Pure.
+// Builds the input form description for an Avro schema. Pure.
 
 import { printJson } from '../../json/json-tree.ts';
 import { typeOf, type AvroType, type Field, type Primitive } from '../avro/avro-types.ts';

@@ -1,5 +1,5 @@
-// What a form offers for a value of a schema, whatever the format is: each part with its kind, its type in words and what may be left
-// out. The value itself stays JSON. Pure.
+// A format-independent description of the input form for a schema: each part's kind, type label and whether it is
+// optional. The edited value itself remains JSON. Pure.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 
@@ -9,50 +9,53 @@ export type FormType = { readonly words: string } & (
   | ChoiceForm
   | { readonly kind: 'enum'; readonly symbols: readonly Json[] }
   | { readonly kind: 'number' | 'truth' | 'null' | 'any' }
-  /** `isFree`: any text will do, the empty one included. */
+  /** `isFree` means that any string is valid, including the empty one. */
   | { readonly kind: 'text'; readonly isFree?: boolean }
 );
 
 export type RecordForm = {
   readonly kind: 'record';
-  /** Asked for when they are shown: a type may hold itself. */
+  /** Evaluated lazily, because a type can be recursive. */
   readonly fields: () => readonly FormField[];
 };
 
 export type FormField = {
   readonly name: string;
-  /** Another name that the writer takes. */
+  /** An alternative field name that the writer accepts. */
   readonly alias?: string;
   readonly type: FormType;
   readonly doc: string | null;
-  /** What it means to leave the field out; null: it is needed. */
+  /** Describes the effect of omitting the field, or null if the field is required. */
   readonly absent: string | null;
-  /** Of the fields with the same name here only one can be set. */
+  /** The name of the field's oneof. Only one field of a oneof can be set. */
   readonly oneof?: string | null;
 };
 
-/** Several types may stand here, as in a union. */
+/** A choice between several types, such as a union. */
 export type ChoiceForm = {
   readonly kind: 'choice';
   readonly options: () => readonly FormType[];
-  /** Which option the value is written as, and the value without the option's name; null: none fits. */
+  /** Returns the option that a value belongs to and the unwrapped value, or null if none matches. */
   readonly chosen: (value: Json) => ChosenOption | null;
-  /** How a value of this option is written. */
+  /** Returns the JSON that represents `value` as the option at `index`. */
   readonly written: (index: number, value: Json) => Json;
 };
 export type ChosenOption = { readonly index: number; readonly value: Json };
 
-/** Whether it has fields of its own inside, which need room. */
+/** Whether the type has nested fields and therefore needs a wide layout. */
 export function isBroad(type: FormType, depth = 0): boolean {
   if (type.kind === 'record' || depth > broadDepthMax) return true;
   if (type.kind === 'list' || type.kind === 'map') return isBroad(type.items(), depth + 1);
   return type.kind === 'choice' && type.options().some((option) => isBroad(option, depth + 1));
 }
 
-/** Lists may hold lists without an end. */
+/** Bounds the recursion, since list types can nest indefinitely. */
 const broadDepthMax = 3;
 
-/** What is there before anybody types. Only what has no other beginning: an empty text, a list without items. */
+/**
+ * Returns the initial value for a type, such as an empty string or list. A record starts with only its required
+ * containers and constants.
+ */
 export function blankOf(type: FormType, depth = 0): Json {
   switch (type.kind) {
     case 'record': {
@@ -91,27 +94,29 @@ export function blankOf(type: FormType, depth = 0): Json {
   }
 }
 
-/** A type that needs itself has no end. */
+/** Bounds the recursion for a type that requires itself. */
 const blankDepthMax = 5;
 
-/** Its own value says nothing: what is inside does. */
+/** Whether the type needs no input of its own: a container or a single-valued enum. */
 function isSurrounding(type: FormType): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';
 }
 
-/** The field's value under either of its names; undefined: it is left out. */
+/** Returns the field's value under its name or alias, or undefined if it is omitted. */
 export function memberOf(value: Json | undefined, { name, alias }: FormField): Json | undefined {
   if (!isObject(value)) return undefined;
   return value.has(name) || alias === undefined ? value.get(name) : value.get(alias);
 }
 
-/** Members that the schema does not know. */
+/** Returns the members that are not in the schema. */
 export function oddMembers(value: JsonObject, fields: readonly FormField[]): readonly (readonly [string, Json])[] {
   return [...value].filter(([key]) => !fields.some(({ name, alias }) => name === key || alias === key));
 }
 
-/** New members stand where the schema has them; undefined leaves the field out. */
+/**
+ * Sets a field, inserting it in schema order and clearing the rest of its oneof. An undefined `next` removes the field.
+ */
 export function withMember(
   value: Json | undefined,
   fields: readonly FormField[],
@@ -136,7 +141,7 @@ export function withMember(
   return new Map(kept.toSpliced(place + 1, 0, [field.name, next]));
 }
 
-/** Whether a value may be meant as this type, though it need not be whole yet. */
+/** Whether a possibly incomplete value could belong to this type. */
 export function couldBe(type: FormType, value: Json): boolean {
   switch (type.kind) {
     case 'record':
@@ -168,7 +173,7 @@ export function couldBe(type: FormType, value: Json): boolean {
   }
 }
 
-/** What a person typed into a field for numbers. What is none stays a text, so that it is refused in its own words. */
+/** Parses the input of a number field. Invalid input stays a string, so that the writer's error can quote it. */
 export function typedNumber(text: string): Json {
   return /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(text.trim()) ? new JsonNumber(text.trim()) : text;
 }

@@ -1,10 +1,11 @@
-// A form for values of a JSON Schema. Keywords that a form can't show (if, not, patterns of names) still judge the value. Pure.
+// Builds the input form description for a JSON Schema. Keywords that a form cannot show (if, not, patternProperties)
+// still apply during validation. Pure.
 
 import { isArray, isObject, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { merged, referredTo } from '../json/json-parts.ts';
 import { couldBe, type FormField, type FormType } from './form-type.ts';
 
-/** A schema may refer to itself without a level between. */
+/** Bounds the recursion for a schema that references itself directly. */
 const stepsMax = 20;
 
 export function jsonForm(root: Json): FormType {
@@ -56,12 +57,12 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
   }
 }
 
-/** With what it refers to, and all that must hold beside it. */
+/** Merges the schema with its `$ref` and `allOf` parts. */
 function resolved(schema: Json, root: Json, steps = 0): JsonObject {
   if (!isObject(schema) || steps > stepsMax) return new Map();
   const [reference, all] = [schema.get('$ref'), schema.get('allOf')];
   const parts = [...(typeof reference === 'string' ? [referredTo(root, reference)] : []), ...(isArray(all) ? all : [])];
-  // What the schema itself says is more than what it refers to.
+  // The schema's own keywords override those of its parts.
   const around = parts.map((part) => resolved(part, root, steps + 1));
   const own = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
   return [...around, new Map(own)].reduce<JsonObject>(merged, new Map());
@@ -104,7 +105,7 @@ function objectForm(schema: JsonObject, root: Json): FormType {
     const whole = resolved(each, root);
     const [doc, given] = [whole.get('description'), whole.get('default')];
     const isNeeded = isArray(required) && required.includes(name);
-    // Nobody fills in a default that a JSON Schema has: it is only told.
+    // JSON Schema defaults are annotations and are never filled in, so the form only displays them.
     const absent = given === undefined ? 'left out' : `left out, default ${printJson(given)}`;
     return {
       name,
@@ -118,7 +119,7 @@ function objectForm(schema: JsonObject, root: Json): FormType {
 
 function itemsOf(schema: JsonObject): Json {
   const items = schema.get('items') ?? true;
-  // Each place of a tuple has a type of its own.
+  // Each position of a tuple has its own type, so allow any JSON.
   return isArray(items) || schema.has('prefixItems') ? true : items;
 }
 

@@ -1,4 +1,4 @@
-// A form for a message of a .proto file. Pure.
+// Builds the input form description for a Protobuf message. Pure.
 
 import type { MessageField, MessageType, ScalarName, ValueType } from '../protobuf/message-types.ts';
 import { wrappedScalar } from '../protobuf/proto-reader.ts';
@@ -61,7 +61,7 @@ function scalarForm(name: ScalarName): FormType {
   return { kind: 'number', words: name };
 }
 
-/** What readers see where nothing was written. */
+/** Describes the default value that consumers see for an unset field. */
 function zeroOf(type: ValueType): string {
   if (type.kind === 'enum') return type.names.get(0) ?? '0';
   if (type.kind === 'message') return 'not set';

@@ -37,7 +37,7 @@ const choice = (type: FormType, name: string) => {
   return inner;
 };
 
-test('an Avro record has its fields with their types in words, docs and defaults', () => {
+test('lists an Avro record’s fields with their type labels, docs and defaults', () => {
   const form = valueForm(avro, null);
   expect(fieldsOf(form).map(({ name, type, absent, doc }) => [name, type.kind, type.words, absent, doc])).toEqual([
     ['id', 'number', 'long', null, 'Never reused'],
@@ -51,7 +51,7 @@ test('an Avro record has its fields with their types in words, docs and defaults
   expect(printJson(blankOf(form))).toBe('{"address":{},"tags":[]}');
 });
 
-test('members are added in the schema’s order, and every digit stays', () => {
+test('inserts members in schema order and preserves all digits', () => {
   const form = valueForm(avro, null);
   const text = '{"level":"HIGH","odd":1.10,"id":9223372036854775807}';
   const value = withMember(parseJson(text), fieldsOf(form), field(form, 'note'), '');
@@ -64,19 +64,19 @@ test('members are added in the schema’s order, and every digit stays', () => {
   expect(typedNumber('12.')).toBe('12.');
 });
 
-test('the branch of a union that somebody chose is the one that is written', () => {
+test('writes the union branch that the user chose', () => {
   const ref = choice(valueForm(avro, null), 'ref');
   const note = choice(valueForm(avro, null), 'note');
   expect([note.chosen(null)?.index, note.chosen('')?.index]).toEqual([0, 1]);
   expect(ref.written(0, '12')).toBe('12');
-  // A text in the field for the number: it is refused there, not written as the text.
+  // Text entered for the int branch must stay in that branch and fail, instead of being written as a string.
   const mistyped = ref.written(1, '12a');
   expect(printJson(mistyped)).toBe('{"int":"12a"}');
   expect(ref.chosen(mistyped)).toMatchObject({ index: 1, value: '12a' });
   expect(ref.chosen(new Map())).toMatchObject({ index: 2 });
 });
 
-test('of a oneof only one field stays, and both names of a field are its own', () => {
+test('keeps only one field of a oneof, and accepts a field’s proto and JSON names', () => {
   const schema: WritingSchema = {
     kind: 'PROTOBUF',
     text: `syntax = "proto3"; import "google/protobuf/timestamp.proto";
@@ -100,7 +100,7 @@ test('of a oneof only one field stays, and both names of a field are its own', (
   expect(printJson(withMember(given, fieldsOf(form), field(form, 'cash'), new Map()))).toBe('{"id":1,"cash":{}}');
 });
 
-test('a JSON Schema has references, alternatives and members of any name', () => {
+test('supports JSON Schema references, alternatives and additional properties', () => {
   const schema: WritingSchema = {
     kind: 'JSON',
     text: JSON.stringify({
@@ -134,14 +134,14 @@ test('a JSON Schema has references, alternatives and members of any name', () =>
   expect(by.chosen(blank ?? null)).toMatchObject({ index: 1 });
 });
 
-test('a schema that is only references has an end', () => {
+test('terminates on self-referencing schemas', () => {
   const endless = '{"anyOf":[{"$ref":"#"},{"type":"null"}]}';
   expect(valueForm({ kind: 'JSON', text: endless }, null).kind).toBe('choice');
   const needsItself = '{"type":"record","name":"A","fields":[{"name":"a","type":"A"}]}';
   expect(isObject(blankOf(valueForm({ kind: 'AVRO', text: needsItself }, null)))).toBe(true);
 });
 
-test('what the form begins with and fills in can be written', () => {
+test('the writer accepts a blank form once its required fields are filled in', () => {
   const form = valueForm(avro, null);
   let value: Json = blankOf(form);
   const typed: readonly (readonly [string, Json])[] = [

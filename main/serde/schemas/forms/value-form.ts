@@ -1,4 +1,4 @@
-// The door to forms: what a form offers for a value, by a schema of any format. Pure.
+// Builds the input form description for an Avro, Protobuf or JSON schema. Pure.
 
 import { parseJson } from '../../json/json-tree.ts';
 import { avroDocument } from '../avro/avro-document.ts';
@@ -8,7 +8,7 @@ import type { FormType } from './form-type.ts';
 import { jsonForm } from './json-form.ts';
 import { protoForm } from './proto-form.ts';
 
-/** `message`: of Protobuf, null for the first one. Throws InvalidSchema. */
+/** `message` is the Protobuf message type, or null for the first one. Throws InvalidSchema. */
 export function valueForm(schema: WritingSchema, message: string | null): FormType {
   const { kind, text } = schema;
   switch (kind) {

@@ -29,17 +29,17 @@ test.each([
   ['{"id":1,"owner":{"name":5}}', 'owner.name: "string" is needed, not "number"'],
   ['{"id":1,"owner":5}', 'owner: it fits none of the alternatives'],
   ['{"id":1,"mail":"x"}', 'mail: String does not match format "email"'],
-])('%s is refused: %s', (json, message) => {
+])('rejects %s: %s', (json, message) => {
   expect(() => jsonChecker(JSON.stringify(schema))(parseJson(json))).toThrow(message);
 });
 
-test('a value that fits is written as it is, without spaces', () => {
+test('writes a valid value unchanged except for whitespace', () => {
   const writer = messageWriter({ kind: 'JSON', text: JSON.stringify(schema) }).writing(null);
   const bytes = writeJson(writer, '{ "kind": "a",\n "id": 9007199254740993 }');
   expect(Buffer.from(bytes).toString()).toBe('{"kind":"a","id":9007199254740993}');
 });
 
-test('a schema that refers to what is not there says so', () => {
+test('throws InvalidSchema for an unresolved reference or a malformed schema', () => {
   expect(() => jsonChecker('{"$ref":"other.json"}')(1 as never)).toThrow(InvalidSchema);
   expect(() => jsonChecker('[]')).toThrow(InvalidSchema);
 });

@@ -1,4 +1,4 @@
-// Whether a value is one of a JSON Schema, and if not, what is wrong and where. Drafts 4 to 2020-12. Pure.
+// Validates a value against a JSON Schema (drafts 4 to 2020-12) and reports what is wrong and where. Pure.
 
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from '@cfworker/json-schema';
 import { errorMessage } from '../../../core/error-message.ts';
@@ -6,7 +6,7 @@ import { printJson, type Json } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
 import { ValueProblem, type ValuePath } from '../value-problem.ts';
 
-/** Throws InvalidSchema; what it returns throws ValueProblem. */
+/** Throws InvalidSchema. The returned function throws ValueProblem for an invalid value. */
 export function jsonChecker(text: string): (value: Json) => void {
   const schema = schemaOf(text);
   const validator = new Validator(schema, draftOf(schema), false);
@@ -41,18 +41,18 @@ function validate(validator: Validator, value: Json): ReturnType<Validator['vali
   try {
     return validator.validate(JSON.parse(printJson(value)));
   } catch (error) {
-    // A reference that leads nowhere comes out here.
+    // The validator throws on an unresolved reference.
     throw new InvalidSchema(errorMessage(error).split('\n')[0] ?? '', { cause: error });
   }
 }
 
-/** Say only that something inside is wrong. */
+/** Keywords whose errors only indicate that a nested schema failed. */
 const wrappers = new Set([
   ...['properties', 'patternProperties', 'items', 'prefixItems', 'allOf', '$ref', '$recursiveRef', 'dependentSchemas'],
   ...['additionalProperties', 'unevaluatedProperties', 'additionalItems', 'unevaluatedItems', 'if', 'then', 'else'],
 ]);
 
-/** The first that names a cause; of alternatives the cause inside, where one goes deeper than the others. */
+/** Picks the first error that names a cause. For `anyOf` and `oneOf`, prefers an error at a deeper path. */
 function tellingError(errors: readonly OutputUnit[]): OutputUnit | undefined {
   const first = errors.find(({ keyword }) => !wrappers.has(keyword));
   if (first?.keyword !== 'anyOf' && first?.keyword !== 'oneOf') return first ?? errors[0];
@@ -68,7 +68,7 @@ function pathOf(location: string): ValuePath {
     .map((part) => (/^\d+$/.test(part) ? Number(part) : part));
 }
 
-/** From the library's words, where they can be plainer. */
+/** Rewrites the validator's messages in plainer terms. */
 const plainer: readonly (readonly [theirs: RegExp, ours: string])[] = [
   [/^Instance type "(.*?)" is invalid. Expected "(.*)"\.$/, '"$2" is needed, not "$1"'],
   [/^Instance does not have required property (".*")\.$/, '$1 is missing'],

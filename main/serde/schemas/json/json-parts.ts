@@ -1,8 +1,8 @@
-// What a JSON Schema says in several places: references, and schemas that must all hold. Pure.
+// Resolves JSON Schema references and merges schemas that apply together. Pure.
 
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 
-/** `true`, which allows everything, where the reference leads nowhere. */
+/** Returns `true`, the schema that allows everything, if the reference cannot be resolved. */
 export function referredTo(root: Json, reference: string): Json {
   const [address = '', pointer = ''] = reference.split('#', 2);
   let found: Json | undefined = address === '' ? root : addressed(root, address);
@@ -13,7 +13,7 @@ export function referredTo(root: Json, reference: string): Json {
   return found ?? true;
 }
 
-/** A schema inside of this one that has the address. */
+/** Finds the definition whose name or `$id` is `address`. */
 function addressed(root: Json, address: string): Json | undefined {
   if (!isObject(root)) return undefined;
   for (const place of ['$defs', 'definitions']) {
@@ -25,7 +25,7 @@ function addressed(root: Json, address: string): Json | undefined {
   return undefined;
 }
 
-/** Properties and what is required add up; of other keywords the later one counts. */
+/** Combines `properties` and `required`. For other keywords, the second schema wins. */
 export function merged(first: JsonObject, second: JsonObject): JsonObject {
   const whole = new Map([...first, ...second]);
   const [a, b] = [first.get('properties'), second.get('properties')];

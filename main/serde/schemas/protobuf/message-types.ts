@@ -1,4 +1,4 @@
-// Messages of .proto files as their readers and writers need them: fields with the types that their names stand for. Pure.
+// Protobuf message types with their field types resolved, as the reader and writer need them. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 import { schemaTexts, withReferences } from '../schema-text.ts';
@@ -17,7 +17,7 @@ import { wellKnownText } from './well-known-files.ts';
 
 export type ScalarName = keyof typeof scalarWires;
 
-/** How each is written: varint, 8 bytes, length and bytes, 4 bytes. */
+/** The wire type of each scalar: 0 is varint, 1 is 8 bytes, 2 is length-delimited and 5 is 4 bytes. */
 export const scalarWires = {
   double: 1,
   float: 5,
@@ -40,14 +40,14 @@ export type ValueType = { readonly kind: 'scalar'; readonly name: ScalarName } |
 export type EnumType = {
   readonly kind: 'enum';
   readonly fullName: string;
-  /** The first name of a number is the one that is shown. */
+  /** If a number has aliases, its first name is used. */
   readonly names: ReadonlyMap<number, string>;
   readonly numbers: ReadonlyMap<string, number>;
 };
 export type MessageType = {
   readonly kind: 'message';
   readonly fullName: string;
-  /** By number, lowest first. */
+  /** Keyed by field number, in ascending order. */
   readonly fields: ReadonlyMap<number, MessageField>;
 };
 export type MessageField = {
@@ -55,31 +55,31 @@ export type MessageField = {
   readonly jsonName: string;
   readonly number: number;
   readonly type: ValueType;
-  /** Of a map, whose values have `type`. */
+  /** The key type if the field is a map. `type` is then the value type. */
   readonly mapKey: ScalarName | null;
   readonly isRepeated: boolean;
-  /** Written between two tags, without its length. */
+  /** Groups are delimited by start and end tags instead of a length. */
   readonly isGroup: boolean;
   readonly isPacked: boolean;
   readonly isRequired: boolean;
-  /** Without it, a value that is its type's default is not written. */
+  /** If false, the type's default value is not written. */
   readonly hasPresence: boolean;
   readonly oneof: string | null;
 };
 
 export class MessageTypes {
-  /** Full names, to choose from. */
+  /** The full names of all message types. */
   readonly names: readonly string[];
-  /** Of the main file, in their order. */
+  /** The top-level messages of the main file, in declaration order. */
   readonly #roots: readonly Placed[];
   readonly #names: ProtoNames;
   readonly #files: readonly ProtoFile[];
-  /** By the full name of a message. */
+  /** Keyed by the message's full name. */
   readonly #fileOf: ReadonlyMap<string, ProtoFile>;
   readonly #messages = new Map<string, MessageType>();
 
   /**
-   * `isMainFirst`: the first file is what messages are written with; else the one whose messages no other uses. Throws
+   * With `isMainFirst`, the first file is the main one. Otherwise it is the file that no other file uses. Throws
    * InvalidSchema.
    */
   constructor(text: string, { isMainFirst = false }: { readonly isMainFirst?: boolean } = {}) {
@@ -97,7 +97,7 @@ export class MessageTypes {
     this.#roots = rootsOf((isMainFirst ? first : this.#mainFile()) ?? first);
   }
 
-  /** Those of the main file, which messages can be written with. */
+  /** The full names of the main file's message types, which are the ones that framing can identify. */
   get ownNames(): readonly string[] {
     const withNested = (message: Placed): readonly string[] => [
       message.fullName,
@@ -106,7 +106,7 @@ export class MessageTypes {
     return this.#roots.flatMap(withNested);
   }
 
-  /** By its full or last name; null: the first one of the main file. */
+  /** Finds a message type by its full or unqualified name. Null selects the main file's first message. */
   find(name: string | null): MessageType {
     const wanted = name ?? this.#roots[0]?.fullName ?? '';
     const found = this.names.includes(wanted) ? wanted : this.names.find((each) => each.endsWith(`.${wanted}`));
@@ -114,19 +114,19 @@ export class MessageTypes {
     return this.#message(found);
   }
 
-  /** Null: not in this schema. */
+  /** Returns null if the schema has no such message. */
   known(fullName: string): MessageType | null {
     return this.#names.find(`.${fullName}`, '')?.kind === 'message' ? this.#message(fullName) : null;
   }
 
-  /** The message at these places: the first number counts the outermost, the others what is nested in it. */
+  /** Resolves message indexes: the first selects a top-level message, and each further one a nested message. */
   nameAt([first = 0, ...rest]: readonly number[]): string | null {
     let found = this.#roots[first];
     for (const place of rest) found = found && nestedOf(found)[place];
     return found?.fullName ?? null;
   }
 
-  /** Null: the message is not of the main file. */
+  /** Returns the message indexes, or null if the message is not in the main file. */
   placesOf(fullName: string): readonly number[] | null {
     let messages = this.#roots;
     const places: number[] = [];
@@ -149,7 +149,7 @@ export class MessageTypes {
     if (type?.kind !== 'message') throw new InvalidSchema(`type ${fullName} can’t be read or written here`);
     const fields = new Map<number, MessageField>();
     const message: MessageType = { kind: 'message', fullName, fields };
-    // It may hold itself.
+    // Register the message before resolving its fields, because it can be recursive.
     this.#messages.set(fullName, message);
     const syntax = this.#fileOf.get(fullName)?.syntax ?? 'proto2';
     const placed = (own: Pick<Message, 'fields' | 'groups'>, oneof: string | null) => [
@@ -193,7 +193,7 @@ export class MessageTypes {
     return found.type?.kind === 'enum' ? enumType(found.fullName, found.type) : this.#message(found.fullName);
   }
 
-  /** Of several pasted files the one whose messages no other uses: the framing counts its messages only. */
+  /** Picks the pasted file whose messages no other file uses. Message indexes refer only to that file. */
   #mainFile(): ProtoFile | null {
     const files = this.#files.filter((file) => rootsOf(file).length > 0);
     const used = new Set<ProtoFile>();
@@ -225,7 +225,7 @@ function placed(types: ProtoFile['types'], around: string): readonly Placed[] {
   );
 }
 
-/** With those inside of others. */
+/** Includes nested messages. */
 function messagesOf(file: ProtoFile): readonly Placed[] {
   const withNested = (message: Placed): readonly Placed[] => [message, ...nestedOf(message).flatMap(withNested)];
   return rootsOf(file).flatMap(withNested);
@@ -245,7 +245,7 @@ function scalarNamed(name: string): ScalarName {
   throw new InvalidSchema(`${name} can’t be the type of a key`);
 }
 
-/** As protoc makes the names in JSON. */
+/** Derives the JSON name of a field as protoc does. */
 function camelCase(name: string): string {
   return name.replace(/_+(.?)/g, (_all, next: string) => next.toUpperCase());
 }

@@ -1,7 +1,7 @@
-// A .proto file as data: everything that its text says, but comments. Pure.
+// The syntax tree of a .proto file, without comments. Pure.
 
 export type ProtoFile = {
-  /** null: not said, which means proto2. An edition is its year. */
+  /** Null if omitted, which means proto2. For an edition, its year. */
   readonly syntax: string | null;
   readonly packageName: string | null;
   readonly imports: readonly string[];
@@ -39,7 +39,7 @@ export type EnumValue = { readonly name: string; readonly number: number; readon
 
 export type Field = {
   readonly label: 'optional' | 'required' | 'repeated' | null;
-  /** A scalar, the name of a type as it is written, or `map<key, value>`. */
+  /** A scalar, a type name as written in the source, or `map<key, value>`. */
   readonly type: string;
   readonly name: string;
   readonly number: number;
@@ -53,7 +53,7 @@ export type Oneof = {
   readonly groups: readonly Group[];
 };
 
-/** Of proto2: a field together with its message. */
+/** A proto2 group, which declares a field and its message type together. */
 export type Group = Pick<Field, 'label' | 'name' | 'number'> & Pick<Message, 'fields' | 'groups'>;
 export type Extend = { readonly name: string; readonly fields: readonly Field[] };
 export type ExtensionRange = { readonly numbers: Numbers; readonly options: readonly ProtoOption[] };
@@ -72,15 +72,15 @@ export type Method = {
   readonly options: readonly ProtoOption[];
 };
 
-/** Of a `reserved` or `extensions` line: names, numbers, and ranges with both ends. */
+/** The contents of a `reserved` or `extensions` statement: names, numbers and inclusive ranges. */
 export type Numbers = readonly (string | number | readonly [from: number, to: number])[];
 
-/** `name` as it is written: `deprecated`, `(my.option).part`. */
+/** `name` is the source text, such as `deprecated` or `(my.option).part`. */
 export type ProtoOption = { readonly name: string; readonly value: OptionValue };
 
 export type OptionValue =
   | { readonly kind: 'text'; readonly text: string }
-  /** A number, true, false, or the name of an enum's value. */
+  /** A number, a boolean or the name of an enum value. */
   | { readonly kind: 'word'; readonly word: string }
   | { readonly kind: 'list'; readonly items: readonly OptionValue[] }
   | { readonly kind: 'fields'; readonly fields: readonly (readonly [key: string, value: OptionValue])[] };
@@ -116,7 +116,7 @@ export function fieldOfGroup({ label, name, number }: Group): Field {
   return { label, type: name, name: name.toLowerCase(), number, options: [] };
 }
 
-/** The messages that its groups define, below it. */
+/** Returns the nested message types that a message's groups define. */
 export function messagesOfGroups({ groups, oneofs }: Message): readonly Message[] {
   return [...groups, ...oneofs.flatMap((oneof) => oneof.groups)].map(({ name, fields, groups: inside }) => ({
     kind: 'message',
@@ -132,7 +132,7 @@ export function messagesOfGroups({ groups, oneofs }: Message): readonly Message[
   }));
 }
 
-/** An option as text; null when it is not set. */
+/** Returns an option's value as text, or null if it is unset or not a scalar. */
 export function optionText(options: readonly ProtoOption[], name: string): string | null {
   const value = options.find((option) => option.name === name)?.value;
   return value?.kind === 'text' ? value.text : value?.kind === 'word' ? value.word : null;

@@ -1,12 +1,12 @@
-// Protobuf's wire form without a schema, as far as the bytes tell: fields by number, and what could be text, else a message, else
-// bytes. Pure.
+// Decodes Protobuf without a schema. Fields are listed by number, and length-delimited values are tried as text, then
+// as a message, and otherwise shown as hex. Pure.
 
 import { utf8Of } from '../../../core/bytes.ts';
 import { ByteReader, exact, hexText, SchemaProblem } from '../byte-reader.ts';
 import type { Members } from '../value-json.ts';
 
 const depthMax = 100;
-/** A group of proto2 is written between two tags with its number. */
+/** The wire types of the two tags that enclose a proto2 group. */
 export const groupWires = { start: 3, end: 4 } as const;
 
 type Tag = readonly [number: number, wire: number];
@@ -15,7 +15,7 @@ export function readWithoutSchema(bytes: Uint8Array, from: number): unknown {
   return readFields(new ByteReader(bytes, from), 0);
 }
 
-/** `group`: the number of the group whose end they reach to; null: all that is left. */
+/** Reads up to the end tag of `group`, or to the end of the input if `group` is null. */
 function readFields(reader: ByteReader, depth: number, group: number | null = null): Members {
   const result: Members = new Map();
   while (group !== null || reader.left > 0) {

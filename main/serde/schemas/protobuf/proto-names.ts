@@ -1,5 +1,4 @@
-// What the names in a .proto file stand for: types of the file itself, of its references, and the well-known ones that every
-// registry brings along. Pure.
+// Resolves type names in a .proto file against the file itself, its references and the well-known types. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 import {
@@ -13,15 +12,15 @@ import {
 } from './proto-file.ts';
 import { wellKnownEnums, wellKnownMessages } from './well-known-types.ts';
 
-/** A type with its place. */
+/** A resolved type and its qualified names. */
 export type NamedType = {
   readonly fullName: string;
-  /** Without the package. */
+  /** The name without the package. */
   readonly localName: string;
   readonly kind: 'message' | 'enum';
-  /** null: a well-known one, whose fields are not here. */
+  /** Null for a well-known type whose definition is not loaded. */
   readonly type: ProtoType | null;
-  /** It comes from another file. */
+  /** Whether the type is defined in another file. */
   readonly isForeign: boolean;
 };
 
@@ -45,7 +44,7 @@ export class ProtoNames {
     this.#add(file.types, this.packageName, '', false);
   }
 
-  /** Looks from a scope (`package.Message`) outwards, as protoc does; null: nowhere. */
+  /** Searches outwards from a scope (`package.Message`), as protoc does. Returns null if the name is not found. */
   find(name: string, scope: string): NamedType | null {
     if (name.startsWith('.')) return this.#get(name.slice(1));
     for (let around = scope; ; around = around.slice(0, Math.max(0, around.lastIndexOf('.')))) {
@@ -61,7 +60,7 @@ export class ProtoNames {
     throw new InvalidSchema(`there is no type "${name}" in this schema or its references`);
   }
 
-  /** Also of a field that is a map by the message that stands for its entries, as descriptors have it. */
+  /** Recognizes both `map<K, V>` and a map entry message, which is how descriptors represent maps. */
   mapType(type: string, scope: string): MapType | null {
     if (scalarTypes.has(type)) return null;
     const found = mapTypeOf(type) ?? this.find(type, scope)?.type ?? null;

@@ -1,4 +1,4 @@
-// Reads .proto files, proto2 and proto3. What a name stands for is looked up later. Pure.
+// Parses proto2 and proto3 files. Type names are resolved later. Pure.
 
 import {
   fieldNumberMax,
@@ -24,12 +24,12 @@ export function parseProto(text: string): ProtoFile {
   return new ProtoParser(text).file();
 }
 
-/** Of a text that holds several files, each with its own `syntax` or `package`. Throws InvalidSchema. */
+/** Parses concatenated files, each starting with its own `syntax` or `package`. Throws InvalidSchema. */
 export function parseProtoFiles(text: string): readonly ProtoFile[] {
   return new ProtoParser(text).files();
 }
 
-/** Nobody nests messages this deeply; a parser without a limit would end with a full stack. */
+/** Deeper than any real schema. Without a limit, the parser could overflow the stack. */
 const depthMax = 100;
 const labels: readonly string[] = ['optional', 'required', 'repeated'];
 
@@ -47,7 +47,7 @@ class ProtoParser {
     return files;
   }
 
-  /** `isOneOfMany`: it ends where the next one begins. */
+  /** With `isOneOfMany`, stops at the start of the next file. */
   file(isOneOfMany = false): ProtoFile {
     const tokens = this.#tokens;
     let syntax: string | null = null;
@@ -75,7 +75,7 @@ class ProtoParser {
           tokens.expect(';');
           break;
         case 'edition':
-          // No registry takes them yet. Messages are read and written as ever.
+          // Editions cannot be registered, but they are accepted for decoding and encoding messages.
           if (!isOneOfMany) tokens.fail('editions are not supported');
           tokens.expect('=');
           syntax = tokens.text();
@@ -374,7 +374,7 @@ class ProtoParser {
       tokens.takes(':');
       const value = this.#value();
       const before = fields.get(key);
-      // A key that is there twice is a list.
+      // A repeated key becomes a list.
       fields.set(key, before === undefined ? value : { kind: 'list', items: [...itemsOf(before), ...itemsOf(value)] });
       if (!tokens.takes(',')) tokens.takes(';');
     }
@@ -397,7 +397,7 @@ function itemsOf(value: OptionValue): readonly OptionValue[] {
   return value.kind === 'list' ? value.items : [value];
 }
 
-/** A field's default and its name in JSON are printed behind its other options. */
+/** Moves `default` and `json_name` after a field's other options, which is where they are printed. */
 export function specialLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
   const isSpecial = ({ name }: ProtoOption) => name === 'default' || name === 'json_name';
   const special = options.filter(isSpecial).toSorted((a, b) => (a.name < b.name ? -1 : 1));

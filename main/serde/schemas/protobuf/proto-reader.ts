@@ -1,5 +1,4 @@
-// Protobuf's wire form, read by a .proto file. Fields that are not there are left out, as on the wire; those that the schema
-// does not know are shown by number. Pure.
+// Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
 import { ByteReader, exact, hexText, SchemaProblem } from '../byte-reader.ts';
 import { protobufBytes } from '../byte-text.ts';
@@ -43,12 +42,12 @@ export class ProtoReader {
     this.#types = types;
   }
 
-  /** Throws SchemaProblem when the bytes are no such message. */
+  /** Throws SchemaProblem if the bytes do not match the message type. */
   read(bytes: Uint8Array, from: number, type: MessageType): unknown {
     return this.#message(new ByteReader(bytes, from), type);
   }
 
-  /** `group`: its number, where it ends with a tag and not with the bytes. */
+  /** `group` is the field number if the message is a group, which ends at a tag instead of at the end of the input. */
   #message(reader: ByteReader, type: MessageType, group: number | null = null): unknown {
     if (reader.path.length > depthMax) reader.fail('the message is nested too deeply');
     const result: Members = new Map();
@@ -74,7 +73,7 @@ export class ProtoReader {
       return;
     }
     if (isRepeated && wire === 2 && wireOf(type) !== 2) {
-      // Packed: the values one after another.
+      // A packed field holds consecutive values without tags.
       const inner = new ByteReader(lengthAndBytes(reader));
       while (inner.left > 0) append(result, name, this.#value(inner, type));
       return;
@@ -84,7 +83,10 @@ export class ProtoReader {
     else result.set(name, value);
   }
 
-  /** A compiled descriptor, as clients in Python register it, does not keep apart groups and messages. */
+  /**
+   * Accepts group encoding for any message field, because the compiled descriptors that Python clients register do not
+   * distinguish groups from messages.
+   */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number): unknown {
     if (type.kind === 'message' && wire === groupWires.start) return this.#message(reader, type, number);
     expectWire(reader, type, wire);
@@ -96,7 +98,7 @@ export class ProtoReader {
     const entry = new ByteReader(lengthAndBytes(reader));
     entry.path.push(...reader.path);
     const keyType: ValueType = { kind: 'scalar', name: mapKey };
-    // A part that is not there has its type's default.
+    // A missing key or value has its type's default.
     let key = this.#defaultOf(keyType);
     let value = this.#defaultOf(type);
     while (entry.left > 0) {
@@ -131,13 +133,13 @@ export class ProtoReader {
     return scalarDefault(type.name);
   }
 
-  /** Well-known messages as people write them. */
+  /** Converts well-known messages to their JSON representation. */
   #plain(name: string, fields: Members): unknown {
     if (!name.startsWith('google.protobuf.')) return fields;
     const whole = (field: string): bigint => BigInt((fields.get(field) ?? 0) as number | bigint);
     const nanoseconds = (): bigint => whole('seconds') * 1_000_000_000n + whole('nanos');
     const wrapped = wrappedScalar(name);
-    // A wrapper around a type's default is empty: it is there, and says false, 0 or "".
+    // A wrapper of a default value is an empty message, which means false, 0 or "".
     if (wrapped !== null) return fields.get('value') ?? scalarDefault(wrapped);
     switch (name) {
       case 'google.protobuf.Timestamp':
@@ -159,7 +161,7 @@ export class ProtoReader {
     }
   }
 
-  /** With the message that it holds, where this schema knows it. */
+  /** Unpacks the embedded message if the schema defines its type. */
   #any(fields: Members): unknown {
     const url = String(fields.get('type_url') ?? '');
     const type = this.#types.known(url.slice(url.lastIndexOf('/') + 1));
@@ -182,7 +184,7 @@ function append(result: Members, name: string, value: unknown): void {
   else result.set(name, [value]);
 }
 
-/** Well-known messages that JSON shows as something else than their fields. */
+/** Whether the type is a well-known message with a special JSON representation. */
 export function hasOwnJson({ fullName }: MessageType): boolean {
   return fullName.startsWith('google.protobuf.') && fullName !== 'google.protobuf.Empty';
 }

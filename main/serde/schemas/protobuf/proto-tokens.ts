@@ -1,4 +1,4 @@
-// The words and signs of a .proto file, without spaces and comments. Pure.
+// Tokenizes a .proto file, skipping whitespace and comments. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
 
@@ -38,7 +38,7 @@ export class ProtoTokens {
     if (!this.takes(text)) this.fail(`"${text}" is expected${this.isAtEnd ? '' : ` instead of "${this.peek()}"`}`);
   }
 
-  /** A name, perhaps with dots. */
+  /** Reads an identifier, which may be qualified with dots. */
   name(what: string): string {
     if (!/^\.?[A-Za-z_][\w.]*$/.test(this.peek())) this.fail(`${what} is expected instead of "${this.peek()}"`);
     return this.next();
@@ -53,7 +53,7 @@ export class ProtoTokens {
     return text.startsWith('-') ? -value : value;
   }
 
-  /** Parts that stand beside each other are one. */
+  /** Reads a string literal, concatenating adjacent literals. */
   text(): string {
     if (!isQuoted(this.peek())) this.fail(`a text in quotes is expected instead of "${this.peek()}"`);
     let text = '';

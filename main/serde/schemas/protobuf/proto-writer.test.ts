@@ -19,7 +19,7 @@ const readBack = (text: string, json: string): string => {
   return jsonOfValue(new ProtoReader(types).read(write(text, json), 0, types.find(null)));
 };
 
-test('a value that was written is read back the same, whatever the schema', () => {
+test('round-trips random values of random schemas', () => {
   for (let seed = 1; seed <= 400; seed++) {
     const { text, json } = randomProto(seededRandom('protobuf', seed));
     expect(readBack(text, json), `seed ${seed}: ${text}`).toBe(json);
@@ -55,11 +55,11 @@ test.each([
   ['bytes are Base64, or hex', 'bytes a = 1; bytes b = 2;', '{"a":"_w==","b":"0xff"}', '0a01ff1201ff'],
   ['enums by name or number', 'enum E { Z = 0; A = 1; } E a = 1; E b = 2;', '{"a":"A","b":7}', '08011007'],
   ['a map', 'map<int32, string> m = 1;', '{"m":{"7":"x"}}', '0a050807120178'],
-])('%s', (_name, fields, json, hex) => {
+])('encoding: %s', (_name, fields, json, hex) => {
   expect(hexOf(fields, json)).toBe(hex);
 });
 
-test('well-known types are written as people write them', () => {
+test('round-trips well-known types in their JSON representation', () => {
   const fields = `google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2; google.protobuf.Struct more = 3;
     google.protobuf.Int64Value big = 4; google.protobuf.Value any_json = 5; google.protobuf.Any any = 6;
     google.type.Money price = 7; google.protobuf.Value nothing = 8; google.protobuf.Any span = 9;`;
@@ -86,25 +86,25 @@ test.each([
   ],
   ['map<string, N> m = 1;', '{"m":{"x y":{"n":"a"}}}', 'm["x y"].n: a whole number is needed, not "a"'],
   ['E e = 1;', '{"e":"B"}', 'e: one of Z, A is needed, not "B"'],
-])('%s refuses %s: %s', (fields, json, message) => {
+])('%s rejects %s: %s', (fields, json, message) => {
   const text = `${head} message M { ${fields} message N { int32 n = 1; } enum E { Z = 0; A = 1; } }`;
   expect(() => write(text, json)).toThrow(message);
 });
 
-test('the paths of a mask have the names of JSON', () => {
+test('converts FieldMask paths from JSON names to field names', () => {
   const text = `${head} message M { google.protobuf.FieldMask changed = 1; }`;
   expect(readBack(text, '{"changed":"user.displayName,photo"}')).toBe(
     '{"changed":{"paths":["user.display_name","photo"]}}',
   );
 });
 
-test('proto2 wants what is required, and writes defaults', () => {
+test('proto2 enforces required fields and writes default values', () => {
   const text = 'message M { required int32 n = 1; optional bool b = 2; repeated int32 r = 3; }';
   expect(() => write(text, '{}')).toThrow('n: this field is required');
   expect(Buffer.from(write(text, '{"n":0,"b":false,"r":[1]}')).toString('hex')).toBe('080010001801');
 });
 
-test('groups of proto2 are written between two tags, and read back', () => {
+test('round-trips proto2 groups between start and end tags', () => {
   const text = `message M {
     repeated group Result = 1 { required string url = 2; optional group Site = 5 { optional int32 rank = 1; } }
     oneof way { group Post = 7 { optional int32 zip = 1; } string mail = 8; }
@@ -115,7 +115,7 @@ test('groups of proto2 are written between two tags, and read back', () => {
   expect(readBack(text, json)).toBe(json);
 });
 
-test('a group that the schema does not know is shown by its number, and one that is cut off is no message', () => {
+test('shows an unknown group by number and rejects a truncated one', () => {
   const types = new MessageTypes('message M { optional int32 n = 1; }');
   const read = (hex: string) => jsonOfValue(new ProtoReader(types).read(Buffer.from(hex, 'hex'), 0, types.find(null)));
   expect(read('1b08051c0807')).toBe('{"unknown 3":[{"1":5}],"n":7}');
@@ -123,7 +123,7 @@ test('a group that the schema does not know is shown by its number, and one that
   expect(() => read('1b080524')).toThrow('wire type 4');
 });
 
-test('a file that is imported and not used does not take the place of the main one', () => {
+test('does not mistake an unused import for the main file', () => {
   const other = 'syntax = "proto3"; package b; message Unused { string s = 1; }';
   const types = new MessageTypes(`${head} message M { int32 n = 1; message In { message Deep { } } }\n${other}`, {
     isMainFirst: true,

@@ -1,5 +1,5 @@
-// JSON as Protobuf's wire form, by the canonical mapping, and by what the reader shows: names as in the file, bytes as hex. Fields are
-// written by number, lowest first. Pure.
+// Encodes JSON as Protobuf. Accepts the canonical JSON mapping as well as the reader's output (original field names,
+// bytes as hex). Fields are written in ascending order of number. Pure.
 
 import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
@@ -20,7 +20,7 @@ import {
 import { groupWires } from './proto-guess.ts';
 import { hasOwnJson, wrappedScalar } from './proto-reader.ts';
 
-/** What it returns throws ValueProblem for a value that does not fit. */
+/** The returned function throws ValueProblem if a value does not match the message type. */
 export function protoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
   return (value) => new ProtoWriter(types).message(type, value);
 }
@@ -38,7 +38,7 @@ const integerBits: ReadonlyMap<ScalarName, readonly [bits: number, isSigned: boo
   ['fixed64', [64, false]],
 ]);
 const perSecond = 1_000_000_000n;
-/** Years 1 to 9999, which is what a Timestamp can say. */
+/** The valid range of a Timestamp: years 1 to 9999. */
 const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
 class ProtoWriter {
@@ -61,7 +61,7 @@ class ProtoWriter {
         if (one !== undefined) this.#field(out, field, one.value);
         else if (field.isRequired) this.#place.fail('this field is required');
       };
-      // Who writes "1.5s" does not see the fields behind it.
+      // Keep the internal fields of a well-known type out of error paths, since the user wrote only "1.5s".
       if (wellKnown === null) this.#place.within(one?.name ?? field.name, write);
       else write();
     }
@@ -72,7 +72,7 @@ class ProtoWriter {
     return this.#place.fail(`${wanted} is needed, not ${shown(value)}`);
   }
 
-  /** By the name in the file or the one in JSON. null is the same as nothing, but where null is a value. */
+  /** Matches members to fields by original or JSON name. Null means unset, except for Value and NullValue fields. */
   #given(
     type: MessageType,
     value: JsonObject,
@@ -180,7 +180,7 @@ class ProtoWriter {
     }
   }
 
-  /** The mapping has long numbers in quotes; both ways are taken for all. */
+  /** The JSON mapping quotes 64-bit integers. Both forms are accepted for every integer type. */
   #integer(name: ScalarName, value: Json): bigint {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
     const whole = wholeOf(text) ?? this.#fail('a whole number', value);
@@ -205,7 +205,9 @@ class ProtoWriter {
     return this.#fail(`one of ${[...numbers.keys()].join(', ')}`, value);
   }
 
-  /** The fields behind what people write; null: it has no other form, or is given by its fields. */
+  /**
+   * Expands the JSON representation of a well-known type into its fields. Returns null if the value needs no expansion.
+   */
   #wellKnown(type: MessageType, value: Json): JsonObject | null {
     if (!type.fullName.startsWith('google.protobuf.')) return null;
     if (wrappedScalar(type.fullName) !== null) return new Map([['value', value]]);
@@ -253,7 +255,7 @@ class ProtoWriter {
   }
 }
 
-/** In JSON they have the names of JSON: "user.displayName" is the field user.display_name. */
+/** Converts JSON paths to field names: "user.displayName" becomes user.display_name. */
 function pathsOf(mask: string): readonly string[] {
   const paths = mask.split(',').filter((path) => path !== '');
   return paths.map((path) => path.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));
@@ -264,7 +266,7 @@ function takesNull({ type }: MessageField): boolean {
   return name === 'google.protobuf.Value' || name === 'google.protobuf.NullValue';
 }
 
-/** A map's keys are texts in JSON, whatever they are. */
+/** Map keys are always strings in JSON, so boolean keys need converting. */
 function keyOf(type: ScalarName, key: string): Json {
   return type === 'bool' && (key === 'true' || key === 'false') ? key === 'true' : key;
 }
@@ -277,7 +279,7 @@ function valueField(value: Json): string {
   return isArray(value) ? 'list_value' : 'struct_value';
 }
 
-/** `isMoment`: the nanoseconds count on from the second before. A length of time has the same sign in both. */
+/** For a Timestamp (`isMoment`), nanos is never negative. For a Duration, seconds and nanos have the same sign. */
 function secondsAndNanos(nanoseconds: bigint, isMoment = false): JsonObject {
   const rest = nanoseconds % perSecond;
   const nanos = isMoment && rest < 0n ? rest + perSecond : rest;

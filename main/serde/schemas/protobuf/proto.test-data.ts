@@ -1,10 +1,9 @@
-// .proto files with fields of every type, and values of them as readers show them: for tests that hold what comes out against
-// what went in.
+// Random .proto files covering all field types, with values in the reader's JSON form, for round-trip tests.
 
 import { hexOf } from '../../../core/bytes.ts';
 
 type Random = { below(limit: number): number; bytes(count: number): Uint8Array };
-/** The name of a type, and a way to make its values; of those that are their type's default, none. */
+/** A type name and a function that generates non-default values of that type. */
 type Made = { readonly type: string; readonly value: () => string };
 
 export function randomProto(random: Random): { readonly text: string; readonly json: string } {

@@ -1,4 +1,5 @@
-// What Google's and Confluent's own files define: nearly everybody imports them, and registries ask for no reference to them. Pure.
+// Definitions of Google's and Confluent's well-known types, which schemas can import without a registry reference.
+// Pure.
 
 export const wellKnownText = `
 syntax = "proto3";

@@ -1,4 +1,4 @@
-// Names of the types that every registry brings along. Pure.
+// The names of the types that are built into every registry. Pure.
 
 const named = (packageName: string, names: string): readonly string[] =>
   names.split(/\s+/).map((name) => `${packageName}.${name}`);
