@@ -3,7 +3,7 @@
 import { configError } from '../broker/metadata/configs/config-definition.ts';
 import { brokerConfigs } from '../broker/metadata/configs/config-schema.ts';
 import { parseListenerSetting } from '../broker/metadata/configs/listener-settings.ts';
-import { managedSettings } from '../cluster/supervisor/decided-settings.ts';
+import { managedSettings } from '../cluster/supervisor/managed-settings.ts';
 import { nearest } from '../core/nearest.ts';
 
 export type ConfigProblem = {

@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../core/error-message.ts';
 import { effectOf } from '../contract/changes.ts';
-import { isUp } from '../contract/broker-standing.ts';
+import { isUp } from '../contract/broker-status.ts';
 import type { ConnectionSecrets, ExternalSettings } from '../contract/connection-views.ts';
 import { inputs, type ClusterChannel, type PushPayloads } from '../contract/contract.ts';
 import type { EndpointHandlers, EngineApi } from '../contract/host.ts';

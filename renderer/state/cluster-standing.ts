@@ -1,7 +1,7 @@
 // The overall state of the cluster. The engine reports whether it runs. Its health is computed from the same brokers
 // and partitions as the matrix, so that the two always agree. Pure.
 
-import { isUp } from '../../main/contract/broker-standing.ts';
+import { isUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import { summarise } from './matrix-rows.ts';

@@ -33,7 +33,7 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { ClusterError, requireOk } from '../cluster-error.ts';
 import { scramUpsertion } from './scram-upsertion.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { pollUntil } from '../client/poll-until.ts';
 
 const any = 1;
 /** An empty list selects all users. So does null, but Kafka then never responds to an unauthorized client. */

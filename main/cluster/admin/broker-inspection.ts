@@ -17,7 +17,7 @@ import { alterBrokerConfig, findBroker } from './alter-broker-config.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import { requireOk } from '../cluster-error.ts';
 import { allConfigsOf, configView, resourceType } from './config-views.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { pollUntil } from '../client/poll-until.ts';
 import { loggersOf, setLogLevel } from './logger-levels.ts';
 
 type BrokerHandlers = Pick<EndpointHandlers, keyof BrokerOutputs>;

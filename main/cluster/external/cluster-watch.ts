@@ -6,11 +6,11 @@ import { usesTls, type ExternalSettings } from '../../contract/connection-views.
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
 import type { ClusterView, SecuredView } from '../../contract/views.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { pollUntil } from '../client/poll-until.ts';
 import { ClusterViewState, idleWorkload } from '../view/cluster-view.ts';
 import { NetworkError, type Clock, type Timer } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
-import { BrokerHealthCheck } from './broker-pulse.ts';
+import { BrokerHealthCheck } from './broker-health-check.ts';
 import { changesBetween } from './observed-changes.ts';
 import { reportsOf, type MessagesIn } from './observed-reports.ts';
 import type { Observation, SeenBroker } from './observation.ts';

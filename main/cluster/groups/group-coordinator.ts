@@ -11,7 +11,7 @@ import type { Api } from '../../wire/protocol/schema.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
 import type { TopicPartition } from '../client/partition-leaders.ts';
-import { topicInResponse } from '../client/topic-in-answer.ts';
+import { topicInResponse } from '../client/topic-in-response.ts';
 import { ClusterError, isDenied, requireOk } from '../cluster-error.ts';
 import { committedOf, offsetFetchRequest, type CommittedOffset } from './committed-offsets.ts';
 

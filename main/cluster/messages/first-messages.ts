@@ -3,7 +3,7 @@
 
 import { ClusterError } from '../cluster-error.ts';
 import type { ClusterClient } from '../client/cluster-client.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { pollUntil } from '../client/poll-until.ts';
 import type { MessageView } from '../../contract/endpoints/messages.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { MessageReader } from './message-reader.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { NetworkError, type Clock, type Network } from '../../runtime/runtime.ts';
 import { FreePorts } from './free-ports.ts';
-import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './places.ts';
+import { assignBrokerPorts, assignRegistryPort, assignSecuredPorts } from './port-assignment.ts';
 import type { Topology } from './topology.ts';
 
 /** Fakes a machine with the ports in `listening` in use, and a manual clock. */

@@ -8,7 +8,7 @@ import { ClusterDirectory } from './cluster-directory.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { ProfileName } from './profiles.ts';
 import { mergedAccess, usesGeneratedCertificates, type SecuredAccess } from '../security/secured-access.ts';
-import { rejectManagedSettings } from './decided-settings.ts';
+import { rejectManagedSettings } from './managed-settings.ts';
 import { sweepLeftovers } from './leftovers.ts';
 import { Supervisor, type BrokerEnd } from './supervisor.ts';
 import { ensureCertificates } from '../security/tls-material.ts';
@@ -20,7 +20,7 @@ import {
   assignRegistryPort,
   assignSecuredPorts,
   type PortSources,
-} from './places.ts';
+} from './port-assignment.ts';
 import { brokersMax, logDirsMax, type Topology } from './topology.ts';
 
 export type LaunchOptions = {

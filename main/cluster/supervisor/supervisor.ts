@@ -19,7 +19,7 @@ import { brokersSeeEachOther } from './readiness.ts';
 import { SupervisedBroker, type ForwardedReport } from './supervised-broker.ts';
 import { securedView } from './secured-view.ts';
 import type { FreePorts } from './free-ports.ts';
-import { assignAddedBrokerPorts } from './places.ts';
+import { assignAddedBrokerPorts } from './port-assignment.ts';
 import {
   brokerProperties,
   clientBootstrapOf,

@@ -4,8 +4,8 @@ import type { Runtime } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { ClusterClient } from '../client/cluster-client.ts';
-import { waitForTopicPropagation } from '../client/until-all-know.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { waitForTopicPropagation } from '../client/topic-propagation.ts';
+import { pollUntil } from '../client/poll-until.ts';
 import { ClusterError } from '../cluster-error.ts';
 import type { FirstTopic } from './first-topic.ts';
 

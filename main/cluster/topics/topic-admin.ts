@@ -20,7 +20,7 @@ import { sendToLeaders, listOffsets, partitionsOf } from '../client/partition-le
 import { electionLosses, type LastHighWatermarkLookup } from './election-losses.ts';
 import type { ThrottleStore } from './move-throttle.ts';
 import { Reassignment } from './reassignment.ts';
-import { pollUntil } from '../client/until-seen.ts';
+import { pollUntil } from '../client/poll-until.ts';
 
 const timeoutMs = 10_000;
 const unknownOffset = -1;

@@ -22,7 +22,7 @@ import { groupView } from './group-view.ts';
 import { ChangedKeys } from './changed-keys.ts';
 import type { ClusterReport, SeenGroup, SeenReplica } from './cluster-report.ts';
 import { CounterRates } from './counter-rates.ts';
-import { EventBuffer, type RareEventCategory } from './kept-events.ts';
+import { EventBuffer, type RareEventCategory } from './event-buffer.ts';
 import { KnownBroker, type BrokerFacts, type BrokerStatus } from './known-broker.ts';
 import { lastKnownEndOf, partitionView, readableEndOf, type KnownPartition } from './partition-view.ts';
 import { activeControllerOf, quorumView } from './quorum-view.ts';

@@ -21,7 +21,7 @@ import { randomUuid } from '../../wire/protocol/uuid.ts';
 import type { Processes } from '../../runtime/processes.ts';
 import type { Runtime } from '../../runtime/runtime.ts';
 import { workspacesMax } from '../../contract/workspace-views.ts';
-import { topologyBrokersFrom } from './broker-places.ts';
+import { topologyBrokersFrom } from './topology-brokers.ts';
 import { readSecrets, secretNames, writeSecrets } from './connection-secrets.ts';
 import { copyTree, treeBytes } from './copy-tree.ts';
 import { freePortRange, portsOf } from './port-ranges.ts';

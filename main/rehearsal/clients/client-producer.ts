@@ -3,7 +3,7 @@
 // so it can not do a preset truthfully. Not here: transactions.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { pollUntil } from '../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { partitionOfKey } from '../../wire/protocol/partitioning.ts';
 import { BatchBuilder, type NewRecord, type NewRecordHeader } from '../../wire/records/batch-builder.ts';

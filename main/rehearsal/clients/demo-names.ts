@@ -2,7 +2,7 @@
 // such a topic, nor a demo consumer into such a group and past records that nobody has read.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
-import { waitForTopicPropagation } from '../../cluster/client/until-all-know.ts';
+import { waitForTopicPropagation } from '../../cluster/client/topic-propagation.ts';
 import { firstMessages } from '../../cluster/messages/first-messages.ts';
 import type { GroupView } from '../../contract/views.ts';
 import type { Clock, Runtime } from '../../runtime/runtime.ts';

@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, Layout } from '../../contract/lab-views.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { pollUntil } from '../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../cluster/client/poll-until.ts';
 import { GroupLoad } from '../clients/group-load.ts';
 import { createTopic, removeTopicIfThere } from '../drills/drill-admin.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';

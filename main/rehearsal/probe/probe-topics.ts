@@ -3,8 +3,8 @@
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { listOffsets, type ListedOffset, type TopicPartition } from '../../cluster/client/partition-leaders.ts';
-import { waitForTopicPropagation } from '../../cluster/client/until-all-know.ts';
-import { pollUntil } from '../../cluster/client/until-seen.ts';
+import { waitForTopicPropagation } from '../../cluster/client/topic-propagation.ts';
+import { pollUntil } from '../../cluster/client/poll-until.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 import { ErrorCode, errorName } from '../../wire/protocol/errors.ts';
 import { createTopic } from '../drills/drill-admin.ts';

@@ -1,6 +1,6 @@
 // The state of the cluster in one sentence, the most serious problem first. Pure.
 
-import { isUp } from '../../../main/contract/broker-standing.ts';
+import { isUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
 import type { Tone } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { formatDuration, listed, plural } from '../../text/format.ts';

@@ -3,7 +3,7 @@
   import Crown from '@lucide/svelte/icons/crown';
   import Pause from '@lucide/svelte/icons/pause';
   import Play from '@lucide/svelte/icons/play';
-  import { isUp } from '../../../main/contract/broker-standing.ts';
+  import { isUp } from '../../../main/contract/broker-status.ts';
   import { getModel, getPage } from '../../state/context.ts';
   import { standingOf, summarise } from '../../state/matrix-rows.ts';
   import { addRates, rateSum, rateText } from '../../state/rate-sum.ts';

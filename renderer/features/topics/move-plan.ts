@@ -1,7 +1,7 @@
 // Where replicas are to be: changed partition by partition or for many at once, weighed before anything is sent. Pure.
 
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
-import { isUp } from '../../../main/contract/broker-standing.ts';
+import { isUp } from '../../../main/contract/broker-status.ts';
 import { partitionName } from '../../../main/core/ids.ts';
 import { planEven, planReplicationFactor } from '../../../main/core/replica-balance.ts';
 import { type PlacedPartition, planLeaving, type SpreadBroker } from '../../../main/core/replica-spread.ts';

@@ -11,7 +11,7 @@ import { describeClusterApi } from '../../../wire/protocol/messages/describe-clu
 import { unregisterBrokerApi } from '../../../wire/protocol/messages/unregister-broker.ts';
 import type { Runtime } from '../../../runtime/runtime.ts';
 import { ClusterClient } from '../../client/cluster-client.ts';
-import { pollUntil } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { describeQuorum } from '../../quorum/quorum-admin.ts';
 import type { Supervisor } from '../supervisor.ts';

@@ -6,7 +6,7 @@ import { incrementalAlterConfigsApi } from '../../../wire/protocol/messages/incr
 import { alterBrokerConfig, findBroker } from '../../admin/alter-broker-config.ts';
 import { configView, resourceType } from '../../admin/config-views.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
-import { pollUntil } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/poll-until.ts';
 import { requireOk } from '../../cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 

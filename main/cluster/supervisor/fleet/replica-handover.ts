@@ -8,7 +8,7 @@ import { pause } from '../../../runtime/pause.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import type { ClusterClient } from '../../client/cluster-client.ts';
-import { pollUntil } from '../../client/until-seen.ts';
+import { pollUntil } from '../../client/poll-until.ts';
 import { ClusterError, requireOk } from '../../cluster-error.ts';
 import { alterReassignments, listReassignments, type ReassignmentTarget } from '../../topics/reassignments.ts';
 

@@ -1,7 +1,7 @@
 // The topic that holds a registry's state: one partition, compacted. Made when it is missing; one that is there is taken over.
 
 import { resourceType } from '../../../cluster/admin/config-views.ts';
-import { pollUntil } from '../../../cluster/client/until-seen.ts';
+import { pollUntil } from '../../../cluster/client/poll-until.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../../cluster/cluster-error.ts';
 import type { Clock } from '../../../runtime/runtime.ts';

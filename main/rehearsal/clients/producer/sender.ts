@@ -3,7 +3,7 @@
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
-import { topicInResponse } from '../../../cluster/client/topic-in-answer.ts';
+import { topicInResponse } from '../../../cluster/client/topic-in-response.ts';
 import { NetworkError, type Runtime, type Timer } from '../../../runtime/runtime.ts';
 import { ErrorCode, errorName, invalidatesMetadata, isRetriable } from '../../../wire/protocol/errors.ts';
 import { produceApi, type ProduceResponse } from '../../../wire/protocol/messages/produce.ts';

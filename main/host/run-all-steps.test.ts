@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runAllSteps } from './in-turn.ts';
+import { runAllSteps } from './run-all-steps.ts';
 
 test('runs every step despite failures, and throws the first error', async () => {
   const done: string[] = [];

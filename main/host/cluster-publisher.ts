@@ -1,7 +1,7 @@
 // Publishes a local cluster's view, with at most ten deltas per second. While a user is on call, a filter hides the
 // incident's secret actions from pages and commands. Drill recorders see everything.
 
-import { isUp } from '../contract/broker-standing.ts';
+import { isUp } from '../contract/broker-status.ts';
 import type { Pushes } from '../contract/pushes.ts';
 import type { ActiveFault, ClusterDelta, ClusterView } from '../contract/views.ts';
 import type { WorkspaceFigures } from '../contract/workspace-views.ts';

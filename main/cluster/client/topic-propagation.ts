@@ -4,7 +4,7 @@
 import { NetworkError, type Clock } from '../../runtime/runtime.ts';
 import { metadataApi } from '../../wire/protocol/messages/metadata.ts';
 import type { ClusterClient } from './cluster-client.ts';
-import { pollUntil } from './until-seen.ts';
+import { pollUntil } from './poll-until.ts';
 
 const answerWithinMs = 2000;
 

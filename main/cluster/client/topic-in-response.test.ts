@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { zeroUuid } from '../../wire/protocol/uuid.ts';
-import { topicInResponse } from './topic-in-answer.ts';
+import { topicInResponse } from './topic-in-response.ts';
 
 test('a topic is matched by name, or by id if the response has no names', () => {
   const byName = [

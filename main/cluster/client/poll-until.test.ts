@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { pollUntil } from './until-seen.ts';
+import { pollUntil } from './poll-until.ts';
 
 test.each([
   ['seen at once', 0, 0],

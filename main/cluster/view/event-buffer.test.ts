@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { eventsMax, type JournalEvent } from '../../contract/views.ts';
-import { EventBuffer } from './kept-events.ts';
+import { EventBuffer } from './event-buffer.ts';
 
 const ready = (sequence: number): JournalEvent => ({
   id: `supervisor:${sequence}`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
-import { BrokerHealthCheck } from './broker-pulse.ts';
+import { BrokerHealthCheck } from './broker-health-check.ts';
 
 function start(answerMs: () => number | null) {
   const world = new SimulatedWorld({ seed: 1 });

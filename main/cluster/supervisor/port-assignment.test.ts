@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Network } from '../../runtime/runtime.ts';
 import type { FreePorts } from './free-ports.ts';
-import { assignBrokerPorts, assignExternalPorts, assignSecuredPorts } from './places.ts';
+import { assignBrokerPorts, assignExternalPorts, assignSecuredPorts } from './port-assignment.ts';
 import type { Topology } from './topology.ts';
 
 const stored: Topology = {
