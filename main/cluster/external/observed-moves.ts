@@ -46,17 +46,17 @@ export class MoveObserver {
   }
 
   /**
-   * Attaches reassignments to the topics' partitions. `told` is the list fetched from the controller in the same poll.
+   * Attaches reassignments to the topics' partitions. `reported` is the list fetched from the controller in the same poll.
    */
-  join(topics: Observation['topics'], told: Moves | null): Observation['topics'] {
+  join(topics: Observation['topics'], reported: Moves | null): Observation['topics'] {
     const earlier = this.#last;
-    this.#last = told ?? earlier;
+    this.#last = reported ?? earlier;
     if (earlier.size === 0 && this.#last.size === 0) return topics;
     return new Map(
       [...topics].map(([name, topic]) => {
         const partitions = topic.partitions.map((each) => {
           const key = partitionName(name, each.partition);
-          return withMove(each, told?.get(key), earlier.get(key));
+          return withMove(each, reported?.get(key), earlier.get(key));
         });
         return [name, { ...topic, partitions }];
       }),
@@ -64,11 +64,11 @@ export class MoveObserver {
   }
 }
 
-function withMove(partition: Partition, told: Move | undefined, earlier: Move | undefined): Partition {
+function withMove(partition: Partition, reported: Move | undefined, earlier: Move | undefined): Partition {
   // The broker's metadata may still show a reassignment that the controller has ended. Treat it as in progress while an
   // added replica is not in sync.
   const unfinished = earlier?.adding.some((id) => !partition.inSyncReplicas.includes(id)) ? earlier : undefined;
-  const move = [told, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
+  const move = [reported, unfinished].find((each) => each !== undefined && areSame(each.replicas, partition.replicas));
   return move === undefined ? partition : { ...partition, move: { adding: move.adding, removing: move.removing } };
 }
 

@@ -214,7 +214,7 @@ function numbered(identity: ProducerIdentity | null, log: string): BatchOptions 
 }
 
 /**
- * Builds the error for a batch that may have been written. `code` is from the last attempt and may say nothing about
+ * Builds the error for a batch that may have been written. `code` is from the last attempt and may not apply to
  * earlier ones.
  */
 function unknownOutcomeError(code: number, topic: string, partition: number): ClusterError {

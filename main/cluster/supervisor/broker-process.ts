@@ -59,7 +59,7 @@ export class BrokerProcess {
     this.send({ type: isDataKept ? 'shutdown' : 'end' });
   }
 
-  /** Tells a stopping broker not to wait for a controller, because the quorum has lost its majority. */
+  /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
   quorumGone(): void {
     if (this.#state === 'stopping') this.send({ type: 'no-quorum' });
   }

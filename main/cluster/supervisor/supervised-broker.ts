@@ -149,7 +149,7 @@ export class SupervisedBroker {
     await this.#ended(process, stopTimeoutMs);
   }
 
-  /** Tells a stopping broker not to wait for a controller, because the quorum has lost its majority. */
+  /** Signals a stopping broker not to wait for a controller, because the quorum has lost its majority. */
   quorumGone(): void {
     this.#process?.quorumGone();
   }

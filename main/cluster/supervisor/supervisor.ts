@@ -155,7 +155,7 @@ export class Supervisor implements ClusterControl {
     await this.#options.freePorts.close();
   }
 
-  /** Once the quorum has lost its majority, tells the remaining brokers to stop waiting for a controller. */
+  /** Once the quorum has lost its majority, signals the remaining brokers to stop waiting for a controller. */
   #hurryTheRest(): void {
     const voters = votersOf(this.#topology).map(({ id }) => this.#brokers.get(id));
     if (voters.filter((voter) => voter?.isAlive === true).length * 2 > voters.length) return;

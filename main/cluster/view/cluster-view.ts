@@ -72,7 +72,7 @@ export class ClusterViewState {
   #wallMs = 0;
   #number = 0;
 
-  // What changed since the last delta.
+  // Changes since the last delta.
   #factsChanged = false;
   #quorumChanged = false;
   readonly #changes = {

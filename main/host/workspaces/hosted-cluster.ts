@@ -1,4 +1,4 @@
-// What the app needs from a cluster that it shows, local or external.
+// The interface that local and external clusters offer to the app.
 
 import type { EngineApi } from '../../contract/host.ts';
 import type { WorkspaceFigures } from '../../contract/workspace-views.ts';
