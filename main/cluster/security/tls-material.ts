@@ -118,7 +118,7 @@ function authorityOf(disk: Disk, directory: TlsDirectory): Certificate {
   };
 }
 
-/** Files that `createCertificates` would write over. */
+/** Returns the existing files that `createCertificates` would overwrite. */
 export function conflictingFiles({ disk, directory, clients = [] }: Omit<MaterialOptions, 'clock'>): readonly string[] {
   const names = new Set([defaultClient, ...clients]);
   const { authorityFile, authorityKeyFile, brokerFile } = directory;

@@ -4,7 +4,7 @@ import type { Clock, Disk } from '../../runtime/runtime.ts';
 
 const pieceBytes = 4 * 1024 * 1024;
 
-/** `throwIfCancelled` is called after each step, and ends the copy by throwing. */
+/** Copies a directory tree. `throwIfCancelled` runs after each chunk, and can abort the copy. */
 export async function copyTree(
   disk: Disk,
   clock: Clock,
