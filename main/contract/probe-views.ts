@@ -42,7 +42,8 @@ export type RecordFate = {
 export type MomentResult = {
   readonly moment: Moment;
   /**
-   * `sound` or `broken` indicates whether the guarantee held. `not reached` means that the program never sent the request.
+   * `sound` or `broken` indicates whether the guarantee held. `not reached` means that the program never sent the
+   * request.
    */
   readonly outcome: 'sound' | 'broken' | 'not reached';
   readonly elapsedMs: number;

@@ -46,7 +46,8 @@ export class MoveObserver {
   }
 
   /**
-   * Attaches reassignments to the topics' partitions. `reported` is the list fetched from the controller in the same poll.
+   * Attaches reassignments to the topics' partitions. `reported` is the list fetched from the controller in the same
+   * poll.
    */
   join(topics: Observation['topics'], reported: Moves | null): Observation['topics'] {
     const earlier = this.#last;

@@ -118,7 +118,9 @@ export class Supervisor implements ClusterControl {
     return this.#topology;
   }
 
-  /** Starts all brokers; resolves when each is unfenced and sees all others. Throws ClusterError when one can't start. */
+  /**
+   * Starts all brokers; resolves when each is unfenced and sees all others. Throws ClusterError when one can't start.
+   */
   async startAll(): Promise<{ readyMs: number }> {
     const { clock } = this.#options.runtime;
     const begunMs = clock.monotonicMs();

@@ -22,8 +22,8 @@ const byBrokers = -1;
 const anyGroup = 'highwater';
 
 /**
- * Resolves when every partition has a leader and every broker knows the topics. Throws ClusterError with Kafka's reason when a
- * topic can't be created.
+ * Resolves when every partition has a leader and every broker knows the topics. Throws ClusterError with Kafka's reason
+ * when a topic can't be created.
  */
 export async function createFirstTopics(
   runtime: Runtime,
