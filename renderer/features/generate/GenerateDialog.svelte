@@ -1,4 +1,4 @@
-<!-- Fills a topic with made-up messages: by its schema or a template, at a rate, with the keys that one chooses. -->
+<!-- Starts generating messages into a topic from its schema or a template, with a chosen rate and key distribution. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { MessagePlan } from '../../../main/serde/generator/message-generator.ts';
@@ -20,7 +20,7 @@
   const { cluster, generations, screen, workspaces } = getPage();
   const model = getModel();
   const form = new GenerateForm(cluster.bridge);
-  // Made anew for each topic.
+  // The component is recreated for each topic.
   untrack(() => void form.load(topic, Boolean(model.current.facts.schemaRegistryUrl)));
 
   const own = $derived(workspaces.find(workspace));
@@ -66,7 +66,7 @@
           value={form.subject ?? ''}
           onchange={({ currentTarget }) => {
             const { value } = currentTarget;
-            // Until that schema is there, and if it never comes, the list shows what makes the values.
+            // Keep showing the current source until the schema has loaded, since loading can fail.
             currentTarget.value = form.subject ?? '';
             void form.chooseSubject(value || null);
           }}

@@ -1,4 +1,4 @@
-<!-- On every screen while messages are generated: into which topic, how fast it really goes, and the way to stop it. -->
+<!-- A bar on every screen that shows each generation run's topic and actual rate, with a Stop button. -->
 <script lang="ts">
   import Factory from '@lucide/svelte/icons/factory';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-// What made-up messages are made of: chosen from the topic's subjects, shown by an example.
+// The state of the generate dialog: the source of keys and values, and an example value.
 
 import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
 import { errorMessage } from '../../../main/core/error-message.ts';
@@ -11,14 +11,14 @@ import { subjectsFor } from '../messages/produce/subjects-for.ts';
 
 export class GenerateForm {
   subjects = $state.raw<readonly string[]>([]);
-  /** Whose schema makes the values; null: the template. */
+  /** The subject whose schema generates the values, or null to use the template. */
   subject = $state<string | null>(null);
   message = $state<string | null>(null);
   template = $state(templateExample);
-  /** `schema`, `field:NAME`, `number` or `none`. */
+  /** The key source: `schema`, `field:NAME`, `number` or `none`. */
   key = $state('number');
   keySubject = $state<string | null>(null);
-  /** Why a schema can't be used now, and what asks for it again. */
+  /** Why a schema is unavailable, and how to retry. */
   problem = $state.raw<{ readonly refusal: Refusal; readonly onretry: () => unknown } | null>(null);
   #value = $state.raw<SchemaWriter | null>(null);
   #keys = $state.raw<SchemaWriter | null>(null);
@@ -37,14 +37,14 @@ export class GenerateForm {
       return errorMessage(error);
     }
   });
-  /** Of the value, without those that hold others. */
+  /** The value's top-level scalar fields, which can serve as the key. */
   readonly fields = $derived(
     this.subject === null
       ? []
       : (jsonMembers(this.example) ?? []).flatMap(({ name, text }) => (/^[[{]/.test(text) ? [] : [name])),
   );
 
-  /** null: something is missing. */
+  /** Null while a required schema is not loaded. */
   readonly plan = $derived.by((): Pick<MessagePlan, 'key' | 'value'> | null => {
     const value: PartPlan | null =
       this.subject === null ? { kind: 'template', template: this.template } : schemaPlan(this.#value, this.message);
@@ -89,7 +89,7 @@ export class GenerateForm {
     this.#chooseKey();
   }
 
-  /** The likeliest one that is offered. */
+  /** Picks a default key: the key schema, a field that looks like an id, or numbered keys. */
   #chooseKey(): void {
     if (this.key === 'schema') return;
     const id = this.fields.find((name) => /(?:id|key|number)$/i.test(name));

@@ -1,4 +1,4 @@
-// Words for how the keys of made-up messages are spread.
+// Labels and descriptions for the key distributions of generated messages.
 
 import { hotKeys, hotShare, type KeySkew } from '../../../main/serde/generator/key-skews.ts';
 

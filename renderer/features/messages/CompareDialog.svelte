@@ -1,4 +1,4 @@
-<!-- Two messages side by side: which facts differ, and their values line by line. -->
+<!-- Compares two messages: their metadata side by side, and a line diff of their values. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-<!-- As what keys or values are read. -->
+<!-- Selects the decoder for keys or values. -->
 <script lang="ts">
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import type { Part } from './message-parts.ts';
@@ -8,7 +8,7 @@
     decoder: Decoder;
     choices: readonly Decoder[];
     onchoose: (id: string) => void;
-    /** The person wants another schema. */
+    /** Called when the user wants to manage saved schemas. */
     onschemas: () => void;
   };
   const { part, decoder, choices, onchoose, onschemas }: Props = $props();
@@ -16,7 +16,7 @@
 
   function choose(select: HTMLSelectElement): void {
     if (select.value !== newSchema) return onchoose(select.value);
-    // The list shows again what is chosen; the dialog will choose.
+    // Restore the current selection. The schemas dialog sets the new decoder.
     select.value = decoder.id;
     onschemas();
   }

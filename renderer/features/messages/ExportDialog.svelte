@@ -1,4 +1,4 @@
-<!-- A file of messages: those that were chosen, those shown, everything that matches, or a range of offsets. -->
+<!-- Exports messages to a file: the selected ones, the visible ones, all matches, or a range of offsets. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import { getPage } from '../../state/context.ts';

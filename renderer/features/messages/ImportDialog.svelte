@@ -1,5 +1,7 @@
-<!-- Records from a file or a pasted text into a topic. Shows what was understood, and asks what the text leaves open,
-     before anything is written; afterwards what became of each record. -->
+<!--
+  Imports records from a file or pasted text into a topic. Shows a preview and resolves ambiguities before writing, and
+  shows the result of each record afterwards.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatBytes, formatCount } from '../../text/format.ts';
@@ -25,7 +27,7 @@
   $effect(() => () => job.end());
 
   let text = $state('');
-  /** null: as fast as it goes. */
+  /** Records per second, or null for no limit. */
   let rate = $state<number | null>(null);
   let picker = $state<HTMLInputElement | null>(null);
 
@@ -35,7 +37,7 @@
   const canImport = $derived(
     found !== null && !job.isReading && !asks && found.records > 0 && job.state.kind !== 'done',
   );
-  /** The same list while only counts move. */
+  /** Keeps its identity while only the counts change. */
   const shown = $derived(found?.shown ?? []);
   const rows = $derived(job.refusedRecords.length === 0 ? shown : [...shown, ...job.refusedRecords]);
   const submit = $derived.by(() => {
@@ -43,7 +45,7 @@
     return found === null || found.records === 0 ? 'Import' : `Import ${formatCount(found.records)}`;
   });
 
-  /** While somebody types, the text is read a little later. */
+  /** Debounces parsing while the user types. */
   const typingMs = 120;
   let typing: ReturnType<typeof setTimeout> | undefined;
   function type(value: string): void {
@@ -71,7 +73,7 @@
   }
 
   function stateOf({ index, problem }: ShownRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
-    // Until the questions are answered nothing is decided.
+    // An error is provisional until the open questions are answered.
     if (problem !== null && asks) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
     const outcome = job.outcomes.get(index);
@@ -140,7 +142,7 @@
           hidden
           onchange={(event) => {
             takeFile(event.currentTarget.files?.[0]);
-            // The same file may be chosen again after it was changed.
+            // Reset the input, so that the same file can be chosen again after an edit.
             event.currentTarget.value = '';
           }}
         />

@@ -1,4 +1,4 @@
-<!-- The messages of one topic: where to begin, what to look for, the list, one message in full. -->
+<!-- Browses the messages of one topic, with a start position, filters, the message list and a details panel. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import Factory from '@lucide/svelte/icons/factory';
@@ -46,7 +46,7 @@
   const { cluster, router, preferences, schemas, notices, screen } = getPage();
   const model = getModel();
   const lastCount = 200;
-  /** A search from the end looks at more than a page; ten times as many where that is not enough. */
+  /** The number of offsets that a search from the end covers at first. Each further search covers ten times as many. */
   const searchedFirst = 100_000;
   const askAfterMs = 250;
   const openedMs = Date.now();
@@ -56,7 +56,7 @@
     model.current.topics.filter((one) => preferences.showInternal || !one.internal || one.topic === topic),
   );
   const partitions = $derived(model.current.partitions.get(topic) ?? []);
-  /** Hundreds of other topics can wait until someone could open the list of them. */
+  /** Defer rendering the topic options, of which there can be hundreds. */
   let listsAll = $state(false);
   $effect(() => later(() => (listsAll = true)));
 
@@ -65,13 +65,13 @@
     (['oldest', 'offset', 'time', 'live'] as const).find((known) => known === router.query('from')) ?? 'last',
   );
   const offset = $derived(Number(router.query('offset')) || 0);
-  /** A link means the same moment in every time zone; an emptied field is not 1970. */
+  /** The URL stores an absolute time, so links work across time zones. An empty value means an hour ago, not 1970. */
   const timeMs = $derived(new Date(router.query('time')).getTime() || openedMs - 3_600_000);
   const back = $derived(Number(router.query('back')) || searchedFirst);
   const count = $derived(Math.min(messagesKeptMax, Number(router.query('count')) || lastCount));
   const partition = $derived(router.query('partition') === '' ? null : Number(router.query('partition')));
   const text = $derived(router.query('text'));
-  /** One that came with a link runs only when somebody says so. */
+  /** A filter expression from a link runs only after the user confirms it. */
   const linked = $derived(router.isChosen('where') ? '' : router.query('where'));
   const expression = $derived(linked === '' ? router.query('where') : '');
   const committed = $derived(router.query('isolation') === 'committed');
@@ -111,7 +111,7 @@
     where = router.query('where');
   });
   const searching = $derived(text !== '' || expression !== '');
-  /** What the list shows can be found. */
+  /** Search with the decoders of the list, so that any visible text can be found. */
   const searchedBy = $derived({
     key: choiceOf(keyDecoder, schemas.list),
     value: choiceOf(valueDecoder, schemas.list),
@@ -143,12 +143,12 @@
     };
   });
   untrack(() => feed.recall(question));
-  /** Compared by value: a restart drops the live rows, ends a pause and begins a search again. */
+  /** Compare the query by value: restarting it drops live rows, ends a pause and restarts a search. */
   const serializedQuestion = $derived(JSON.stringify(question));
   $effect(() => {
     void [serializedQuestion, again];
     const asked = untrack(() => question);
-    // Typing is awaited; whoever chose something else gets it at once.
+    // Debounce typing, but apply other changes immediately.
     const typing = untrack(() => feed.question !== null && feed.question.text !== asked.text);
     const timer = setTimeout(() => void feed.ask(asked), typing ? askAfterMs : 0);
     return () => clearTimeout(timer);
@@ -171,13 +171,14 @@
   let size = $state(Math.max(440, Math.round(innerWidth * 0.32)));
 
   const ends = $derived(new Map(partitions.map((one) => [one.partition, one.highWatermark ?? 0])));
-  // Committed readers may wait for transactions, however often they ask.
+  // The number of new offsets. Not counted at the end of a read_committed view, where open transactions can hold
+  // records back.
   const waiting = $derived(feed.paused || (feed.atEnd && !committed) ? feed.behind(ends) : 0);
-  /** After something was written here: who looks at the end sees it. */
+  /** Reloads after a produce or import. A live view picks up new records by itself. */
   function readNew(): void {
     if (begin !== 'live') again += 1;
   }
-  /** Offsets before where reading from the end began. */
+  /** The number of offsets before the range that was read from the end. */
   const leftOut = $derived.by(() => {
     if (begin !== 'last') return 0;
     const starts = new Map(feed.bounds.map((one) => [one.partition, one.logStartOffset]));
@@ -193,12 +194,12 @@
   }
   const total = $derived(feed.bounds.reduce((sum, one) => sum + Math.max(0, one.endOffset - one.logStartOffset), 0));
 
-  /** Records of today need no date. */
+  /** Show dates only if some record is not from today. */
   const dated = $derived(feed.messages.some(({ timestamp }) => !isToday(Number(timestamp))));
   let marked = $state.raw<ReadonlyMap<string, MessageView>>(new Map());
   const chosen = $derived([...marked.values()]);
   $effect(() => {
-    // What is chosen belongs to one topic.
+    // Clear the selection when the topic changes.
     void topic;
     marked = new Map();
   });
@@ -248,7 +249,7 @@
     draft = emptyDraft(partition);
     produceOpen = true;
   }
-  /** The list holds previews. */
+  /** Loads the full messages, since the list holds only previews. */
   async function whole(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
     try {
       return await Promise.all(messages.map((message) => wholeMessage(cluster.bridge, topic, message)));
@@ -524,7 +525,7 @@
 <style>
   .topic select {
     max-width: min(480px, 36vw);
-    /* As wide as the name that it shows, whatever others there are. */
+    /* Size the select to its current value instead of its longest option. */
     field-sizing: content;
     font-weight: 550;
     color: var(--text-1);

@@ -1,4 +1,4 @@
-<!-- A message's key or value in its row. Beside the value stands what else there is to say: headers, its transaction. -->
+<!-- The key or value cell of a message row. The value cell also shows badges for headers and transaction state. -->
 <script lang="ts">
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';

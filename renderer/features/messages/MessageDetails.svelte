@@ -1,4 +1,4 @@
-<!-- One message in full: value, key, headers, and how it lies in its batch. -->
+<!-- Details of one message: its value, key, headers and batch metadata. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
@@ -37,9 +37,9 @@
   const nothing: Decoded = { text: '', kind: 'text', problem: null };
   let tab = $state('value');
   let look = $state<'pretty' | 'raw' | 'hex'>('pretty');
-  /** Characters drawn at once. */
+  /** The maximum number of characters to render. */
   const textShownMax = 200_000;
-  /** Longer ones are loaded when somebody asks for them. */
+  /** Larger messages are loaded only on request. */
   const loadedAtOnceMax = 1024 * 1024;
   const full = new Loaded<MessageView>();
   const shown = $derived(full.value ?? message);
@@ -54,7 +54,7 @@
   const decoded = $derived<Decoded>(
     (tab === 'key' ? readPart(shown, 'key', keyDecoder) : readPart(shown, 'value', valueDecoder)) ?? nothing,
   );
-  /** Raw is what Copy takes, and what filters see. */
+  /** Formatting is for display only. Copy and filters use the raw text. */
   const isPretty = $derived(look === 'pretty' && decoded.kind === 'json');
   const text = $derived(isPretty ? indentJson(shownText(decoded), textShownMax) : decoded.text);
   const isLong = $derived(text.length > textShownMax);

@@ -1,4 +1,4 @@
-<!-- Below the list: how much is shown, which range was looked at, what could not be, and the way on. -->
+<!-- The footer of the message list: counts, the range that was read, errors, and paging buttons. -->
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, listed, plural } from '../../text/format.ts';
@@ -10,13 +10,13 @@
     live: boolean;
     searching: boolean;
     waiting: number;
-    /** Of the newest ones: how many offsets are older and not shown. */
+    /** When showing the newest messages, the number of older offsets that are not shown. Otherwise null. */
     older: number | null;
     onolder: (() => void) | undefined;
     onagain: () => void;
-    /** Looks at older ones, too; absent: there are none. */
+    /** Extends the search to older offsets. Undefined if there are none. */
     onfurther: (() => void) | undefined;
-    /** Back to where new ones appear; absent: one is there. */
+    /** Scrolls back to the newest messages. Undefined if they are already in view. */
     onnewest: (() => void) | undefined;
   };
   const { feed, live, searching, waiting, older, onolder, onagain, onfurther, onnewest }: Props = $props();
@@ -24,20 +24,20 @@
     some.length > 6
       ? plural(some.length, 'partition')
       : `${some.length === 1 ? 'partition' : 'partitions'} ${listed(some)}`;
-  /** What came since is told beside the way to it. */
+  /** Exclude newer offsets from the range, since the Refresh button counts them. */
   const bounds = $derived.by(() => {
     if (live || waiting === 0) return feed.bounds;
     const ends = new Map(feed.positions.map(({ partition, offset }) => [partition, offset]));
     return feed.bounds.map((each) => ({ ...each, endOffset: ends.get(each.partition) ?? each.endOffset }));
   });
-  /** Before the first answer there is nothing to sum up. */
+  /** There is nothing to summarize before the first response. */
   const isFirst = $derived(feed.loading && !live && feed.scanned === 0);
-  /** Why is told above the list; what was known before says nothing of how much there is. */
+  /** The read failed. The error is shown above, and counts from earlier reads would be misleading. */
   const isUnread = $derived(feed.refusal !== null && feed.messages.length === 0);
 </script>
 
 <div class="foot">
-  <!-- Counts that run while one follows the end are not read out. -->
+  <!-- Screen readers should not announce the constantly changing counts of a live view. -->
   <div class="words" role="status" aria-live={live ? 'off' : 'polite'}>
     <span>{isFirst ? 'Reading…' : isUnread ? 'Not read' : plural(feed.messages.length, 'message')}</span>
     {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older left the view</span>{/if}

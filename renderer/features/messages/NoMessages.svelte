@@ -1,4 +1,4 @@
-<!-- Where messages would be: why there are none, what was looked at and what was not, and the way on. -->
+<!-- The empty state of the message list: why it is empty, what was searched, and what to try next. -->
 <script lang="ts">
   import type { MessageFeed } from './message-feed.svelte.ts';
   import { formatBytes, formatCount, plural } from '../../text/format.ts';
@@ -11,9 +11,9 @@
     topic: string;
     begin: 'last' | 'oldest' | 'offset' | 'time' | 'live';
     searching: boolean;
-    /** Records that the topic holds. */
+    /** The number of records in the topic. */
     total: number;
-    /** Records before where a search began. */
+    /** The number of records before the searched range. */
     leftOut: number;
     onfurther: () => void;
     onclear: () => void;
@@ -21,7 +21,7 @@
     onoldest: () => void;
   };
   const { feed, topic, begin, searching, total, leftOut, onfurther, onclear, onproduce, onoldest }: Props = $props();
-  /** A search from the end that left nothing out has seen the oldest, too. */
+  /** A search from the end either covered the oldest records already or offers its own button to go further back. */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const notLookedAt = $derived.by(() => {
     if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older ones were left out`;

@@ -1,4 +1,6 @@
-<!-- Writes messages: key, value, headers, where to, how. Stays open, so that several can follow each other. -->
+<!--
+  Produces a message with a key, value, headers and producer settings. Stays open so that several can be sent in a row.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import Plus from '@lucide/svelte/icons/plus';
@@ -57,21 +59,21 @@
     const copied = headers.map((header) => ({ ...header, value: { ...header.value } }));
     form = { key: { ...key }, value: { ...value }, headers: copied, partition };
     done = null;
-    // What else is looked at here changes all the time, and the form must not begin anew with it.
+    // The model changes constantly, and tracking it would reset the form.
     untrack(() => {
       if (model.current.facts.schemaRegistryUrl) void findSchemas();
     });
   });
 
   let subjects = $state.raw<readonly SubjectView[]>([]);
-  /** Why a schema can't be used now, and what asks for it again. */
+  /** Why a schema is unavailable, and how to retry. */
   let schemaProblem = $state.raw<{ readonly refusal: Refusal; readonly onretry?: () => unknown } | null>(null);
   const choices = $derived({
     key: subjectsFor(topic, 'key', subjects),
     value: subjectsFor(topic, 'value', subjects),
   });
 
-  /** A new message begins with the schemas of its topic. */
+  /** Loads the subjects and preselects the topic's schemas for untouched fields. */
   async function findSchemas(): Promise<void> {
     schemaProblem = null;
     try {
@@ -90,7 +92,7 @@
 
   const isUntouched = ({ text, given, schema }: PartDraft): boolean => text === '' && given === null && schema === null;
 
-  /** `isWanted` is asked when the schema is there: somebody may have typed meanwhile. */
+  /** `isWanted` is checked after the schema loads, because the user may have typed in the meantime. */
   async function useSchema(part: 'key' | 'value', subject: string, isWanted = (_: PartDraft) => true): Promise<void> {
     try {
       const schema = await SchemaWriter.load(await cluster.bridge.request('schemas.forWriting', { subject }));
@@ -105,7 +107,7 @@
     }
   }
 
-  /** Chosen by the person: the registry's schemas give way to it. */
+  /** Switches to a saved schema that the user chose, replacing any registry schema. */
   async function useOwn(part: 'key' | 'value', saved: SavedSchema): Promise<void> {
     try {
       form[part].schema = await SchemaWriter.loadOwn(saved);
@@ -137,7 +139,7 @@
 
   const isUnwritten = (part: PartDraft): boolean => part.schema !== null && !part.isNull && part.text.trim() === '';
 
-  /** Why the part can't be written. Bytes that are kept need no look. */
+  /** Returns why the part cannot be encoded, or null. Bytes that are sent unchanged need no check. */
   function problemOf(part: PartDraft): string | null {
     if (part.isNull || isKept(part) || isUnwritten(part)) return null;
     try {
@@ -150,7 +152,7 @@
   const keyProblem = $derived(problemOf(form.key));
   const valueProblem = $derived(problemOf(form.value));
   const headerProblem = $derived(form.headers.map((header) => problemOf(header.value)).find((one) => one !== null));
-  /** As the engine and Java clients choose it. */
+  /** The key's partition, computed as the engine and Java clients do. */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isUnwritten(form.key)) return null;
     const { bytes } = namedPart(form.key);
@@ -172,18 +174,18 @@
   async function takeFile(input: HTMLInputElement): Promise<void> {
     const [file] = input.files ?? [];
     if (!file) return;
-    // Until it is read the form would send what was there before.
+    // Block sending until the file is read. Otherwise the previous value would be sent.
     readingFile = true;
     try {
       form.value = draftOfBytes(new Uint8Array(await file.arrayBuffer()), false);
     } finally {
       readingFile = false;
-      // The same file can be chosen again after it has changed.
+      // Reset the input, so that the same file can be chosen again after an edit.
       input.value = '';
     }
   }
 
-  /** Where both schemas are named, as serializers do it. */
+  /** Key and value identify their schemas in the same way, as serializers do. */
   const naming = $derived((form.value.schema === null ? form.key : form.value).naming);
   const canUseHeader = $derived([form.key, form.value].some((part) => part.schema?.schema.guid));
   function nameIn(place: Naming): void {

@@ -1,4 +1,6 @@
-<!-- Schemas to read and write messages with: pasted or loaded from a file, kept in this browser. -->
+<!--
+  Manages the schemas that the user pastes or loads to decode and encode messages. They are stored in the browser.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { readText } from '../../text/read-text.ts';

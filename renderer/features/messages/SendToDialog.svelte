@@ -1,4 +1,7 @@
-<!-- Chosen messages once more, into another topic: as a dead-letter queue is emptied, with where they came from. -->
+<!--
+  Copies the selected messages to another topic, optionally with origin headers, for example to replay a dead-letter
+  queue.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import {
@@ -24,17 +27,17 @@
   const model = getModel();
 
   const targets = $derived(model.current.topics.filter((one) => !one.internal));
-  /** Empty: nobody has said where to, and nothing is written anywhere. */
+  /** Empty until the user picks a topic, so that nothing is sent to a default by accident. */
   let target = $state('');
   let samePartition = $state(false);
   let keepTime = $state(true);
   let keepPlace = $state(true);
   let running = $state.raw<AbortController | null>(null);
   let results = $state.raw<readonly ProducedRecord[]>([]);
-  /** Of the results. */
+  /** The topic that `results` refer to. */
   let sentTo = $state('');
   $effect(() => {
-    // What goes on behind a closed dialog is still told when it opens again.
+    // Keep the results of a send that is still running when the dialog reopens.
     if (open && untrack(() => running) === null) results = [];
   });
   const writtenOf = (some: readonly ProducedRecord[]): number => some.filter((result) => 'offset' in result).length;
@@ -49,7 +52,7 @@
   async function send(): Promise<void> {
     const controller = new AbortController();
     const how = { topic, target, samePartition, sameTimestamp: keepTime, origin: keepPlace };
-    // Others may be chosen, and another topic, while these are on their way.
+    // Take a snapshot, because the selection and topic can change while the send is in flight.
     const all = sendable;
     running = controller;
     results = [];
@@ -74,7 +77,7 @@
     }
   }
 
-  /** Small enough for progress to be seen, and to be cancelled. */
+  /** Returns a batch that is small enough for progress updates and timely cancellation. */
   function portionFrom(all: readonly MessageView[], from: number): readonly MessageView[] {
     let bytes = 0;
     let end = from;

@@ -40,7 +40,7 @@ const file = async (format: ExportFormat, messages: readonly MessageView[], deco
   return new Blob([before, ...part(messages), after]).text();
 };
 
-test('numbers keep their digits, names their order, headers their repeats, and null is not empty', async () => {
+test('preserves digits, key order and repeated headers, and distinguishes null from empty', async () => {
   const tombstone = { ...message, key: encoded(''), value: null, headers: [] };
   expect(await file('json', [message, tombstone])).toBe(
     `[
@@ -54,7 +54,7 @@ test('numbers keep their digits, names their order, headers their repeats, and n
   );
 });
 
-test('values only are the bytes; what a decoder reads stands beside them', async () => {
+test('the raw format writes only value bytes, while JSON and CSV add the decoded form', async () => {
   expect(await file('raw', [message])).toBe('{"b":1.10,"a":1669859068457630241}\n');
   const long = { ...message, headers: [], key: base64Of(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 42)), keyBytes: 8 };
   const asLong = { ...auto, key: decoderNamed('int64', []) };
@@ -62,7 +62,7 @@ test('values only are the bytes; what a decoder reads stands beside them', async
   expect(await file('csv', [long], asLong)).toContain(',42,\r\n');
 });
 
-test('records of Kafka’s own topics carry their JSON, and an odd timestamp is its number', async () => {
+test('includes the decoded JSON of internal records, and writes out-of-range timestamps as numbers', async () => {
   const internal = { key: '{"type":"OffsetCommit"}', value: null };
   const own = { ...message, internal, key: encoded('\0\u0001billing'), value: null, timestamp: 8.64e15 + 1 };
   const line = JSON.parse(await file('ndjson', [own])) as Record<string, unknown>;

@@ -1,5 +1,5 @@
-// Messages as files. JSON and CSV hold every byte and can be imported again (main/serde/records/record-text.ts says how); values as
-// they are hold nothing else. Pure; the caller saves.
+// Export file formats. JSON and CSV preserve every byte and can be imported again (see
+// main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { csvHead, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
@@ -15,11 +15,11 @@ export const formatLabels: Readonly<Record<ExportFormat, string>> = {
 };
 
 export type ExportForm = {
-  /** What is before, between and after the parts of a file that is written bit by bit. */
+  /** The text before, between and after the chunks of a file that is written incrementally. */
   readonly before: string;
   readonly between: string;
   readonly after: string;
-  /** A part of the file, from whole messages. */
+  /** Encodes one chunk of the file. The messages must be complete, not previews. */
   part(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
 };
 

@@ -1,5 +1,4 @@
-// Reads messages into a file, portion by portion, with progress, until the end or until it is ended by hand: a range of a
-// topic as far as it matches, or those of a list.
+// Exports a list of messages or a filtered range of a topic in batches, with progress reporting and cancellation.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import {
@@ -15,7 +14,7 @@ import { wholeMessages } from './whole-messages.ts';
 
 export type ExportRange = Pick<FeedQuestion, 'topic' | 'isolation' | 'text' | 'expression' | 'control' | 'decoders'> & {
   readonly positions: readonly Position[];
-  /** Exclusive. */
+  /** The exclusive end offset of each partition. */
   readonly until: readonly Position[];
 };
 export type ExportProgress = {
@@ -32,9 +31,9 @@ type How = {
 };
 type Portion = { readonly messages: readonly MessageView[]; readonly scanned: number };
 
-/** The browser keeps the file until it is saved: beyond this it ends, and says so. */
+/** The browser holds the file until it is saved, so the export stops at this size and reports that. */
 export const exportBytesMax = 2 * 1024 * 1024 * 1024;
-/** What was read is handed to the browser in pieces of this size, which it may keep on disk. */
+/** Data is moved into Blobs of this size, which the browser can spill to disk. */
 const pieceBytes = 32 * 1024 * 1024;
 const scanMax = 20_000;
 

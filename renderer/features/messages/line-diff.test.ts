@@ -4,19 +4,19 @@ import { diffLines, linesMax } from './line-diff.ts';
 const told = (left: string, right: string): readonly string[] =>
   diffLines(left, right).lines.map(({ side, text }) => `${side} ${text}`);
 
-test('a difference is told in order', () => {
+test('lists common and differing lines in order', () => {
   expect(told('a\nb\nc', 'a\nx\nc')).toEqual(['both a', 'left b', 'right x', 'both c']);
   expect(told('a\na', 'a')).toEqual(['both a', 'left a']);
 });
 
-test('a difference far down a long text is found', () => {
+test('finds a difference far into a long text', () => {
   const lines = Array.from({ length: 5_000 }, (_, index) => `line ${index}`);
   const { lines: shown, before, after, isWhole } = diffLines(lines.join('\n'), lines.with(4_000, 'x').join('\n'));
   expect(shown.filter(({ side }) => side !== 'both').map(({ text }) => text)).toEqual(['line 4000', 'x']);
   expect([before, after, isWhole]).toEqual([3_900, 899, true]);
 });
 
-test('what was too long to compare is not called the same', () => {
+test('marks the diff as incomplete when the texts are too long to compare', () => {
   const text = (word: string): string => Array.from({ length: linesMax + 1 }, (_, at) => `${word} ${at}`).join('\n');
   expect(diffLines(text('a'), text('b')).isWhole).toBe(false);
 });

@@ -1,19 +1,19 @@
-// Two texts line by line: what both have, what only one has. Pure.
+// A line diff of two texts. Pure.
 
 export type DiffLine = { readonly side: 'both' | 'left' | 'right'; readonly text: string };
 
 export type Diff = {
   readonly lines: readonly DiffLine[];
-  /** Lines that both have, left out at the beginning and at the end. */
+  /** The number of equal lines omitted at the start and at the end. */
   readonly before: number;
   readonly after: number;
-  /** False: behind the last of these lines nothing was compared. */
+  /** False if the texts were not compared beyond the last of `lines`. */
   readonly isWhole: boolean;
 };
 
-/** The table of the longest common part grows with both texts; what they begin and end with is not part of it. */
+/** Limits the compared lines, because the LCS table grows quadratically. The common prefix and suffix do not count. */
 export const linesMax = 1_000;
-/** Equal lines shown around those that differ. */
+/** The number of context lines around the differences. */
 const aroundMax = 100;
 
 export function diffLines(left: string, right: string): Diff {
@@ -35,7 +35,7 @@ export function diffLines(left: string, right: string): Diff {
 }
 
 function diffBetween(a: readonly string[], b: readonly string[]): readonly DiffLine[] {
-  // common[i][j]: how many lines a from i on and b from j on have in common, in order.
+  // common[i][j] is the length of the longest common subsequence of a[i..] and b[j..].
   const common = Array.from({ length: a.length + 1 }, () => new Uint16Array(b.length + 1));
   const at = (i: number, j: number): number => common[i]?.[j] ?? 0;
   for (let i = a.length - 1; i >= 0; i--) {

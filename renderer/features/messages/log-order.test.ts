@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { inLogOrder } from './log-order.ts';
 
-test('messages leave by time, and those of a partition in the order of their offsets', () => {
+test('sorts by timestamp while keeping the offset order within each partition', () => {
   const shown = [
     [0, 9, 40],
     [0, 8, 90],

@@ -1,5 +1,5 @@
-// Messages in the order in which they leave the page, into a file or another topic: by time, but never against the order of
-// their partition, which is what decides the last value of a key. Pure.
+// Orders messages for export or copying: by timestamp, but always in offset order within a partition, because that
+// order determines the latest value of a key. Pure.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 
@@ -8,7 +8,7 @@ export function inLogOrder(messages: readonly MessageView[]): readonly MessageVi
   return messages
     .toSorted((a, b) => a.offset - b.offset)
     .map((message) => {
-      // Producers' clocks differ: a record is as late as the latest one before it.
+      // Producer clocks differ, so sort by the highest timestamp seen so far in the partition.
       const atMs = Math.max(latest.get(message.partition) ?? -Infinity, Number(message.timestamp));
       latest.set(message.partition, atMs);
       return { message, atMs };

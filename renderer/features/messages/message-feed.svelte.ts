@@ -1,5 +1,5 @@
-// The messages that the Messages screen holds: asks on from where the last answer ended, follows the end of the log
-// while it is live, and keeps a bounded number. A new question ends the one before.
+// The messages of the Messages screen. Pages through a topic, or tails it in live mode while keeping a bounded number
+// of messages. A new query cancels the previous one.
 
 import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
 import {
@@ -14,7 +14,7 @@ import type { RecentAnswers } from '../../state/recent-answers.ts';
 
 export type FeedFrom =
   | { readonly kind: 'oldest' }
-  /** `back`: how many offsets a search looks at. */
+  /** `back` is the maximum number of offsets that a search covers. */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
   | { readonly kind: 'offset'; readonly offset: number }
   | { readonly kind: 'time'; readonly wallMs: number }
@@ -29,13 +29,13 @@ export type FeedQuestion = {
   readonly text: string;
   readonly expression: string;
   readonly control: boolean;
-  /** What key and value are searched by; left out where nothing is searched. */
+  /** The decoders used to search keys and values. Omitted if there is no search. */
   readonly decoders?: InputOf<'messages.read'>['decoders'];
-  /** Of each part; schemas need more of it than a line of text. */
+  /** How many bytes of each key and value to load. Schema decoders need more than a line of text does. */
   readonly previewBytes?: number;
 };
 
-/** Messages kept; older ones leave the view, and the screen says how many. */
+/** Beyond this many messages, a live view drops the oldest and shows how many it dropped. */
 export const messagesKeptMax = 5_000;
 const pageSize = 200;
 const scanMax = 20_000;
@@ -47,30 +47,30 @@ export class MessageFeed {
   messages = $state.raw<readonly MessageView[]>([]);
   bounds = $state.raw<readonly PartitionBounds[]>([]);
   positions = $state.raw<readonly Position[]>([]);
-  /** Where reading began. */
+  /** The positions at which reading started. */
   started = $state.raw<readonly Position[]>([]);
   refusal = $state.raw<Refusal | null>(null);
-  /** Partitions that nothing is known of: their leaders do not answer. */
+  /** Partitions whose leaders did not respond. */
   unanswered = $state.raw<readonly number[]>([]);
   problems = $state.raw<readonly { readonly partition: number; readonly message: string }[]>([]);
   scanned = $state(0);
   scannedBytes = $state(0);
   failed = $state(0);
-  /** Matches that were read and are older than the newest ones that were asked for. */
+  /** The number of matches that were read but are older than the requested newest messages. */
   older = $state(0);
   dropped = $state(0);
   loading = $state(false);
   atEnd = $state(false);
   paused = $state(false);
-  /** The newest answer's messages, to mark them for a moment. */
+  /** The current query. */
   question = $state.raw<FeedQuestion | null>(null);
   readonly #bridge: Bridge;
   readonly #answers: RecentAnswers;
   #number = 0;
   #until: readonly Position[] = [];
-  /** How the last reading of the newest ended. */
+  /** The final state of the last backward read, from which a search can be extended. */
   #newestState: NewestState | null = null;
-  /** What is shown is of the last time that this was asked; the first answer takes its place. */
+  /** Whether `messages` came from the cache. The first response replaces them. */
   #isOld = false;
 
   constructor(bridge: Bridge, answers: RecentAnswers) {
@@ -78,7 +78,7 @@ export class MessageFeed {
     this.#answers = answers;
   }
 
-  /** Shows what was shown when this was asked last: a screen that one comes back to stands with its first frame. */
+  /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
   recall(question: FeedQuestion): void {
     const begin = isPage(question) ? this.#answers.last('messages.positions', beginningOf(question)) : null;
     const input = begin && readingOf(question, begin.positions, endOf(question, begin.bounds));
@@ -89,7 +89,7 @@ export class MessageFeed {
     if (begin !== null) this.bounds = begin.bounds;
   }
 
-  /** Begins anew; a search that is only to look further back goes on from where it ended. */
+  /** Starts a query. A search that only extends further back continues from where it ended. */
   async ask(question: FeedQuestion): Promise<void> {
     const number = ++this.#number;
     const known = this.question !== null && looksFurther(this.question, question) ? this.#newestState : null;
@@ -156,7 +156,7 @@ export class MessageFeed {
     try {
       for await (const state of newestMessages(newest, known)) {
         if (number !== this.#number) return;
-        // What was shown before stays until all is there.
+        // Keep showing the cached messages until the new result is complete.
         if (this.#isOld && isPage(question) && !state.isDone) continue;
         this.#isOld = false;
         this.messages = state.messages;
@@ -181,7 +181,7 @@ export class MessageFeed {
     }
   }
 
-  /** Reads on until a page is full or the end is reached; a search over much may take several answers. */
+  /** Reads until a page is full or the end is reached. A large search may take several requests. */
   async more(): Promise<void> {
     const number = this.#number;
     this.loading = true;
@@ -207,7 +207,7 @@ export class MessageFeed {
     if (!this.paused && this.question?.live) void this.#follow(++this.#number);
   }
 
-  /** Records behind the view while it stands still: what the log holds beyond the last answer. */
+  /** Counts the offsets between the current read positions and `ends`. */
   behind(ends: ReadonlyMap<number, number>): number {
     return this.positions.reduce(
       (sum, one) => sum + Math.max(0, (ends.get(one.partition) ?? one.offset) - one.offset),
@@ -224,7 +224,7 @@ export class MessageFeed {
     }
   }
 
-  /** Partitions that have a leader again are followed from where they end then. */
+  /** Starts following partitions that have a leader again, from their current end. */
   async #findAgain(number: number): Promise<void> {
     const { question } = this;
     if (question === null) return;
@@ -236,18 +236,18 @@ export class MessageFeed {
     this.unanswered = found.unanswered;
   }
 
-  /** False when nothing was answered. */
+  /** Returns false if the request failed, or if a non-live read made no progress. */
   async #read(number: number, limit: number, waitMs: number): Promise<boolean> {
     const { question } = this;
     if (question === null) return false;
     const input = { ...readingOf(question, this.positions, this.#until), limit, waitMs };
     try {
-      // Only what one comes back to is worth keeping: the first page of what is not a search.
+      // Cache only the first page of an unfiltered view, which is what users return to.
       const isFirst = this.positions === this.started && isPage(question);
       const answer = await (isFirst
         ? this.#answers.ask('messages.read', input)
         : this.#bridge.request('messages.read', input));
-      // What came while the view was paused is asked for again when it goes on.
+      // Discard a stale response, or one that arrives while paused. Resuming requests those records again.
       if (number !== this.#number || this.paused) return true;
       const moved = answer.positions.some((one, index) => one.offset !== this.positions[index]?.offset);
       this.positions = answer.positions;
@@ -279,7 +279,7 @@ export class MessageFeed {
   }
 }
 
-/** The same search, over more of the log. */
+/** Whether `now` is the same search as `before`, extended further back. */
 function looksFurther(before: FeedQuestion, now: FeedQuestion): boolean {
   if (before.from.kind !== 'last' || now.from.kind !== 'last') return false;
   const isFurther = (now.from.back ?? Infinity) > (before.from.back ?? Infinity);
@@ -288,14 +288,14 @@ function looksFurther(before: FeedQuestion, now: FeedQuestion): boolean {
 
 const isPage = ({ live, text, expression }: FeedQuestion): boolean => !live && text === '' && expression === '';
 
-/** The newest ones are chosen from all of a stretch. */
+/** A backward read needs every message of a range in order to pick the newest. */
 const limitOf = ({ from }: FeedQuestion): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
 function beginningOf({ topic, partitions, from, isolation }: FeedQuestion): InputOf<'messages.positions'> {
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
 
-/** A search ends where the log ended when it was asked; only a live one goes on. */
+/** A query stops at the end offsets it saw when it started. Only a live query has no end. */
 function endOf(question: FeedQuestion, bounds: readonly PartitionBounds[]): readonly Position[] {
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }

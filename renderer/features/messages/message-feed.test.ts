@@ -15,7 +15,7 @@ const newest: FeedQuestion = {
   control: false,
 };
 
-/** A topic of one partition that holds `log`. */
+/** A fake single-partition topic that contains `log`. */
 function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => void } {
   let refused: string | null = null;
   const bounds = () => [{ partition: 0, logStartOffset: 0, endOffset: log.length }];
@@ -39,7 +39,7 @@ function topicOf(log: string[]): { bridge: Bridge; refuse: (message: string) => 
 
 const values = ({ messages }: MessageFeed): (MessageView['value'] | null)[] => messages.map(({ value }) => value);
 
-test('what was shown last stands at once when one comes back, until the topic has answered', async () => {
+test('shows the cached messages until the new response arrives', async () => {
   const log = ['a', 'b'];
   const { bridge } = topicOf(log);
   const answers = new RecentAnswers(bridge);
@@ -53,7 +53,7 @@ test('what was shown last stands at once when one comes back, until the topic ha
   expect(values(feed)).toEqual(['a', 'b', 'c']);
 });
 
-test('a search begins with nothing, and a refusal takes away what was shown before', async () => {
+test('starts a search empty, and clears the messages when a request fails', async () => {
   const { bridge, refuse } = topicOf(['a']);
   const feed = new MessageFeed(bridge, new RecentAnswers(bridge));
   await feed.ask(newest);
@@ -66,7 +66,7 @@ test('a search begins with nothing, and a refusal takes away what was shown befo
   expect(feed.refusal?.message).toBe('no broker answers');
 });
 
-test('a live view goes on with a partition once its leader answers', async () => {
+test('a live view adds a partition once its leader responds', async () => {
   let hasLeader = false;
   const read: number[][] = [];
   const place = (partition: number) => ({ partition, offset: 7 });

@@ -4,13 +4,13 @@ import { base64Of } from '../../../main/core/bytes.ts';
 import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
 import { linePart, timestampText } from './message-parts.ts';
 
-test('a timestamp that is not a date is its number', () => {
+test('shows a timestamp that is not a valid date as a number', () => {
   expect(timestampText('1767225600123456789')).toBe('1767225600123456789');
   expect([-1, -5, 8.64e15 + 1].map(timestampText)).toEqual(['-1', '-5', '8640000000000001']);
   expect(timestampText(new Date(2026, 0, 1, 10, 0, 0, 7).getTime())).toBe('2026-01-01 10:00:00.007');
 });
 
-test('bytes that are no text are told from a text of the same digits', () => {
+test('distinguishes binary data shown as hex from text with the same digits', () => {
   const line = (key: Uint8Array) => {
     const message = { key: base64Of(key), keyBytes: key.length, headers: [], internal: null };
     return linePart(message as unknown as MessageView, 'key', decoderNamed('auto', []));

@@ -1,5 +1,5 @@
-// Key, value and headers of a message as people read them. These texts are only shown: whatever is written, exported or
-// copied as bytes starts from the record (recordOf). Pure.
+// Formats a message's key, value and headers for display. Anything that writes, exports or copies bytes must start from
+// `recordOf` instead. Pure.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
@@ -15,7 +15,7 @@ import { formatDateTime } from '../../text/date-time.ts';
 export type Part = 'key' | 'value';
 export type Decoders = Readonly<Record<Part, Decoder>>;
 
-/** What the view holds of the record: all of it when `isWhole`. */
+/** Converts a message view to a record. The record is complete only if `message.isWhole`. */
 export function recordOf(message: MessageView): PlacedRecord {
   const bytes = (text: string | null) => (text === null ? null : bytesOfBase64(text));
   const { partition, offset, timestamp, timestampType } = message;
@@ -30,7 +30,7 @@ export function recordOf(message: MessageView): PlacedRecord {
   };
 }
 
-/** null: the part is null. */
+/** Decodes the key or value. Returns null if it is null. */
 export function readPart(message: MessageView, part: Part, decoder: Decoder): Decoded | null {
   const internal = message.internal?.[part] ?? null;
   if (internal !== null) return { text: internal, kind: 'json', problem: null, note: 'by Kafka’s schema' };
@@ -42,18 +42,18 @@ export function readPart(message: MessageView, part: Part, decoder: Decoder): De
   return decoder.decode(named, bytes.length < message[`${part}Bytes`]);
 }
 
-/** As people read it, with the types that only their names tell apart. */
+/** Returns the display text, with ambiguous union branches labeled. */
 export function shownText(read: Decoded): string {
   return read.typed?.() ?? read.text;
 }
 
-/** `isHex`: the bytes are no text, and the digits stand for them. */
+/** `isHex` means that the bytes are binary and `text` is their hex form. */
 export type LinePart = { readonly text: string; readonly isHex: boolean };
 
-/** Short enough for a line of the list; null: the part is null. */
+/** Decodes the key or value, truncated for a list row. Returns null if it is null. */
 export function linePart(message: MessageView, part: Part, decoder: Decoder): LinePart | null {
   const encoded = message[part];
-  // Text may be cut before it is read. Three bytes are four signs.
+  // Text can be truncated before decoding. Base64 encodes three bytes in four characters.
   const signs = lineLengthMax * 4;
   const isLong = encoded !== null && encoded.length > signs && readsText(decoder);
   const read = readPart(isLong ? { ...message, [part]: encoded.slice(0, signs) } : message, part, decoder);
@@ -65,7 +65,10 @@ export function linePart(message: MessageView, part: Part, decoder: Decoder): Li
 
 const lineLengthMax = 400;
 
-/** As it is written anyway. Others need all the bytes, and what they read is written beside those. */
+/**
+ * Whether the decoder shows the bytes essentially as they are. Other decoders need the whole value, and exports include
+ * their output next to the bytes.
+ */
 export function readsText(decoder: Decoder): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(decoder.id);
 }
@@ -74,17 +77,20 @@ export function readHeader(encoded: string | null): string | null {
   return encoded === null ? null : decode(bytesOfBase64(encoded), 'auto').text;
 }
 
-/** The number itself where it is not a date: producers write what they like. */
+/** Falls back to the raw number, since producers can set any timestamp. */
 export function timestampText(timestamp: Timestamp): string {
   return utcText(timestamp) === null ? String(timestamp) : formatDateTime(Number(timestamp));
 }
 
-/** null: not a date, or from before 1970, which is a number that means something else. */
+/** Returns null if the timestamp is negative or outside the range of dates. */
 export function utcText(timestamp: Timestamp): string | null {
   return typeof timestamp === 'string' || timestamp < 0 ? null : isoTime(timestamp);
 }
 
-/** What stands beside the bytes in a file: where a decoder was chosen that reads more than text, and could. */
+/**
+ * Returns the decoded key and value to export next to the bytes. A part is null if it needs no decoding or decoding
+ * fails.
+ */
 export function decodedParts(message: MessageView, decoders: Decoders): DecodedParts {
   const decoded = (part: Part): string | null => {
     if (message.internal === null && readsText(decoders[part])) return null;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { newestMessages, type NewestState } from './newest-messages.ts';
 
-/** A partition of `end` offsets, of which compaction or a filter left some. */
+/** Reads a fake partition of `end` offsets, in which only the offsets in `left` survived compaction or filtering. */
 async function newest(
   end: number,
   left: readonly number[],
@@ -40,7 +40,7 @@ async function newest(
   };
 }
 
-test('a compacted topic is read back until there are enough, and no offset twice', async () => {
+test('reads a compacted topic backwards until it has enough messages, without rereading offsets', async () => {
   expect(await newest(1000, [10, 20, 30, 999])).toMatchObject({
     asked: [3, 24, 192, 1536],
     shown: [20, 30, 999],
@@ -50,12 +50,12 @@ test('a compacted topic is read back until there are enough, and no offset twice
   expect(await newest(1000, [10])).toMatchObject({ shown: [10], older: 0, from: 0 });
 });
 
-test('a search stops where it was told to, and says from where on it looked', async () => {
+test('stops at the search limit and reports the first offset it read', async () => {
   expect(await newest(1000, [10], { backMax: 100 })).toMatchObject({ asked: [3, 24, 100], shown: [], from: 900 });
   expect(await newest(1000, [990, 995, 996, 997, 998, 999])).toMatchObject({ shown: [997, 998, 999], from: 997 });
 });
 
-test('looking further back adds to what was found, and reads nothing twice', async () => {
+test('extending a search adds to the earlier results without rereading offsets', async () => {
   const left = [10, 300, 950, 960];
   const first = await newest(1000, left, { count: 10, backMax: 100 });
   expect(first).toMatchObject({ shown: [950, 960], from: 900 });

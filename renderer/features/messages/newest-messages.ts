@@ -1,6 +1,6 @@
-// The newest messages of a topic, read backwards: the youngest stretch first, then an older and longer one, until there
-// are enough, the topic begins, or the search has gone as far back as asked. Compaction, transactions and filters leave
-// few records of many offsets.
+// Finds the newest messages of a topic by reading ever longer ranges backwards, until it has enough messages or reaches
+// the log start or the search limit. One range is often not enough, because compaction, transactions and filters can
+// leave few records in many offsets.
 
 import type {
   MessageOutputs,
@@ -13,20 +13,20 @@ type Read = MessageOutputs['messages.read'];
 
 export type NewestQuestion = {
   readonly count: number;
-  /** Offsets to look at, at most. */
+  /** The maximum number of offsets to scan. */
   readonly backMax: number;
   positions(count: number): Promise<MessageOutputs['messages.positions']>;
   read(positions: readonly Position[], until: readonly Position[]): Promise<Read>;
 };
 
 export type NewestState = {
-  /** In the order of their time. */
+  /** Sorted by timestamp. */
   readonly messages: readonly MessageView[];
-  /** Matches that were read and are older than those. */
+  /** The number of matches that were read but are older than `messages`. */
   readonly older: number;
   readonly bounds: readonly PartitionBounds[];
   readonly unanswered: readonly number[];
-  /** Everything from here on was looked at. */
+  /** All offsets from these positions onwards have been scanned. */
   readonly started: readonly Position[];
   readonly ends: readonly Position[];
   readonly problems: Read['problems'];
@@ -34,14 +34,14 @@ export type NewestState = {
   readonly scannedBytes: number;
   readonly failed: number;
   readonly isDone: boolean;
-  /** Offsets from the end on that were looked at. */
+  /** How many offsets back from the end have been scanned. */
   readonly back: number;
 };
 
-/** How much longer each stretch is than all before it. */
+/** The factor by which the scanned range grows in each round. */
 const growth = 8;
 
-/** Tells what is known after every answer. `known`: goes on from where it ended, and adds to what it found. */
+/** Yields the state after each response. Pass `known` to continue an earlier search and add to its results. */
 export async function* newestMessages(
   question: NewestQuestion,
   known: NewestState | null = null,
@@ -101,7 +101,7 @@ export async function* newestMessages(
   }
 }
 
-/** A log that grows meanwhile moves the newest offsets on: never past what was looked at. */
+/** Clamps the positions to `until`, because a growing log can move them into the range that was already scanned. */
 function earlier(positions: readonly Position[], until: readonly Position[]): readonly Position[] {
   const found = new Map(positions.map(({ partition, offset }) => [partition, offset]));
   return until.map(({ partition, offset }) => ({

@@ -4,7 +4,7 @@ import { bytesOfPart, draftOfBytes, emptyPart, isKept } from './record-draft.ts'
 
 const text = bytesOfUtf8;
 
-test('bytes that nobody edits go out as they came, whatever the form shows', () => {
+test('sends unedited bytes unchanged, however the form displays them', () => {
   const long = new Uint8Array(818 * 1024).fill(120);
   const cases = [
     text(''),
@@ -18,7 +18,7 @@ test('bytes that nobody edits go out as they came, whatever the form shows', () 
     for (const oneLine of [true, false]) {
       const part = draftOfBytes(bytes, oneLine);
       expect(bytesOfPart(part)).toBe(bytes);
-      // As the editor gives the text back.
+      // Simulate the editor normalizing line endings.
       part.text = part.text.replace(/\r\n?/g, '\n');
       expect(bytesOfPart(part)).toBe(bytes);
     }
@@ -27,7 +27,7 @@ test('bytes that nobody edits go out as they came, whatever the form shows', () 
   expect(bytesOfPart(draftOfBytes(null, true))).toBeNull();
 });
 
-test('an edit counts, and keeps the line ends of the text', () => {
+test('applies edits and preserves the original line endings', () => {
   const part = draftOfBytes(text('one\r\ntwo\r\n'), false);
   part.text = 'one\nthree\n';
   expect(bytesOfPart(part)).toEqual(text('one\r\nthree\r\n'));

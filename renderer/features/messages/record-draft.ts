@@ -1,5 +1,5 @@
-// A part of a record in a form: what a person types, or bytes that are kept. Bytes that were there before and were not
-// edited go out as they came, whatever text the form shows for them. Pure.
+// The editable state of a record in the produce form. Unedited parts are sent with their original bytes, regardless of
+// how the form displays them. Pure.
 
 import { hexOf, readableText } from '../../../main/core/bytes.ts';
 import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
@@ -11,24 +11,24 @@ export type PartDraft = {
   isNull: boolean;
   text: string;
   encoder: EncoderName;
-  /** The text is JSON, written by this schema; null: by the encoder. */
+  /** If set, `text` is JSON to be encoded with this schema. Otherwise `encoder` applies. */
   schema: SchemaWriter | null;
-  /** Of a Protobuf schema; null is its first one. */
+  /** The Protobuf message type, or null for the first one. */
   message: string | null;
-  /** Where the schema is named. */
+  /** Whether the schema is identified by a payload prefix or a header. */
   naming: Naming;
-  /** Bytes from elsewhere, and how they were first shown; `text` null: they are not, only their size is. */
+  /** The original bytes and how they were first displayed. `text` is null if they are too large to edit. */
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
 
 type ShownBy = Readonly<Pick<PartDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
-/** `payload` is without the schema's name. */
+/** `payload` is the bytes without framing. */
 type GivenBytes = NamedPart & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
   key: string;
   value: PartDraft;
-  /** Names the schema of that part, and follows it. */
+  /** Set if this header identifies the schema of the key or value. It is regenerated from that part. */
   names?: 'key' | 'value';
 };
 
@@ -39,7 +39,7 @@ export type RecordDraft = {
   partition: number | null;
 };
 
-/** More is not put into an editor: it would be slow, and nobody edits it by hand. */
+/** Larger values are not editable, because the editor would be slow. */
 const editedBytesMax = 512 * 1024;
 
 export function emptyPart(isNull: boolean): PartDraft {
@@ -50,7 +50,7 @@ export function emptyDraft(partition: number | null): RecordDraft {
   return { key: emptyPart(true), value: emptyPart(false), headers: [], partition };
 }
 
-/** The same record once more; its partition follows from the key, as for any other. */
+/** Creates a draft for producing a record again. The partition is chosen by key, not copied. */
 export function draftOf({ key, value, headers }: MessageRecord): RecordDraft {
   return {
     key: draftOfBytes(key, true),
@@ -60,7 +60,7 @@ export function draftOf({ key, value, headers }: MessageRecord): RecordDraft {
   };
 }
 
-/** `oneLine`: for a field that can't show line ends. */
+/** `oneLine` is for input fields that cannot show line breaks. */
 export function draftOfBytes(bytes: Uint8Array | null, oneLine: boolean): PartDraft {
   if (bytes === null) return emptyPart(true);
   const shown = shownAs(bytes, oneLine);
@@ -72,7 +72,7 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
   return { isNull: false, ...shown, text: shown.text ?? '', given: { ...given, ...shown } };
 }
 
-/** As JSON of the schema that the bytes name, or a header beside them, where that can be read. */
+/** Converts the part to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
 export function withSchema(part: PartDraft, schema: SchemaWriter, header: Uint8Array | null = null): PartDraft {
   const bytes = part.given?.bytes;
   const read = bytes === undefined || isKept(part) ? null : schema.read(bytes, header);
@@ -91,17 +91,17 @@ function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; en
   return { text: hexOf(bytes), encoder: 'hex' };
 }
 
-/** Whether the form has only the size to show. */
+/** Whether the part is too large to edit, so that the form shows only its size. */
 export function isKept(part: PartDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
 
-/** Throws with the reason when the text does not fit its encoder or schema. */
+/** Throws if the text is not valid for its encoder or schema. */
 export function bytesOfPart(part: PartDraft): Uint8Array | null {
   return namedPart(part).bytes;
 }
 
-/** With the header that names the schema, where it is not in the bytes. What was not edited keeps its bytes. */
+/** Returns the part's bytes and its schema header, if it uses one. An unedited part keeps its original payload. */
 export function namedPart(part: PartDraft): NamedPart {
   const { isNull, text, encoder, schema, message, naming, given } = part;
   if (isNull) return { bytes: null, header: null };
@@ -112,7 +112,7 @@ export function namedPart(part: PartDraft): NamedPart {
   }
   if (schema !== null) return schema.named(schema.payloadOf(text, message), message, naming);
   if (given === null) return { bytes: encode(text, encoder), header: null };
-  // Editors write all line ends as \n.
+  // The editor normalizes line endings to \n, so restore CRLF if the original used it throughout.
   const hadWindowsEnds = /\r\n/.test(given.text) && !/[^\r]\n/.test(given.text);
   const typed = hadWindowsEnds ? withPlainEnds(text).replaceAll('\n', '\r\n') : text;
   return { bytes: encode(typed, encoder), header: null };
@@ -122,10 +122,10 @@ function withPlainEnds(text: string): string {
   return text.replace(/\r\n?/g, '\n');
 }
 
-/** A line that was added and left empty is not a header. */
+/** Ignore header rows that were added but left empty. */
 const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.text !== '' || value.given !== null;
 
-/** Those that name a schema stay where they were; new ones come last. */
+/** Builds the headers to send. Existing schema headers keep their position, and new ones are appended. */
 export function headersOf(
   { headers }: RecordDraft,
   named: Readonly<Record<'key' | 'value', NamedPart>>,

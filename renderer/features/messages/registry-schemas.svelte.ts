@@ -1,5 +1,5 @@
-// Schemas of this cluster's registry by the ids in messages, or the GUIDs in their headers. Each is requested once, many in one
-// request.
+// Looks up and caches registry schemas by id or GUID. Lookups are batched, and each schema is requested only once
+// unless the request fails.
 
 import type { SchemaForReading } from '../../../main/contract/endpoints/schemas.ts';
 import type { Bridge, Refusal } from '../../../main/contract/contract.ts';
@@ -8,7 +8,7 @@ import { toRefusal } from '../../engine/engine-link.ts';
 const schemasAtOnce = 200;
 
 export class RegistrySchemas {
-  /** Why the registry did not answer; null: it did, or was not asked. */
+  /** The error of the last registry request, or null. */
   problem = $state.raw<Refusal | null>(null);
   readonly #byId: Lookup<number>;
   readonly #byGuid: Lookup<string>;
@@ -27,18 +27,18 @@ export class RegistrySchemas {
     );
   }
 
-  /** What messages named so far. */
+  /** The schemas loaded so far. */
   get known(): readonly SchemaForReading[] {
     return [...this.#byId.known.values(), ...this.#byGuid.known.values()];
   }
 
-  /** null: nobody knows it, or not yet. Whoever asked in a derivation is told when it comes. */
+  /** Returns null if the schema is unknown or still loading. Reactive callers run again when it arrives. */
   find(id: number): SchemaForReading | null {
-    // One that came by its GUID is read by its id afterwards.
+    // A schema that was loaded by GUID is later looked up by its id.
     return [...this.#byGuid.known.values()].find((schema) => schema.id === id) ?? this.#byId.find(id);
   }
 
-  /** Those that the registry did not answer for. */
+  /** Retries the lookups that failed. */
   retry(): void {
     this.#byId.retry();
     this.#byGuid.retry();
@@ -95,12 +95,12 @@ class Lookup<Name extends string | number> {
       const found = await this.#request(some).then(
         (schemas) => {
           this.#told(null);
-          // It answers again: also what was missing before can be read.
+          // The registry is responding again, so retry earlier failures too.
           this.retry();
           return schemas;
         },
         (error: unknown): readonly SchemaForReading[] => {
-          // Until then messages are shown as bytes. The next ones that are read ask again.
+          // Affected messages are shown as raw bytes for now. The next lookup requests their schemas again.
           for (const name of some) {
             this.#asked.delete(name);
             this.#failed.add(name);

@@ -1,10 +1,10 @@
-// Schemas while their registry is away, and when it is back.
+// Schema lookups during and after a registry outage.
 
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import { RegistrySchemas } from './registry-schemas.svelte.ts';
 
-/** A registry that knows every id, and can be gone. */
+/** A fake registry that knows every id and can be made unavailable. */
 function registry() {
   const state = { isGone: true, asked: [] as (readonly number[])[] };
   const request = (_: string, { ids }: { readonly ids: readonly number[] }): Promise<unknown> => {
@@ -19,7 +19,7 @@ function registry() {
 
 const settled = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0));
 
-test('what the registry did not answer for is asked for again, by hand or with the next that it answers', async () => {
+test('retries failed lookups on request and after the next successful response', async () => {
   const { state, schemas } = registry();
   expect(schemas.find(1)).toBeNull();
   await settled();

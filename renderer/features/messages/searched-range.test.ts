@@ -7,12 +7,12 @@ const bound = (partition: number, logStartOffset: number, endOffset: number) => 
   endOffset,
 });
 
-test('one partition is told by its offsets', () => {
+test('describes a single partition by its offset range', () => {
   const text = searchedRange([{ partition: 2, offset: 10 }], [{ partition: 2, offset: 1500 }], [bound(2, 5, 4000)]);
   expect(text).toBe('offsets 10 to 1,500 of 5 to 4,000');
 });
 
-test('several by how many were looked at and which were not', () => {
+test('describes several partitions by the number of searched and skipped offsets', () => {
   const bounds = [bound(0, 0, 100), bound(1, 50, 250)];
   const started = [
     { partition: 0, offset: 20 },

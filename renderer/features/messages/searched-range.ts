@@ -1,4 +1,5 @@
-// Which part of a topic was searched. Without it, an empty result would look like a search of the whole topic. Pure.
+// Describes which part of a topic was searched, so that an empty result is not mistaken for a search of the whole
+// topic. Pure.
 
 import type { PartitionBounds, Position } from '../../../main/contract/endpoints/messages.ts';
 import { formatCount } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-// Lists hold previews; what leaves the screen is whole. Asks the engine for the rest, a few at a time.
+// Loads complete messages for the previews in a list, a few at a time.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
@@ -10,7 +10,7 @@ export function wholeMessage(bridge: Bridge, topic: string, message: MessageView
   return message.isWhole ? Promise.resolve(message) : bridge.request('messages.one', { topic, partition, offset });
 }
 
-/** In their order, in portions that are whole as soon as they come. */
+/** Yields the complete messages in order, in small batches. */
 export async function* wholeMessages(
   bridge: Bridge,
   topic: string,

@@ -1,4 +1,4 @@
-<!-- The compatibility level of one subject, or of all that have none of their own. -->
+<!-- Selects the compatibility level of a subject, or the registry's default level. -->
 <script lang="ts">
   import { compatibilityLevels, type SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -6,10 +6,13 @@
   import { levelMeaning, levelTakenBack, levelText } from '../../text/schema-words.ts';
 
   type Props = { subject: string | null; level: string | null; own?: SubjectView | undefined; onchanged: () => void };
-  /** `level`: the one in force; null: the registry does not tell us. `own`: of the subject; absent: not known yet. */
+  /**
+   * `level` is the effective level, or null if the registry does not reveal it. `own` holds the subject's settings once
+   * they are loaded.
+   */
   const { subject, level, own, onchanged }: Props = $props();
   const { cluster, notices } = getPage();
-  /** No level of a registry is called that. */
+  /** An option value that cannot collide with a compatibility level. */
   const byDefault = 'default';
   const shown = $derived(own?.level === null ? byDefault : (level ?? ''));
 
@@ -24,7 +27,7 @@
     return levelTakenBack(named, rows[0] ?? null);
   }
 
-  /** An arrow key is enough to choose another one: the notice has the way back. */
+  /** A single arrow key can change the level, so the notice offers an undo. */
   async function set(chosen: string, before: string): Promise<boolean> {
     const named = compatibilityLevels.find((each) => each === chosen) ?? null;
     const what = subject ?? 'The default level';

@@ -1,4 +1,7 @@
-<!-- A new schema or version. While one types the registry says what it would answer: nothing is sent that does not fit. -->
+<!--
+  Registers a schema or a new version. The registry checks it as the user types, and only a compatible schema can be
+  submitted.
+-->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { SchemaCheck, SchemaKind, SchemaVersionView } from '../../../main/contract/endpoints/schemas.ts';
@@ -15,7 +18,7 @@
   import SchemaChanges from './SchemaChanges.svelte';
 
   type Props = {
-    /** null: a new one. */
+    /** Null to register a new subject. */
     subject: string | null;
     latest: SchemaVersionView | null;
     onclose: () => void;
@@ -24,7 +27,7 @@
   const { subject, latest, onclose, onregistered }: Props = $props();
   const { cluster, notices } = getPage();
 
-  // The form is made anew each time it opens.
+  // The component is recreated each time the dialog opens, so initial values suffice.
   // svelte-ignore state_referenced_locally
   let name = $state(subject ?? '');
   // svelte-ignore state_referenced_locally
@@ -36,7 +39,7 @@
     (latest?.references ?? []).map((each) => `${each.name} = ${each.subject} ${each.version}`).join('\n'),
   );
   let check = $state.raw<SchemaCheck | null>(null);
-  /** Why the registry could not be asked. */
+  /** The error of the compatibility check request, or null. */
   let unchecked = $state.raw<Refusal | null>(null);
   let checkedAgain = $state(0);
 

@@ -1,4 +1,4 @@
-<!-- What changed between two schemas, in words; first what no check finds. -->
+<!-- Lists the changes between two schemas, with warnings for risks that compatibility checks miss. -->
 <script lang="ts">
   import type { SchemaChangeView } from '../../../main/contract/endpoints/schemas.ts';
   import StateGlyph from '../../ui/StateGlyph.svelte';

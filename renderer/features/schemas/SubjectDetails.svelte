@@ -1,4 +1,4 @@
-<!-- One subject: its versions with what changed in each, and the text of the chosen one. -->
+<!-- Details of one subject: its versions, and the changes and text of the selected version. -->
 <script lang="ts">
   import { indentJson } from '../../../main/serde/json/exact-json.ts';
   import type { SchemaVersionView, SubjectView } from '../../../main/contract/endpoints/schemas.ts';
@@ -19,7 +19,7 @@
 
   const { subject }: { subject: string } = $props();
   const { cluster, router, notices } = getPage();
-  // Made anew for another subject.
+  // The component is recreated when the subject changes.
   // svelte-ignore state_referenced_locally
   const loaded = new Loaded(cluster.answers.last('schemas.subject', { subject }));
   const row = new Loaded<readonly SubjectView[]>();

@@ -1,4 +1,4 @@
-<!-- All subjects of the registry with their latest versions, and the level that holds for all. -->
+<!-- Lists the registry's subjects with their latest versions, and the default compatibility level. -->
 <script lang="ts">
   import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -95,7 +95,7 @@
       label: 'Compatibility',
       width: 190,
       text: (row) => levelText(row, list.value?.level ?? null),
-      // A registry that is asked for each subject tells only those that were looked at.
+      // Sort by level only if all levels are known. For some registries, they are loaded only for visible rows.
       ...(subjects.every(({ level }) => level !== undefined)
         ? { sortBy: ({ level, builtInLevel }: SubjectView) => level ?? builtInLevel ?? list.value?.level ?? '' }
         : {}),

@@ -1,11 +1,11 @@
-// What the list of subjects leaves open, asked for the rows that are looked at: some registries want a request for each, and
-// there may be thousands.
+// Loads subject details lazily for the visible rows, because some registries need one request per subject and there can
+// be thousands.
 
 import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
 
-/** Scrolled past is not looked at. */
+/** A short delay avoids loading rows that are only scrolled past. */
 const restMs = 120;
-/** Of one request to the engine; as many rows as a tall screen has. */
+/** The maximum number of subjects per request, about one tall screen of rows. */
 const rowsMax = 100;
 
 export class SubjectRows {
@@ -29,7 +29,7 @@ export class SubjectRows {
     if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#learn(), restMs);
   }
 
-  /** Settings may have changed. What was found is shown until it is found again. */
+  /** Reloads the details, since settings may have changed. Cached values stay visible until then. */
   forget(): void {
     this.#asked.clear();
     this.look(this.#shown);
@@ -56,7 +56,7 @@ export class SubjectRows {
       const rows = await this.#ask(subjects);
       this.#found = new Map([...this.#found, ...rows.map((row) => [row.subject, row] as const)]);
     } catch {
-      // They stay unknown; the list itself says why a registry does not answer.
+      // The details stay unknown. The subject list reports registry errors itself.
     }
     this.#timer = null;
     this.look(this.#shown);

@@ -7,13 +7,13 @@ afterEach(() => void vi.useRealTimers());
 
 const latest = { kind: 'AVRO', id: 7, version: 2, registeredMs: null } as const;
 
-test('of thousands of subjects only those that are looked at are asked for, each once', async () => {
+test('requests only the visible subjects out of thousands, once each', async () => {
   const all = Array.from({ length: 5000 }, (_, index): SubjectView => ({ subject: `s${index}`, latest: null }));
   const asked: string[][] = [];
   let level = 'FULL';
   const rows = new SubjectRows((subjects) => {
     asked.push(subjects);
-    // Its settings are not shown to this login.
+    // These credentials may not read the settings of s4001.
     const own = (subject: string) => (subject === 's4001' ? {} : { level });
     return Promise.resolve(subjects.map((subject) => ({ subject, latest, ...own(subject) })));
   });
@@ -37,7 +37,7 @@ test('of thousands of subjects only those that are looked at are asked for, each
   });
 });
 
-test('what a list tells whole is not asked for', async () => {
+test('does not request rows that the list already provides in full', async () => {
   const ask = vi.fn();
   new SubjectRows(ask).look([{ subject: 'a', latest, level: null }]);
   await vi.runAllTimersAsync();

@@ -1,4 +1,4 @@
-<!-- How an import goes: what was found, how far it is, what became of it. -->
+<!-- The footer of the import dialog: record counts, progress and the result. -->
 <script lang="ts">
   import { formatBytes, formatCount, plural } from '../../../text/format.ts';
   import ProgressBar from '../../../ui/ProgressBar.svelte';

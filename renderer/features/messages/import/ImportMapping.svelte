@@ -1,4 +1,4 @@
-<!-- How the text of an import was read, and which column becomes which part of the record; all of it can be changed. -->
+<!-- Lets the user change the detected format of an import and the column for each part of the record. -->
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';

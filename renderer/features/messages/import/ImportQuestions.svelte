@@ -1,4 +1,4 @@
-<!-- What the text of an import leaves open. Nothing is written before it is answered. -->
+<!-- Asks about ambiguities in an import. Nothing is written until they are answered. -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import type { Found } from '../../../../main/serde/import/import-job.ts';

@@ -1,5 +1,4 @@
-// An import as its dialog follows it: a file or a pasted text, what the worker found in it, a person's choices, and the
-// records on their way into the topic.
+// The state of the import dialog: the source, the worker's scan results, the user's choices and the write progress.
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import type { Bridge } from '../../../../main/contract/contract.ts';
@@ -16,11 +15,11 @@ const refusedShownMax = 500;
 export type Writing = {
   readonly topic: string;
   readonly partitionCount: number;
-  /** Records a second; 0 is as fast as it goes. */
+  /** Records per second, or 0 for no limit. */
   readonly rate: number;
 };
 
-/** `stopped`: by hand, or since nothing is taken any more; `reason` then says why. */
+/** `stopped` means cancelled by the user (`reason` is null) or ended by an error. */
 export type WriteState =
   { readonly kind: 'none' | 'running' | 'done' } | { readonly kind: 'stopped'; readonly reason: string | null };
 
@@ -28,25 +27,25 @@ export class FileImport {
   source = $state.raw<Source | null>(null);
   choices = $state.raw<FileChoices>({});
   found = $state.raw<Found | null>(null);
-  /** What was found is not all yet, or belongs to former choices. */
+  /** Whether `found` is incomplete or reflects earlier choices. */
   isReading = $state(false);
-  /** Why the file can't be read. */
+  /** Why the file cannot be read, or null. */
   failure = $state.raw<string | null>(null);
   state = $state.raw<WriteState>({ kind: 'none' });
   written = $state(0);
   refused = $state(0);
-  /** Nobody knows whether they were written. */
+  /** The number of records that may or may not have been written. */
   unconfirmed = $state(0);
-  /** Of the records that the table shows, by their index. */
+  /** Produce results for the records in the table, by row index. */
   outcomes = $state.raw<ReadonlyMap<number, ProducedRecord>>(new Map());
-  /** Refused ones that are not among the first. */
+  /** Rejected records beyond the preview, which are appended to the table. */
   refusedRecords = $state.raw<readonly ShownRecord[]>([]);
 
   #worker: Worker | null = null;
   #job = 0;
   #controller: AbortController | null = null;
   #shown: ReadonlySet<number> = new Set();
-  /** Behind the last record whose fate is known. */
+  /** The index to resume from: one past the last batch that completed. */
   #begin = 0;
   #portion: { resolve(portion: Portion | null): void; reject(error: Error): void } | null = null;
 
@@ -58,7 +57,7 @@ export class FileImport {
     return this.state.kind === 'running';
   }
 
-  /** A new file, or null for none. */
+  /** Sets a new source, or clears it with null. */
   take(source: Source | null): void {
     this.choices = {};
     this.#examine(source);
@@ -84,7 +83,7 @@ export class FileImport {
     }
   }
 
-  /** Writes what can be read; after a stop it goes on behind the last record whose fate is known. */
+  /** Writes the valid records. After a stop, resumes after the last batch that completed. */
   async write(bridge: Bridge, { topic, partitionCount, rate }: Writing): Promise<void> {
     const { source, found } = this;
     if (source === null || found === null) return;
@@ -101,7 +100,7 @@ export class FileImport {
       for (;;) {
         const portion = await coming;
         if (portion === null || controller.signal.aborted) break;
-        // The worker reads on while the cluster writes.
+        // Let the worker prepare the next batch while this one is written.
         coming = this.#next({ kind: 'next', job });
         const outcome = await writePortion(bridge, topic, portion, this.#shownOf(portion));
         const { refusal } = outcome;
@@ -126,7 +125,7 @@ export class FileImport {
     this.#controller?.abort();
   }
 
-  /** The dialog is gone. */
+  /** Stops the import and the worker when the dialog is destroyed. */
   end(): void {
     this.stop();
     this.#worker?.terminate();
@@ -134,7 +133,7 @@ export class FileImport {
     this.#portion?.resolve(null);
   }
 
-  /** How many the table shows: it has the first ones of the file. */
+  /** Counts the batch's leading records that appear in the preview table. */
   #shownOf({ indexes }: Portion): number {
     const first = indexes.findIndex((index) => !this.#shown.has(index));
     return first < 0 ? indexes.length : first;
@@ -186,7 +185,7 @@ export class FileImport {
   }
 
   #hear(message: FromWorker): void {
-    // A job that was overtaken.
+    // Ignore messages from a superseded job.
     if (message.job !== this.#job) return;
     switch (message.kind) {
       case 'found':

@@ -1,5 +1,5 @@
-// Reads files of records beside the page, so that the page never waits for them. One job at a time: a new one ends the
-// one before at its next piece. Portions leave only as they are asked for, so that memory does not grow with the file.
+// Parses import files in a web worker, so that the page stays responsive. A new job cancels the previous one at its
+// next chunk. Batches are sent only on request, so that memory use does not grow with the file.
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import {
@@ -26,13 +26,13 @@ export type ToWorker =
 
 export type FromWorker =
   | { readonly kind: 'found'; readonly job: number; readonly found: Found }
-  /** Of what was found last: only the numbers moved. */
+  /** Updates only the counts of the last `found` message. */
   | { readonly kind: 'counted'; readonly job: number; readonly counts: Counts }
-  /** Null: there is no more. */
+  /** `portion` is null at the end of the file. */
   | { readonly kind: 'portion'; readonly job: number; readonly portion: Portion | null }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 
-/** A gigabyte is a thousand pieces: to hear of each would keep the page busy. */
+/** Throttles progress messages. A gigabyte is a thousand chunks, and a message for each would keep the page busy. */
 const countedEveryMs = 150;
 
 const tell = (message: FromWorker): void => postMessage(message);

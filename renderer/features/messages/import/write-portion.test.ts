@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reasonOf } from './write-portion.ts';
 
-test('a stopped import says whether going on repeats records', () => {
+test('the stop reason warns when continuing may write duplicates', () => {
   const gone = { code: 'LEADER_NOT_AVAILABLE', message: 'orders-0 has no leader; nothing was written' };
   expect(reasonOf(gone, 5000)).toBe('LEADER_NOT_AVAILABLE: orders-0 has no leader; nothing was written');
   const open = { code: 'REQUEST_TIMED_OUT', message: 'they may have been written' };

@@ -1,4 +1,4 @@
-// Records of a file are written in portions: how large one is, and what became of it.
+// Sizes and writes the batches of an import, and describes failures.
 
 import type { Bridge, OutputOf } from '../../../../main/contract/contract.ts';
 import { unknownOutcomeCodes } from '../../../../main/contract/endpoints/messages.ts';
@@ -8,15 +8,15 @@ import type { Portion, PortionLimits } from '../../../../main/serde/import/impor
 
 const recordsMax = 5000;
 const portionsPerSecond = 5;
-/** What the page hands on at once: it takes milliseconds. */
+/** Keeps a batch small enough for the page to forward in a few milliseconds. */
 const bytesMax = 500_000;
 
 export type PortionOutcome = OutputOf<'messages.import'>;
 
-/** The page lost its engine, or waited for it in vain. */
+/** Errors for which the page received no response from the engine, so the outcome is unknown. */
 const unheard: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT']);
 
-/** Why the import stopped, and what going on would do. */
+/** Describes why the import stopped, and warns if continuing may write duplicates. */
 export function reasonOf({ code, message }: NonNullable<PortionOutcome['refusal']>, count: number): string {
   const isOpen = unknownOutcomeCodes.has(code) || unheard.has(code);
   const words = `${code}: ${message}`;
@@ -24,13 +24,13 @@ export function reasonOf({ code, message }: NonNullable<PortionOutcome['refusal'
   return `${words.replace(/\.$/, '')}. Continue sends ${count === 1 ? 'this record' : `these ${formatCount(count)} records`} again.`;
 }
 
-/** So that `rate`, in records a second, is even within a second; 0 is as fast as it goes. */
+/** Sizes batches so that `rate` (records per second, 0 for no limit) is spread evenly over each second. */
 export function limitsAt(rate: number): PortionLimits {
   const records = rate === 0 ? recordsMax : Math.max(1, Math.min(recordsMax, Math.round(rate / portionsPerSecond)));
   return { records, bytes: bytesMax };
 }
 
-/** The refusal of all of them when the request itself failed. */
+/** Writes one batch. If the request itself fails, reports every record as rejected. */
 export async function writePortion(
   bridge: Bridge,
   topic: string,
@@ -41,7 +41,7 @@ export async function writePortion(
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {
     const { code, message, advice } = toRefusal(error);
-    // The advice tells where the fate of these records is not known.
+    // Include the advice, which says whether the records may have been written.
     const words = advice === null ? message : `${message} ${advice}`;
     return { written: 0, refused: lines.length, unconfirmed: 0, told: [], refusal: { code, message: words } };
   }

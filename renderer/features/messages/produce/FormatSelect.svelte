@@ -1,4 +1,4 @@
-<!-- How a key or a value is typed: as text, numbers, bytes, or by a schema, of the registry or pasted here. -->
+<!-- Selects how a key or value is encoded: as text, a number, raw bytes, or with a registry or saved schema. -->
 <script lang="ts">
   import type { EncoderName } from '../../../../main/serde/decoders/decoders.ts';
   import { type SavedSchema, savedKindWords } from '../../../../main/serde/decoders/schema-decoders.ts';
@@ -13,7 +13,7 @@
     onschema: (subject: string) => void;
     own: readonly SavedSchema[];
     onown: (schema: SavedSchema) => void;
-    /** The person wants another schema. */
+    /** Called when the user wants to paste a new schema. */
     onpaste: () => void;
     control?: ControlProps;
     label?: string;
@@ -31,7 +31,7 @@
   const ownPrefix = 'own:';
   const another = 'another';
   const offered = $derived([...(subjects.usual === null ? [] : [subjects.usual]), ...subjects.others]);
-  /** One that came with the bytes may be of another topic. */
+  /** The schema of a reused message may not be among this topic's subjects. */
   const current = $derived(part.schema?.schema ?? null);
   const chosen = $derived(
     current === null ? part.encoder : `${isOwn(current.subject) ? ownPrefix : schemaPrefix}${current.subject}`,
@@ -39,7 +39,7 @@
   const isOffered = $derived(
     current === null || isOwn(current.subject) || offered.some(({ subject }) => subject === current.subject),
   );
-  /** Pasted schemas have no version. */
+  /** Saved schemas have version 0. */
   function isOwn(name: string): boolean {
     return current?.version === 0 && own.some((schema) => schema.name === name);
   }
@@ -47,7 +47,7 @@
   function choose(select: HTMLSelectElement): void {
     const { value } = select;
     if (value === another || value.startsWith(schemaPrefix) || value.startsWith(ownPrefix)) {
-      // Until that schema is there, and if it never comes, the list shows by what the part is written.
+      // Keep showing the format in effect until the schema has loaded, since loading can fail.
       select.value = chosen;
     }
     if (value === another) return onpaste();

@@ -1,5 +1,7 @@
-<!-- A key or a value by a schema, as JSON with what the schema wants beside it, or as a form: both show the same text. An
-     example is one click away. -->
+<!--
+  Edits a key or value for a schema, either as JSON next to a field list or as a form. Both modes edit the same text,
+  and an example value can be inserted.
+-->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
   import CodeEditor from '../../../ui/CodeEditor.svelte';

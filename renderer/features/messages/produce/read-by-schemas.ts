@@ -1,4 +1,5 @@
-// A record that is produced again, with its parts as JSON of the schemas that they name. What is not edited keeps its bytes.
+// Prepares a record for producing again by decoding its key and value to JSON with their schemas. Unedited parts keep
+// their original bytes.
 
 import type { SchemaForReading } from '../../../../main/contract/endpoints/schemas.ts';
 import { guidOf, schemaHeaders, schemaIdOf } from '../../../../main/serde/decoders/registry-decoder.ts';
@@ -12,7 +13,7 @@ type Schemas = {
   findByGuid(guid: string): SchemaForReading | null;
 };
 
-/** `own`: pasted schemas by which the parts are read where nothing names one. */
+/** `own` holds the saved schemas that the user chose as decoders, if any. */
 export async function readBySchemas(
   draft: RecordDraft,
   schemas: Schemas,
@@ -31,7 +32,7 @@ export async function readBySchemas(
   return { ...draft, key: key.part, value: value.part, headers };
 }
 
-/** `header`: the one that names the schema by which the part was read. */
+/** The returned `header` is the header that identified the schema, if any. */
 async function readPart(
   name: 'key' | 'value',
   draft: RecordDraft,
@@ -51,7 +52,8 @@ async function readPart(
     return read === part ? unread : { part: read, header };
   }
   const id = schemaIdOf(part.given.bytes);
-  // Whoever chose a schema to read by wants that one. Bytes that begin like an id may have none.
+  // Prefer the schema that the user chose. Try it with and without framing, since unframed bytes can resemble a schema
+  // id.
   for (const load of own === null ? [] : [id, null].map((one) => () => SchemaWriter.loadOwn(own, one))) {
     const writer = await usable(load);
     const read = writer === null ? part : withSchema(part, writer);
@@ -62,7 +64,7 @@ async function readPart(
   return writer === null ? unread : { part: withSchema(part, writer), header: null };
 }
 
-/** Null: the registry took a schema that we can't write by. */
+/** Returns null for a schema that the writer does not support. */
 async function usable(load: () => Promise<SchemaWriter>): Promise<SchemaWriter | null> {
   try {
     return await load();

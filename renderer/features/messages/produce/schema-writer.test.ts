@@ -31,7 +31,7 @@ const proto: Schema = {
 };
 const hexOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('hex');
 
-test('bytes of a schema are edited as JSON, and stay as they are where nobody edits', async () => {
+test('edits schema-encoded bytes as JSON and keeps them unchanged until edited', async () => {
   const schema = await SchemaWriter.load(avro);
   const bytes = Uint8Array.from(Buffer.from('00000001020a020278', 'hex'));
   const part = withSchema(draftOfBytes(bytes, false), schema);
@@ -41,7 +41,7 @@ test('bytes of a schema are edited as JSON, and stay as they are where nobody ed
   expect(hexOf(bytesOfPart(part))).toBe('00000001020c00');
 });
 
-test('of records with the same fields the edited one stays what it was', async () => {
+test('keeps the union branch of an edited record when another branch has the same fields', async () => {
   const record = (name: string) => ({ type: 'record', name, fields: [{ name: 'id', type: ['null', 'long'] }] });
   const text = JSON.stringify([record('Placed'), record('Cancelled')]);
   const schema = await SchemaWriter.load({ ...place, kind: 'AVRO', text });
@@ -53,7 +53,7 @@ test('of records with the same fields the edited one stays what it was', async (
   expect(hexOf(bytesOfPart(cancelled))).toBe('000000010202020c');
 });
 
-test('a record that is produced again shows what its schemas read', async () => {
+test('decodes a record with its schemas for producing it again', async () => {
   const value = Uint8Array.from(Buffer.from('000000010202020a0178', 'hex'));
   const draft = { key: emptyPart(true), value: draftOfBytes(value, false), headers: [], partition: null };
   const shown = await readBySchemas(draft, { find: (id) => (id === 258 ? proto : null), findByGuid: () => null });
@@ -68,7 +68,7 @@ const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
 const named = `01${guid.replaceAll('-', '')}`;
 const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));
 
-/** As a client writes it that names schemas in headers. */
+/** Builds a draft from a record whose schema is identified by a header. */
 function besideHeader(value: string, header: string): Promise<RecordDraft> {
   const trace = { key: 'trace', value: bytesOf('31') };
   const headers = [{ key: '__value_schema_id', value: bytesOf(header) }, trace];
@@ -83,8 +83,8 @@ const sent = (draft: RecordDraft): readonly string[] => {
   ];
 };
 
-test('a value whose schema a header names is edited as JSON, and sent as it came where nobody edits', async () => {
-  // Fields that the schema does not know stay, too.
+test('edits a value with a schema header as JSON, and sends it unchanged until edited', async () => {
+  // Fields that are not in the schema are preserved too.
   const shown = await besideHeader('0a01787a0179', `${named}0202`);
   expect(shown.value).toMatchObject({ message: 's.B', naming: 'header' });
   expect(JSON.parse(shown.value.text)).toMatchObject({ s: 'x' });
@@ -100,21 +100,21 @@ test('a value whose schema a header names is edited as JSON, and sent as it came
   expect(sent(shown)).toEqual(['', 'trace 31']);
 });
 
-test('a value whose schema nobody knows is sent with its header as it came', async () => {
+test('sends a value with an unknown schema and its header unchanged', async () => {
   const unknown = `01${'ab'.repeat(16)}`;
   const shown = await besideHeader('0a0178', unknown);
   expect(shown.value.schema).toBeNull();
   expect(sent(shown)).toEqual(['0a0178', `__value_schema_id ${unknown}`, 'trace 31']);
 });
 
-test('a message of kafkajs’ client, which names no Protobuf message, is edited as the first one', async () => {
+test('treats a kafkajs message without message indexes as the first Protobuf type', async () => {
   const bytes = bytesOf('00000001020805');
   const part = withSchema(draftOfBytes(bytes, false), await SchemaWriter.load(proto));
   expect(part).toMatchObject({ text: '{\n  "n": 5\n}', message: null });
   expect(bytesOfPart(part)).toBe(bytes);
 });
 
-test('a pasted schema writes bare messages, and reads those that are produced again', async () => {
+test('a saved schema writes unframed messages and decodes reused ones', async () => {
   const saved = { name: 'mine', kind: 'protobuf', text: proto.text, message: 's.B' } as const;
   const typed = { ...emptyPart(false), text: '{"s":"x"}', schema: await SchemaWriter.loadOwn(saved), message: 's.B' };
   expect(hexOf(bytesOfPart(typed))).toBe('0a0178');
@@ -127,14 +127,14 @@ test('a pasted schema writes bare messages, and reads those that are produced ag
   expect(bare.value).toMatchObject({ text: '{\n  "s": "x"\n}', message: 's.B' });
   bare.value.text = '{"s":"y"}';
   expect(sent(bare)).toEqual(['0a0179']);
-  // An id that a registry gave the message stays in front of it.
+  // A message that had a schema id keeps it.
   const framed = await again('000000010202020a0178');
   framed.value.text = '{"s":"y"}';
   expect(sent(framed)).toEqual(['000000010202020a0179']);
   expect((await again('ff')).value.schema).toBeNull();
 });
 
-test('a problem is found in the text', async () => {
+test('locates validation errors in the text', async () => {
   const schema = await SchemaWriter.load(avro);
   expect(schema.problemIn('{"b": "x", "a": "y"}', null)).toEqual({
     from: 16,
@@ -146,7 +146,7 @@ test('a problem is found in the text', async () => {
   expect(schema.problemIn(schema.example(null), null)).toBeNull();
 });
 
-test('of a .proto file the fields of the chosen message are listed', async () => {
+test('lists the fields of the selected Protobuf message', async () => {
   const schema = await SchemaWriter.load(proto);
   expect(schema.fieldsOf(null)).toEqual([{ name: 'n', text: 'int32 = 1' }]);
   expect(schema.fieldsOf('s.B')).toEqual([{ name: 's', text: 'string = 1' }]);

@@ -1,4 +1,4 @@
-// Writes what a person types as JSON by one schema of the registry. The writers are loaded with the first schema that is chosen.
+// Encodes the user's JSON with one schema. The encoding modules are loaded lazily, when the first schema is chosen.
 
 import type { SchemaForReading, SchemaForWriting } from '../../../../main/contract/endpoints/schemas.ts';
 import { errorMessage } from '../../../../main/core/error-message.ts';
@@ -12,16 +12,16 @@ import { framingBytes, pretty } from '../../../../main/serde/decoders/decoders.t
 import { readingById } from '../../../../main/serde/decoders/registry-decoder.ts';
 import { decoderNamed, protobufStart, type SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
 
-/** `id` null: one that a person pasted, and that no registry knows. */
+/** `id` is null for a saved schema that has no registry id. */
 export type Schema = Omit<SchemaForReading, 'id'> &
   Partial<Pick<SchemaForWriting, 'guid' | 'fields'>> & {
     readonly id: number | null;
     readonly isMainFirst?: boolean;
-    /** Of a pasted Protobuf schema, the one that its owner chose. */
+    /** The message type selected for a saved Protobuf schema. */
     readonly message?: string | null;
   };
 export type SchemaField = SchemaForWriting['fields'][number];
-/** Where a message names its schema: in front of the bytes, or in a header beside them. */
+/** How a message identifies its schema: with a payload prefix (`bytes`) or a header. */
 export type Naming = 'bytes' | 'header';
 export type NamedPart = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
 type ReadValue = { readonly text: string; readonly message: string | null; readonly payload: Uint8Array };
@@ -29,7 +29,7 @@ export type TextProblem = {
   readonly from: number;
   readonly to: number;
   readonly message: string;
-  /** Of the value that does not fit. */
+  /** The path of the invalid value. */
   readonly path: ValuePath;
 };
 
@@ -62,23 +62,23 @@ export class SchemaWriter {
     return new SchemaWriter(schema, { writing, framing, generating, forms });
   }
 
-  /** A pasted schema. Its messages are bare, unless they came with the id that a registry gave them. */
+  /** Loads a saved schema. Its messages are unframed unless `id` is given. */
   static loadOwn({ name, kind, text, message }: SavedSchema, id: number | null = null): Promise<SchemaWriter> {
     const kinds = { avro: 'AVRO', protobuf: 'PROTOBUF', json: 'JSON' } as const;
     return SchemaWriter.load({ id, kind: kinds[kind], text, subject: name, version: 0, isMainFirst: false, message });
   }
 
-  /** Of Protobuf, to choose from. */
+  /** The Protobuf message types to choose from. */
   get messages(): readonly string[] {
     return this.#writer.messages;
   }
 
-  /** What the schema wants; of Protobuf the fields of one message. */
+  /** Lists the schema's fields. For Protobuf, lists those of one message type. */
   fieldsOf(message: string | null): readonly SchemaField[] {
     const { kind, fields = [] } = this.schema;
     if (kind !== 'PROTOBUF') return fields;
     const chosen = message ?? this.messages[0] ?? '';
-    // They are listed without their package.
+    // Message names in `fields` omit the package.
     const [own = ''] = fields
       .flatMap(({ name, text }) => (text === 'message' && `.${chosen}`.endsWith(`.${name}`) ? [name] : []))
       .toSorted((a, b) => b.length - a.length);
@@ -88,12 +88,15 @@ export class SchemaWriter {
     );
   }
 
-  /** Without the schema's name. Throws with the reason. */
+  /** Encodes the JSON without framing. Throws if it does not match the schema. */
   payloadOf(json: string, message: string | null): Uint8Array<ArrayBuffer> {
     return this.#modules.writing.writeJson(this.#writer.writing(message), json);
   }
 
-  /** As Confluent's serializers write it. Where the registry tells no GUID, the id stands in front of the bytes. */
+  /**
+   * Adds the schema prefix or header as Confluent's serializers do. Falls back to the prefix if the registry provides
+   * no GUID.
+   */
   named(payload: Uint8Array, message: string | null, naming: Naming): NamedPart {
     const { places } = this.#writer.writing(message);
     const { id, guid } = this.schema;
@@ -103,7 +106,7 @@ export class SchemaWriter {
     return { bytes: framed(id, places, payload), header: null };
   }
 
-  /** What is wrong and where in the text; null: it can be written. */
+  /** Returns the validation error and its range in the text, or null if the JSON can be encoded. */
   problemIn(json: string, message: string | null): TextProblem | null {
     try {
       this.payloadOf(json, message);
@@ -121,14 +124,14 @@ export class SchemaWriter {
     return this.#modules.forms.valueForm(this.schema, message);
   }
 
-  /** Another valid value each time. Throws with the reason. */
+  /** Generates a random valid value. Throws if none can be found. */
   example(message: string | null): string {
     const { valueGenerator } = this.#modules.generating;
     const value = valueGenerator(this.schema, message)(chance);
     return indentJson(printJson(value));
   }
 
-  /** Bytes that name this schema, or have a header that does, as JSON to edit; null: they can't be read by it. */
+  /** Decodes bytes to editable JSON. Returns null if they do not match this schema. */
   read(bytes: Uint8Array, header: Uint8Array | null = null): ReadValue | null {
     const { schema } = this;
     const { id } = schema;
@@ -156,7 +159,7 @@ export class SchemaWriter {
     return { text: pretty(this.#writer.toEdit(bytes) ?? read.text), message, payload: bytes };
   }
 
-  /** Which message follows, and where it begins. */
+  /** Returns the Protobuf message type and the offset at which the payload starts. */
   #startOf(named: Uint8Array): { readonly message: string | null; readonly from: number } {
     const first = { message: null, from: framingBytes };
     if (this.schema.kind !== 'PROTOBUF') return first;
@@ -165,13 +168,13 @@ export class SchemaWriter {
       const message = places && this.#writer.messageAt(places);
       return message === null ? first : { message, from };
     } catch {
-      // As kafkajs' registry client writes it, which names no message.
+      // The kafkajs registry client omits the message indexes.
       return first;
     }
   }
 }
 
-/** A JSON problem names its line and column. */
+/** Converts the line and column in a JSON parse error to a text offset. */
 function placeIn(text: string, message: string): number {
   const [, line, column] = /^line (\d+), column (\d+)/.exec(message) ?? [];
   const before = text.split('\n').slice(0, Number(line ?? 1) - 1);
@@ -179,7 +182,7 @@ function placeIn(text: string, message: string): number {
   return Math.max(0, Math.min(at, text.length - 1));
 }
 
-/** Other values each time. */
+/** An unseeded random source. */
 export const chance: Random = {
   next: () => Math.random(),
   below: (limit) => Math.floor(Math.random() * limit),

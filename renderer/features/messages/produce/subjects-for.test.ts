@@ -10,7 +10,7 @@ const names = (topic: string, part: 'key' | 'value') => {
   return [usual?.subject ?? null, ...others.map(({ subject }) => subject)];
 };
 
-test('a topic has its own subjects, and those that are named after records', () => {
+test('offers the topic’s own subject first, then subjects named after records', () => {
   expect(names('orders', 'value')).toEqual(['orders-value', 'orders-shop.Order', 'shop.Order']);
   expect(names('orders', 'key')).toEqual(['orders-key', 'orders-shop.Order', 'shop.Order']);
   expect(names('payments', 'value')).toEqual([null, 'shop.Order', 'orders-shop.Order']);

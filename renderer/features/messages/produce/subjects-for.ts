@@ -1,12 +1,12 @@
-// Which subjects of the registry a topic's keys or values may be written by. Names follow one of three strategies: `orders-value`,
-// `orders-shop.Order`, `shop.Order`. Pure.
+// Finds the registry subjects that may apply to a topic's keys or values, for the three subject name strategies:
+// `orders-value`, `orders-shop.Order` and `shop.Order`. Pure.
 
 import type { SubjectView } from '../../../../main/contract/endpoints/schemas.ts';
 
 export type SubjectChoices = {
-  /** Named after the topic and the part: what most serializers use. */
+  /** The `<topic>-key` or `<topic>-value` subject, which most serializers use. */
   readonly usual: SubjectView | null;
-  /** Named after a record, alone or with the topic in front. */
+  /** Subjects named after a record, with or without a topic prefix. */
   readonly others: readonly SubjectView[];
 };
 

@@ -1,4 +1,4 @@
-<!-- A value that may be of several types: which one, and the value. -->
+<!-- Edits a union value: a type selector and the field for the chosen type. -->
 <script lang="ts">
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
   import { blankOf, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
@@ -19,7 +19,7 @@
   const options = $derived(type.options());
   const chosen = $derived(value === undefined ? null : type.chosen(value));
   const index = $derived(chosen?.index ?? -1);
-  /** While nothing else is chosen, a field for the first type is there: typing into it chooses that. */
+  /** While the value is null or unset, show the field for the first non-null type. Typing in it selects that type. */
   const first = $derived.by(() => {
     const place = options.findIndex(({ kind }) => kind !== 'null');
     const kind = options[place]?.kind;
@@ -27,13 +27,13 @@
   });
   const shown = $derived(options[index]?.kind === 'null' || index < 0 ? first : index);
   const option = $derived(options[shown]);
-  /** The name of the option may stand around the value. */
+  /** The value may be wrapped in its branch name, which then starts the error path. */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;
     return insideOf(problem, problem[0]);
   });
 
-  /** What was typed for another type comes back with it. */
+  /** Remembers the input for each type, to restore it when the user switches back. */
   const typed = new Map<number, Json>();
   function choose(next: number): void {
     const blank = options[next];

@@ -1,4 +1,4 @@
-<!-- One part of a value: what its type offers, or the value as JSON where it is of no such type. -->
+<!-- Renders the control for one part of a value, or its raw JSON if the value does not match the type. -->
 <script lang="ts">
   import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
   import { blankOf, typedNumber } from '../../../../../main/serde/schemas/forms/form-type.ts';
@@ -12,12 +12,12 @@
   const { type, value, label, absent, problem, onchange, inner }: PartProps & { readonly inner: InnerPart } = $props();
   const isWrong = $derived(problem?.length === 0);
 
-  /** As it is typed. Null: a field for one line would lose some of it, or it is no such value. */
+  /** The value as editable text, or null if it has another type or a text field would alter it. */
   const typed = $derived.by((): string | null => {
     if (value === undefined) return '';
     if (type.kind === 'any') return printJson(value);
     if (value instanceof JsonNumber) return value.text;
-    // Fields for text turn all line ends into one.
+    // Text fields normalize line endings and would lose carriage returns.
     return typeof value === 'string' && !value.includes('\r') ? value : null;
   });
   const placeholder = $derived(value === '' ? 'empty' : (absent ?? 'needed'));
@@ -27,7 +27,7 @@
     onchange(type.kind === 'any' ? jsonOrText(text) : text);
   }
 
-  /** What is no JSON yet is kept as it is typed, and makes the whole none until it is. */
+  /** Keeps the input verbatim. While it is invalid JSON, the whole value is invalid too. */
   function jsonOrText(text: string): Json | undefined {
     return text.trim() === '' ? undefined : new JsonNumber(text);
   }

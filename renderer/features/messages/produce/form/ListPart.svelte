@@ -1,4 +1,4 @@
-<!-- The items of a list. -->
+<!-- Edits the items of a list. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import Plus from '@lucide/svelte/icons/plus';
@@ -22,7 +22,7 @@
   };
   const { items, value, label, problem, onchange, inner }: Props = $props();
   const type = $derived(items());
-  /** More fields than these are slow, and nobody fills them in by hand. */
+  /** Render long lists incrementally, because many fields are slow. */
   let shownMax = $state(50);
   let list = $state<HTMLElement>();
 
@@ -32,7 +32,7 @@
     list?.children[index]?.querySelector<HTMLElement>('input, select, textarea, button')?.focus();
   }
 
-  /** Enter goes on with the next item. */
+  /** Enter adds an item after the current one. */
   function takeKey(event: KeyboardEvent, index: number): void {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.defaultPrevented) return;
     if (isBroad(type)) return;

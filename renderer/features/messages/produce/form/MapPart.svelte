@@ -1,4 +1,4 @@
-<!-- The entries of a map, or of an object whose members the schema does not name. -->
+<!-- Edits the entries of a map, or of an object without declared properties. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
@@ -20,7 +20,7 @@
   };
   const { items, value, label, problem, onchange, inner }: Props = $props();
   const type = $derived(items());
-  /** A name that another entry has: it would replace that one. */
+  /** A name that was rejected because another entry already uses it. */
   let taken = $state<string | null>(null);
 
   function add(): void {

@@ -1,4 +1,4 @@
-<!-- The fields of a record, in the schema's order, and what the schema does not know. -->
+<!-- Edits the fields of a record in schema order, followed by any members that are not in the schema. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { type Json, type JsonObject, printJson } from '../../../../../main/serde/json/json-tree.ts';
@@ -29,7 +29,7 @@
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withMember(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
-  /** The outermost record is the value itself: its fields need no place in front. */
+  /** Fields of the top-level record need no path prefix. */
   const nameIn = (name: string): string => (/^(?:Key|Value)$/.test(label) ? name : `${label}.${name}`);
 </script>
 
@@ -109,7 +109,7 @@
   .part {
     min-width: 0;
   }
-  /* Below its name, so that what is further in has as much room. */
+  /* Nested values go below their name, so that they get the full width. */
   .wide {
     grid-column: 1 / -1;
     padding-left: 12px;

@@ -1,4 +1,7 @@
-<!-- A value as a form. The text is the truth: each change writes it anew, and whatever else changes it is shown here. -->
+<!--
+  Edits a value as a form. The JSON text is the source of truth: each edit rewrites it, and outside changes to it
+  update the form.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { errorMessage } from '../../../../../main/core/error-message.ts';
@@ -14,12 +17,12 @@
     type: FormType;
     label: string;
     height: number;
-    /** Where the value does not fit; null: it does. */
+    /** Returns the path of the validation error, or null if the text is valid. */
     problemIn: (text: string) => { readonly path: ValuePath } | null;
   };
   let { text = $bindable(), type, label, height, problemIn }: Props = $props();
 
-  /** What is typed as JSON into a part may be none yet, and the whole can't be parsed then. */
+  /** Holds the value while a free-form JSON field is incomplete and the full text cannot be parsed. */
   let unfinished = $state.raw<{ readonly text: string; readonly value: Json } | null>(null);
   const shown = $derived.by((): { readonly value: Json } | { readonly why: string } => {
     if (unfinished?.text === text) return unfinished;
@@ -38,7 +41,7 @@
     text = next;
   }
 
-  /** Enter goes on to the next field: a message that is sent too early can't be taken back. */
+  /** Enter moves to the next field instead of submitting, because a produced message cannot be taken back. */
   function takeKey(event: KeyboardEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.key !== 'Enter' || event.defaultPrevented || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
@@ -46,7 +49,7 @@
     fields[fields.indexOf(event.target) + 1]?.focus();
   }
 
-  // A value that may be as it begins need not be touched to be sent.
+  // If the blank value is already valid, fill it in so that it can be sent without edits.
   untrack(() => {
     if (text.trim() !== '') return;
     const blank = blankOf(type);

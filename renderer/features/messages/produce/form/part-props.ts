@@ -1,4 +1,5 @@
-// What each part of a form is given. Parts hold parts: whoever shows the whole says how one is shown, so that they need not know each other.
+// The props of every form part. The form passes in a snippet for nested parts, so that part components need not import
+// each other.
 
 import type { Snippet } from 'svelte';
 import type { Json } from '../../../../../main/serde/json/json-tree.ts';
@@ -7,16 +8,16 @@ import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.
 
 export type PartProps = {
   readonly type: FormType;
-  /** undefined: it is left out. */
+  /** Undefined if the field is omitted. */
   readonly value: Json | undefined;
-  /** For those who can't see where it stands. */
+  /** The accessible name, which includes the field path. */
   readonly label: string;
-  /** What it means to leave it out; null: it is needed. */
+  /** Describes the effect of omitting the field, or null if it is required. */
   readonly absent: string | null;
-  /** Where something does not fit, seen from here; null: not inside. */
+  /** The path of the validation error relative to this part, or null if the error is not inside it. */
   readonly problem: ValuePath | null;
   readonly onchange: (next: Json | undefined) => void;
 };
 
-/** Shows a part of a part. */
+/** Renders a nested part. */
 export type InnerPart = Snippet<[PartProps]>;

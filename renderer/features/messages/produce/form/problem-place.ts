@@ -1,8 +1,8 @@
-// Where a part of a value does not fit, seen from inside of it. Pure.
+// Makes the path of a validation error relative to a nested part. Pure.
 
 import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
 
-/** Null: the problem is elsewhere. */
+/** Returns the rest of the path if it starts with one of `names`, and null otherwise. */
 export function insideOf(
   problem: ValuePath | null,
   ...names: readonly (string | number | undefined)[]
