@@ -1,6 +1,6 @@
 // kafkajs, loaded on first use because it takes 20 MB.
 
-import type { ICustomPartitioner, ISocketFactory, Kafka } from 'kafkajs';
+import type { ICustomPartitioner, ISocketFactory, Kafka, LogEntry } from 'kafkajs';
 import { errorMessage } from '../../core/error-message.ts';
 import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { PlaceOf } from './broker-sockets.ts';
@@ -35,8 +35,9 @@ export async function loadKafka(options: KafkaOptions): Promise<LoadedKafka> {
     clientId: options.clientId,
     brokers: options.bootstrap.split(','),
     socketFactory: options.socketFactory,
-    logLevel: kafkajs.logLevel.ERROR,
+    logLevel: kafkajs.logLevel.DEBUG,
     logCreator: () => (entry) => {
+      if (entry.level === kafkajs.logLevel.DEBUG) endOrphanedFetcher(entry);
       if (entry.level !== kafkajs.logLevel.ERROR || !retryingNamespaces.has(entry.namespace)) return;
       // Despite its type, the message is sometimes an Error.
       options.onRetriedError(errorMessage(entry.log.message));
@@ -46,4 +47,15 @@ export async function loadKafka(options: KafkaOptions): Promise<LoadedKafka> {
     retry: { retries: 20, initialRetryTime: 50, maxRetryTime: 500 },
   });
   return { kafka, defaultPartitioner: kafkajs.Partitioners.DefaultPartitioner() };
+}
+
+/**
+ * If a consumer is stopped while kafkajs replaces its fetchers after a change of brokers, the new fetchers start anyway.
+ * They then loop on resolved promises, which blocks the event loop of the whole app permanently. This log entry is the
+ * only code of ours that the loop calls, and an exception ends it.
+ */
+function endOrphanedFetcher({ namespace, log }: LogEntry): void {
+  if (namespace === 'Runner' && log.message === 'consumer not running, exiting') {
+    throw new Error('the consumer was stopped');
+  }
 }

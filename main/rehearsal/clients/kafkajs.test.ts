@@ -1,0 +1,50 @@
+// Drives kafkajs's internal consumer runner, because the race under test can't be timed through its public API.
+
+import { createRequire } from 'node:module';
+import { Socket } from 'node:net';
+import { expect, test, vi } from 'vitest';
+import { loadKafka } from './kafkajs.ts';
+
+type Runner = { start(): Promise<void>; stop(): Promise<void> };
+const Runner: new (options: object) => Runner = createRequire(import.meta.url)('kafkajs/src/consumer/runner.js');
+
+/** Ends a busy loop, which no test timeout could. */
+const pollsMax = 1000;
+
+test('a consumer that is stopped while its brokers change does not block the event loop', async () => {
+  const { kafka } = await loadKafka({
+    clientId: 'test',
+    bootstrap: 'unused:1',
+    socketFactory: () => new Socket(),
+    onRetriedError: () => undefined,
+  });
+  let nodeIds = ['1', '2'];
+  let polls = 0;
+  const pendingFetches: (() => void)[] = [];
+  const consumerGroup = {
+    connect: () => Promise.resolve(),
+    joinAndSync: () => Promise.resolve(),
+    heartbeat: () => Promise.resolve(),
+    leave: () => Promise.resolve(),
+    fetch: () => new Promise((resolve) => pendingFetches.push(() => resolve([]))),
+    getNodeIds: () => {
+      if (++polls > pollsMax) throw new Error('busy loop');
+      return nodeIds;
+    },
+  };
+  const onCrash = vi.fn<(error: Error) => void>();
+  const instrumentationEmitter = { emit: () => undefined };
+  const runner = new Runner({ logger: kafka.logger(), consumerGroup, instrumentationEmitter, onCrash, concurrency: 1 });
+  await runner.start();
+  await vi.waitFor(() => expect(pendingFetches).toHaveLength(2));
+
+  // The first fetcher notices the change, and kafkajs waits for the second one before it replaces both.
+  nodeIds = ['1'];
+  pendingFetches[0]?.();
+  await new Promise(setImmediate);
+  const stopped = runner.stop();
+  pendingFetches[1]?.();
+  await stopped;
+  expect(polls).toBeLessThan(pollsMax);
+  expect(onCrash).not.toHaveBeenCalled();
+});
