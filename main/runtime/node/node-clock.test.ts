@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { block } from './block.ts';
 import { nodeClock } from './node-clock.ts';
 
 test('the monotonic clock is machine-wide, so that times are comparable across processes', () => {
@@ -12,4 +13,16 @@ test('the monotonic clock is machine-wide, so that times are comparable across p
   // performance.now() is rounded to a few microseconds.
   expect(read).toBeGreaterThan(before - 0.1);
   expect(read).toBeLessThan(after + 0.1);
+});
+
+test('the clock does not lag when the process is descheduled while it is calibrated', () => {
+  const reading = process.hrtime();
+  const hrtime = vi.spyOn(process, 'hrtime').mockImplementationOnce(() => {
+    block(20);
+    return reading;
+  });
+  onTestFinished(() => hrtime.mockRestore());
+  const clock = nodeClock();
+  const [seconds, nanoseconds] = process.hrtime();
+  expect(clock.monotonicMs()).toBeGreaterThan(seconds * 1000 + nanoseconds / 1e6 - 0.1);
 });

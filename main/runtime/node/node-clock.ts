@@ -9,11 +9,19 @@ import type { Clock, Timer } from '../runtime.ts';
 const timeoutMsMax = 0x7fffffff;
 const longFromMs = 50;
 
+/** A sample is too low by any time that the process is descheduled between its two readings, so the highest is used. */
+const originSamples = 5;
+
+/** The machine's monotonic time at which performance.now() was zero. */
+function sampleOriginMs(): number {
+  const [seconds, nanoseconds] = process.hrtime();
+  return seconds * 1000 + nanoseconds / 1e6 - performance.now();
+}
+
 export function nodeClock(): Clock {
   // performance.now() counts from the start of the process. This clock orders events across processes, so it uses the
   // origin of the machine's monotonic clock instead.
-  const [seconds, nanoseconds] = process.hrtime();
-  const originMs = seconds * 1000 + nanoseconds / 1e6 - performance.now();
+  const originMs = Math.max(...Array.from({ length: originSamples }, sampleOriginMs));
   const monotonicMs = (): number => originMs + performance.now();
   return {
     wallMs: () => Date.now(),
