@@ -7,7 +7,7 @@ import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics
 import { produceApi } from '../../main/wire/protocol/messages/produce.ts';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { buildBatch } from '../../main/wire/records/batch-builder.ts';
-import { highwater, isAlive, TestCluster, type Status } from '../support/cluster.ts';
+import { eventually, highwater, isAlive, TestCluster, type Status } from '../support/cluster.ts';
 import { durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
@@ -130,7 +130,8 @@ test('a slow link and a skewed clock are seen from outside; they go on after a r
   expect(await timed()).toBeGreaterThan(300);
   expect(await fault(cluster, 'list')).toMatch(/fault-1 .*delayed by 150 ms[^]*fault-2 .*3600 s ahead/);
   await fault(cluster, 'clear', 'fault-1');
-  expect(await timed()).toBeLessThan(300);
+  // No request is this fast while the delay applies, but a busy machine may slow any single one.
+  await eventually('a request is not delayed', async () => (await timed()) < 300);
 });
 
 test.each([

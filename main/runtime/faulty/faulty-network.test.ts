@@ -5,7 +5,8 @@ import { clearLink, type LinkCondition } from '../../core/link-conditions.ts';
 import { nodeClock } from '../node/node-clock.ts';
 import { nodeNetwork } from '../node/node-network.ts';
 import { nodeRandom } from '../node/node-random.ts';
-import type { Connection, Listener } from '../runtime.ts';
+import type { Clock, Connection, Listener } from '../runtime.ts';
+import { SimulatedWorld } from '../simulated/simulated-world.ts';
 import { FaultyNetwork } from './faulty-network.ts';
 import { MessageGate } from './message-gate.ts';
 
@@ -49,11 +50,15 @@ beforeEach(async () => {
       onDrain: () => undefined,
     });
   });
-  const neighbours = [{ brokerId: peerId, ports: [listener.port] }];
-  const nobody = { senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined };
-  const gate = new MessageGate(nobody);
-  network = new FaultyNetwork({ base: nodeNetwork(), clock, random: nodeRandom(), neighbours, isFromBroker, gate });
+  network = faultyNetworkOn(clock);
 });
+
+function faultyNetworkOn(linkClock: Clock): FaultyNetwork {
+  const neighbours = [{ brokerId: peerId, ports: [listener.port] }];
+  const gate = new MessageGate({ senderOf: () => null, onCaught: () => undefined, onGivenUp: () => undefined });
+  const random = nodeRandom();
+  return new FaultyNetwork({ base: nodeNetwork(), clock: linkClock, random, neighbours, isFromBroker, gate });
+}
 
 afterEach(async () => {
   network.apply([]);
@@ -196,18 +201,23 @@ describe('a cut link', () => {
   });
 
   it('delivers held data in each up phase while flapping, until the fault is removed', async () => {
+    const world = new SimulatedWorld({ seed: 1 });
+    const virtual = world.runtimeFor(1).clock;
+    network = faultyNetworkOn(virtual);
     const side = await connect();
-    // Start halfway through the first down phase. The up phase that follows has its full length.
-    link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: clock.monotonicMs() - 100 }] } });
+    // The phases follow a clock that only the test advances, so a stalled machine can't skip one.
+    link({ out: { flapping: [{ everyMs: 200, sinceMonotonicMs: virtual.monotonicMs() - 100 }] } });
     side.say('one');
-    await sleep(quietMs / 2);
+    await sleep(quietMs);
     expect(side.text).toBe('');
+    await world.runFor(110);
     await until(() => side.text === 'ONE');
-    await sleep(230);
+    await world.runFor(200);
     side.say(' two');
-    await sleep(quietMs / 2);
+    await sleep(quietMs);
     expect(side.text).toBe('ONE');
     link({});
+    await world.runFor(1);
     await until(() => side.text === 'ONE TWO');
   });
 
@@ -225,8 +235,8 @@ describe('a slow link', () => {
     const beginMs = clock.monotonicMs();
     const side = await connect();
     expect(clock.monotonicMs() - beginMs).toBeGreaterThanOrEqual(49);
-    for (let index = 0; index < 9; index++) side.say(String(index));
     const askedMs = clock.monotonicMs();
+    for (let index = 0; index < 9; index++) side.say(String(index));
     await until(() => side.text.length === 9);
     expect(clock.monotonicMs() - askedMs).toBeGreaterThanOrEqual(49);
     expect(side.text).toBe('012345678');
@@ -242,14 +252,18 @@ describe('a slow link', () => {
   });
 
   it('delivers all data despite packet loss, delayed by retransmissions', async () => {
+    const world = new SimulatedWorld({ seed: 1 });
+    network = faultyNetworkOn(world.runtimeFor(1).clock);
     const side = await connect();
     link({ out: { loss: 0.9 } });
     // Ten segments, of which almost certainly at least one is lost.
     side.say('x'.repeat(14_600));
-    await sleep(150);
+    await world.runFor(150);
+    await sleep(quietMs);
     expect(side.text).toBe('');
     link({});
     side.say('!');
+    await world.runFor(120_000);
     await until(() => side.text.endsWith('!'));
     expect(side.text.length).toBe(14_601);
   });
