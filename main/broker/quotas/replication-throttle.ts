@@ -1,6 +1,5 @@
 // Throttled replication (KIP-73). Out-of-sync replicas that are listed in their topic's config share one rate limit.
-// In-sync replicas are never throttled. A broker has one throttle for what it sends as a leader, and one for what it
-// fetches as a follower.
+// In-sync replicas are never throttled. A broker has one throttle for its leader side and one for its follower side.
 
 import type { BrokerSettings } from '../metadata/configs/broker-settings.ts';
 import { listValues, numberValue } from '../metadata/configs/config-definition.ts';

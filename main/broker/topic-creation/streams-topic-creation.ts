@@ -1,5 +1,5 @@
 // Creates the missing repartition and changelog topics of streams applications (KIP-1071). At most one request per
-// topic is in flight. Failures are cached for a while, so that members can be told why they are still waiting.
+// topic is in flight. Failures are cached for a while, so that heartbeat responses can report them.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { InternalTopic } from '../coordinators/group/streams/topology.ts';
