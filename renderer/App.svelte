@@ -1,4 +1,4 @@
-<!-- The app: everything that stays when a person switches between workspaces. -->
+<!-- The root component. It holds the state that survives a switch between workspaces. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { AppOwners } from './state/context.ts';

@@ -1,5 +1,7 @@
-<!-- The page of one workspace: the frame around its screens, and the global shortcuts. It is created again for another
-     workspace or another run of the cluster, so that their data never mix. -->
+<!--
+  The page of one workspace: the frame around its screens, and the global shortcuts. It is recreated when the workspace
+  changes or the cluster restarts, so that data from different clusters or runs never mix.
+-->
 <script lang="ts">
   import { IsUsingKeyboard } from 'bits-ui';
   import { onMount, untrack } from 'svelte';
@@ -44,7 +46,7 @@
   import WaitingScreen from './views/WaitingScreen.svelte';
 
   const { owners, workspace }: { owners: AppOwners; workspace: string | null } = $props();
-  // They are made once and never replaced.
+  // The props never change during this component's lifetime, so they are read untracked.
   const notices = untrack(() => {
     const { notices: all, workspaces: clusters } = owners;
     const own = workspace;
@@ -55,7 +57,7 @@
     const production = new ProductionGuard(() => {
       const shown = all.find(workspace);
       if (shown?.settings.kind !== 'external') return null;
-      // What is refused anyway needs no question.
+      // A read-only cluster rejects destructive requests anyway, so it needs no confirmation.
       return shown.settings.environment === 'production' && !shown.settings.readOnly ? shown.name : null;
     });
     const link = production.guard(scopedLink(owners.link, workspace));
@@ -71,7 +73,8 @@
   setLateRefusal((what, refusal) => page.notices.refused(what, refusal));
   setRowRoom(() => (page.preferences.density === 'comfortable' ? 8 : 0));
   const { cluster, preferences, screen, router, workspaces } = page;
-  // Menus are made when they are opened, and have to know by then how: by a key, the first entry is marked.
+  // Menus are created when they open, so start tracking the input device now. A menu opened by keyboard highlights its
+  // first item.
   new IsUsingKeyboard();
   onMount(() => cluster.follow());
   onMount(() => page.drills.follow());
@@ -79,7 +82,7 @@
   onMount(() => () => page.generations.end());
   onMount(() => () => notices.leave());
   const own = $derived(workspaces.find(workspace));
-  /** The list of clusters, which none of them has to be there for. */
+  /** Whether the cluster list is shown. That screen does not need a running cluster. */
   const ofAll = $derived(router.route.screen === 'workspaces');
   const isStopped = $derived(own !== null && own.figures === null);
 
@@ -114,7 +117,7 @@
       router.go(target.name);
       return;
     }
-    // Nothing has the focus: who presses the arrow means the list.
+    // When no element has focus, ArrowDown moves focus into the screen's list.
     if (event.key === 'ArrowDown' && event.target === document.body && enterList(null)) {
       event.preventDefault();
       return;
@@ -133,14 +136,14 @@
     }
   }
 
-  /** `g`, then the letter of a screen. */
+  /** Time allowed between `g` and the screen's letter in a "go to" shortcut. */
   const goWithinMs = 1_000;
   let goPressedAtMs = -Infinity;
 
   const keys: Readonly<Record<string, () => void>> = {
-    // Each screen marks the field that its rows are searched with.
+    // Each screen marks its search field with `data-search`.
     '/': () => document.querySelector<HTMLInputElement>('[data-search]')?.focus(),
-    // In the list of clusters nobody has said which one would get it.
+    // Disabled on the cluster list, where it would be unclear which cluster gets the topic.
     c: () => (screen.createTopicOpen = cluster.model !== null && !ofAll),
     i: () => (preferences.showInternal = !preferences.showInternal),
     t: () => preferences.nextTheme(),
@@ -162,7 +165,9 @@
         <OnCallBar />
         <GenerationBar />
       {/if}
-      <!-- One for both: it knows the views that have been loaded. -->
+      <!--
+        A single ScreenFrame serves the cluster list and the cluster's screens, because it caches the loaded views.
+      -->
       <ScreenFrame />
       {#if !ofAll}<StatusBar />{/if}
     {:else if isStopped && own}
@@ -188,7 +193,7 @@
 <ProductionDialog />
 <NoticeList notices={owners.notices} />
 <DrillDrop />
-<!-- Menus open here: above everything, and inside a landmark. -->
+<!-- Portal target for menus, so that they render on top and inside an ARIA landmark. -->
 <section id="menus" aria-label="Open menu"></section>
 <TooltipLayer />
 

@@ -1,4 +1,4 @@
-// Entry of the page: makes the few owners of state and mounts the app.
+// The page's entry point. Creates the app-wide state objects and mounts the app.
 
 import './theme/fonts.css';
 import './theme/tokens.css';

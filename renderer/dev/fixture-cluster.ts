@@ -1,5 +1,5 @@
-// A scripted stand-in for the engine, for developing and testing the page alone: it behaves as a cluster would
-// look from outside (timeouts, fencing, elections, catching up), with no broker behind it. Never shipped.
+// A scripted replacement for the engine, for developing and testing the page in isolation. It imitates what a cluster
+// looks like from outside (timeouts, fencing, elections, catching up) without running a broker. It is never shipped.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 import { fixtureFault } from './fixture-faults.ts';
@@ -19,7 +19,7 @@ import {
 } from './fixture-world.ts';
 
 const sessionTimeoutMs = 1_000;
-/** The traffic's own step, however seldom the page is told. */
+/** Time step of the simulated traffic, independent of how often deltas are pushed. */
 const workMs = 50;
 
 export class FixtureCluster {
@@ -35,7 +35,7 @@ export class FixtureCluster {
     this.#data = new FixtureData(this.#world);
   }
 
-  /** Moves time on by `stepMs` and returns what changed. */
+  /** Advances the clock by `stepMs` and returns the resulting delta. */
   tick(stepMs: number): ClusterDelta {
     this.#world.nowMs += stepMs;
     const due = this.#world.agenda.filter((item) => item.atMs <= this.#world.nowMs).sort((a, b) => a.atMs - b.atMs);

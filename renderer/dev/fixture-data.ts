@@ -1,5 +1,5 @@
-// What the fixture answers about topics' configs, segments and messages: real batches on a simulated disk, read by the
-// real inspection, so that the byte pages show what Kafka's format is.
+// Handles the fixture's requests for topic configs, segments and messages. It writes real batches to a simulated disk
+// and reads them with the real inspector, so the byte-level pages show Kafka's actual format.
 
 import type { MessageOutputs } from '../../main/contract/endpoints/messages.ts';
 import type { MoveOutputs } from '../../main/contract/endpoints/moves.ts';
@@ -21,7 +21,7 @@ import { SimulatedWorld } from '../../main/runtime/simulated/simulated-world.ts'
 import { FixtureRefusal, type FixtureWorld, type Partition, replicaOf } from './fixture-world.ts';
 
 const recordsPerBatch = 6;
-/** How far back a partition's files reach. */
+/** Number of most recent records that a partition's segment files contain. */
 const recordsOnDisk = 1_800;
 const batchesPerSegment = 130;
 const batchesPerEntry = 4;
@@ -35,7 +35,7 @@ export class FixtureData {
   readonly #disk: Disk;
   readonly #inspector: SegmentInspector;
   readonly #written = new Set<string>();
-  /** Produced here: they stand in the place of the made-up ones. */
+  /** Records produced through the page. They replace the generated records at the same offsets. */
   readonly #produced = new Map<string, { key: Buffer | null; value: Buffer | null }>();
 
   constructor(world: FixtureWorld) {
@@ -207,7 +207,7 @@ export class FixtureData {
       });
   }
 
-  /** A move takes some seconds, of which nothing can be seen but its beginning and its end. */
+  /** Simulates a reassignment that completes after `moveMs`, with no intermediate progress. */
   #move(input: Input): MoveOutputs['partitions.move'] {
     const moves = input['moves'] as { topic: string; partition: number; replicas: number[] | null }[];
     for (const { topic, partition, replicas } of moves) {
@@ -330,7 +330,9 @@ export class FixtureData {
     throw refusal('NO_RECORD', `There is no record at offset ${offset}.`);
   }
 
-  /** The same bytes for the same offset, always. */
+  /**
+   * Generates the batch at `baseOffset`. Keys and values are derived from the offset, so they are stable across calls.
+   */
   #batch(partition: Partition, baseOffset: number): Buffer {
     const { topic } = partition;
     const records = Array.from({ length: recordsPerBatch }, (_, index) => {
@@ -411,7 +413,9 @@ export class FixtureData {
     };
   }
 
-  /** A replica's directory as it was when it was first looked at: three segments, their indexes, the epochs. */
+  /**
+   * Writes a replica's directory on first access: up to three segments, their indexes and the leader epoch checkpoint.
+   */
   #write(partition: Partition, brokerId: number): void {
     const directory = `/clusters/default/node-${brokerId}/${partition.topic}-${partition.partition}`;
     if (this.#written.has(directory)) return;

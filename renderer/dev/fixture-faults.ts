@@ -1,4 +1,4 @@
-// Faults of the fixture cluster: listed and cleared, without any effect on its traffic.
+// Adds and clears the fixture cluster's faults. They are only listed and have no effect on its traffic.
 
 import type { Fault } from '../../main/contract/views.ts';
 import { FixtureRefusal, type FixtureWorld } from './fixture-world.ts';

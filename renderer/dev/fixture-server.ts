@@ -22,11 +22,11 @@ const contentTypes: Readonly<Record<string, string>> = {
 export type FixtureServer = {
   readonly url: string;
   readonly cluster: FixtureCluster;
-  /** Cuts every page off; while refusing, none gets back in. */
+  /** Disconnects all pages. While `refusing` is true, they cannot reconnect. */
   disconnect(refusing: boolean): void;
-  /** Does something whose delta is never told, as a broken host would: the page must notice the gap. */
+  /** Runs `act` and drops the next delta, as a faulty host would. The page must detect the gap. */
   skipDelta(act: () => void): void;
-  /** Holds the clock of the cluster, for pictures. */
+  /** Stops or resumes the cluster's clock, for screenshots. */
   freeze(frozen: boolean): void;
   close(): Promise<void>;
 };

@@ -1,4 +1,4 @@
-// What flows in the fixture cluster: the workload's records, their replication, catching up, and the groups' commits.
+// Simulates the fixture cluster's traffic: the workload's records, replication, catching up and offset commits.
 
 import type { FixtureViews } from './fixture-views.ts';
 import { type FixtureWorld, type Group, type Partition, replicaOf, workloadTopic } from './fixture-world.ts';
@@ -12,7 +12,7 @@ export class FixtureTraffic {
     this.#views = views;
   }
 
-  /** What happens in `stepMs`. */
+  /** Advances the traffic by `stepMs`. */
   work(stepMs: number): void {
     const workload = this.#world.workload;
     const demo = this.#world.partitions.filter((partition) => partition.topic === workloadTopic);

@@ -1,4 +1,4 @@
-// The fixture world as the engine would show it.
+// Converts the fixture's state into the views that the engine would publish.
 
 import type {
   BrokerView,
@@ -25,7 +25,7 @@ export class FixtureViews {
     this.#world = world;
   }
 
-  /** Ten thousand partitions keep three brokers busy. */
+  /** The large scenario (10,000 partitions on three brokers) reports the pauses and latencies of a loaded cluster. */
   get #isBusy(): boolean {
     return this.#world.scenario === 'large';
   }

@@ -1,4 +1,4 @@
-// The fixture's one workspace, as the list of workspaces would name it.
+// Builds the workspace list, which contains only the fixture's workspace.
 
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { WorkspaceList } from '../../main/contract/workspace-views.ts';

@@ -1,5 +1,5 @@
-// What the fixture cluster consists of, and how it begins: brokers, partitions, groups, a journal and a clock that
-// moves by hand. It has no behaviour; that is `fixture-cluster.ts`.
+// The fixture cluster's data and initial state: brokers, partitions, groups, a journal and a manually advanced clock.
+// Its behavior is in `fixture-cluster.ts`.
 
 import type { Refusal } from '../../main/contract/contract.ts';
 import type { ActiveFault, BrokerView, JournalEntry, JournalEvent, TopicView } from '../../main/contract/views.ts';
@@ -138,7 +138,7 @@ export class FixtureWorld {
     return broker !== undefined && (broker.process === 'running' || broker.process === 'stopping');
   }
 
-  /** A frozen broker keeps its place until the controller fences it. */
+  /** A frozen broker counts as online until the controller fences it. */
   isOffline(id: number): boolean {
     const broker = this.broker(id);
     return broker.process === 'paused' ? broker.registration !== 'active' : !this.alive(id);
@@ -152,7 +152,7 @@ export class FixtureWorld {
     return Math.round(this.wallStartMs + this.nowMs);
   }
 
-  /** Seeded, so that pictures repeat. */
+  /** Returns a seeded pseudo-random number in [0, 1), so that screenshots are reproducible. */
   chance(): number {
     this.random = (this.random * 1_103_515_245 + 12_345) % 2_147_483_648;
     return this.random / 2_147_483_648;

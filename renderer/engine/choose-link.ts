@@ -1,5 +1,5 @@
-// Picks the way to the engine: Electron's preload when it is there, else a WebSocket on the page's own origin with the
-// token that this page was opened with.
+// Chooses the transport to the engine: Electron's preload if it exists, otherwise a WebSocket to the page's own origin,
+// authenticated with the page's token.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import { createElectronLink } from './electron-link.ts';

@@ -1,4 +1,4 @@
-// The way through Electron's preload. IPC does not break while the window lives, so it is always connected.
+// The engine link over Electron's preload. IPC lasts as long as the window, so this link is always connected.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import type { EngineLink } from './engine-link.ts';

@@ -1,4 +1,4 @@
-// What the renderer knows of its way to the engine: the bridge that both shells give, and whether it holds.
+// The renderer's interface to the engine: the request bridge that both shells provide, and its connection state.
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge, Refusal } from '../../main/contract/contract.ts';
@@ -8,18 +8,18 @@ export type Connection =
   | { readonly phase: 'connected' }
   /** `retryAtMs` and `lostAtMs` are on the page's own monotonic clock. */
   | { readonly phase: 'reconnecting'; readonly attempt: number; readonly retryAtMs: number; readonly lostAtMs: number }
-  /** The host does not want us (wrong or old token): trying again is no use. */
+  /** The host rejected the page (wrong or expired token), so retrying is pointless. */
   | { readonly phase: 'rejected'; readonly reason: string };
 
 export type EngineLink = {
   readonly bridge: Bridge;
-  /** Called at once with the present state, then on every change. Returns the function that ends it. */
+  /** Calls `receive` immediately with the current state, then on every change. Returns an unsubscribe function. */
   watch(receive: (connection: Connection) => void): () => void;
-  /** Tries now instead of at `retryAtMs`. */
+  /** Reconnects immediately instead of waiting until `retryAtMs`. */
   retry(): void;
 };
 
-/** An answer that is a refusal: shown to the person as it is. */
+/** The error for a request that was refused. Its `refusal` is shown to the user unchanged. */
 export class RequestRefused extends Error {
   readonly refusal: Refusal;
   constructor(refusal: Refusal) {
@@ -29,7 +29,7 @@ export class RequestRefused extends Error {
   }
 }
 
-/** Reads any failure of a request as a refusal, since people read nothing else. */
+/** Converts any request failure to a `Refusal`, the only error form that the screens display. */
 export function toRefusal(error: unknown): Refusal {
   if (error instanceof RequestRefused) return error.refusal;
   if (typeof error === 'object' && error !== null && 'refusal' in error) {

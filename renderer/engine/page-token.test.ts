@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { takeToken } from './page-token.ts';
 
-/** A browser with its storage; the host takes the code `good` once. */
+/** A fake browser with local storage. Its host accepts the code `good` once. */
 function browser(stored: string | null = null) {
   const codes = new Set(['good']);
   const shown: string[] = [];
@@ -22,25 +22,25 @@ function browser(stored: string | null = null) {
   return { open, shown };
 }
 
-test('a code becomes a token and leaves the address, the place in the page stays', async () => {
+test('exchanges a code for a token and removes it from the URL, keeping the hash route', async () => {
   const { open, shown } = browser();
   expect(await open('http://127.0.0.1:1/?code=good#/topics?q=a')).toBe('token-1');
   expect(shown).toEqual(['http://127.0.0.1:1/#/topics?q=a']);
 });
 
-test('a reload, another tab and the same link again find the token in this browser', async () => {
+test('finds the stored token after a reload, in another tab, and when a used link is opened again', async () => {
   const { open } = browser();
   await open('http://127.0.0.1:1/?code=good');
   expect(await open('http://127.0.0.1:1/')).toBe('token-1');
   expect(await open('http://127.0.0.1:1/?code=good')).toBe('token-1');
 });
 
-test('a browser that was never let in has none', async () => {
+test('returns null when there is no valid code and no stored token', async () => {
   expect(await browser().open('http://127.0.0.1:1/?code=bad')).toBeNull();
   expect(await browser().open('http://127.0.0.1:1/')).toBeNull();
 });
 
-test('a token in the address is taken and hidden', async () => {
+test('uses a token given in the URL and removes it from the URL', async () => {
   const { open, shown } = browser('old');
   expect(await open('http://127.0.0.1:1/?token=new')).toBe('new');
   expect(shown).toEqual(['http://127.0.0.1:1/']);

@@ -1,6 +1,6 @@
-// The token with which this page may speak to the engine. It comes with the address, as a code that works once or (from a
-// host that knows no codes) as itself, and is taken out of it before anything is shown. Other tabs and a reload find it in
-// the browser's storage of this origin; it is worthless when the app has ended.
+// Obtains the token that authenticates this page to the engine. The URL carries either a single-use code or, from a
+// host that does not issue codes, the token itself. Both are removed from the URL before anything is rendered. The
+// token is saved in local storage for reloads and other tabs, and becomes invalid when the app exits.
 
 const key = 'highwater.token';
 
@@ -11,7 +11,7 @@ type Page = {
   fetch(address: string, options: { method: 'POST' }): Promise<Pick<Response, 'ok' | 'text'>>;
 };
 
-/** Null when this browser was never let in. */
+/** Returns the token, or null if this browser has never been authorized. */
 export async function takeToken(page: Page): Promise<string | null> {
   const address = new URL(page.location.href);
   const code = address.searchParams.get('code');
@@ -25,12 +25,15 @@ export async function takeToken(page: Page): Promise<string | null> {
   try {
     page.localStorage.setItem(key, token);
   } catch {
-    // Storage is switched off: this tab works until it is loaded again.
+    // Storage is disabled. This tab still works until it is reloaded.
   }
   return token;
 }
 
-/** A code that was used has opened a page in some browser: when it was this one, the token is there. */
+/**
+ * Exchanges a single-use code for the token. Returns null if that fails, for example because the code was already used;
+ * the caller then falls back to the stored token.
+ */
 async function exchanged(page: Page, code: string): Promise<string | null> {
   try {
     const answer = await page.fetch(`/enter?code=${encodeURIComponent(code)}`, { method: 'POST' });

@@ -2,7 +2,7 @@
 
 import type { EngineLink } from './engine-link.ts';
 
-/** null: the workspace that the app was started with. */
+/** A null `workspace` means the workspace that the app was started with. */
 export function scopedLink(link: EngineLink, workspace: string | null): EngineLink {
   if (workspace === null) return link;
   return {

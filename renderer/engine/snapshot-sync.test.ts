@@ -11,11 +11,11 @@ function following(number: number): SnapshotSync {
   return sync;
 }
 
-test('a link that comes up asks for a snapshot', () => {
+test('requests a snapshot when the link connects', () => {
   expect(new SnapshotSync().connected()).toEqual({ do: 'request-snapshot' });
 });
 
-test('deltas that overtake the snapshot are applied on top of it, older ones are dropped', () => {
+test('applies newer deltas that arrive before the snapshot on top of it, and drops older ones', () => {
   const sync = new SnapshotSync();
   sync.connected();
   for (const number of [4, 5, 6]) expect(sync.delta(delta(number))).toEqual({ do: 'nothing' });
@@ -23,27 +23,27 @@ test('deltas that overtake the snapshot are applied on top of it, older ones are
   expect(sync.delta(delta(7))).toEqual({ do: 'apply', delta: delta(7) });
 });
 
-test('a gap means a new snapshot', () => {
+test('requests a new snapshot after a gap in the delta numbers', () => {
   const sync = following(10);
   expect(sync.delta(delta(11))).toMatchObject({ do: 'apply' });
   expect(sync.delta(delta(13))).toEqual({ do: 'request-snapshot' });
   expect(sync.delta(delta(14))).toEqual({ do: 'nothing' });
 });
 
-test('a gap between the snapshot and what was held back means another snapshot', () => {
+test('requests another snapshot if there is a gap between the snapshot and the buffered deltas', () => {
   const sync = new SnapshotSync();
   sync.connected();
   sync.delta(delta(7));
   expect(sync.snapshot(4, aView())).toEqual({ do: 'request-snapshot' });
 });
 
-test('a delta told twice is applied once', () => {
+test('applies a duplicate delta only once', () => {
   const sync = following(10);
   sync.delta(delta(11));
   expect(sync.delta(delta(11))).toEqual({ do: 'nothing' });
 });
 
-test('nothing is applied after the link broke, until the next snapshot', () => {
+test('ignores deltas and snapshots while disconnected', () => {
   const sync = following(10);
   sync.disconnected();
   expect(sync.delta(delta(11))).toEqual({ do: 'nothing' });
@@ -51,7 +51,7 @@ test('nothing is applied after the link broke, until the next snapshot', () => {
   expect(sync.connected()).toEqual({ do: 'request-snapshot' });
 });
 
-test('a snapshot that never comes does not hoard deltas', () => {
+test('requests a new snapshot when the delta buffer is full', () => {
   const sync = new SnapshotSync();
   sync.connected();
   for (let number = 0; number < bufferedDeltasMax; number++) sync.delta(delta(number));

@@ -1,9 +1,9 @@
-// Keeps a copy of the engine's view true: snapshot first, then deltas in number order. Anything that does not
-// fit (a gap, a buffer that ran full) means a new snapshot. Pure: the caller carries out what it returns.
+// Keeps a copy of the engine's view in sync: a snapshot first, then deltas in sequence. A gap or a full buffer triggers
+// a new snapshot. The class does no I/O; the caller executes the steps that it returns.
 
 import type { ClusterDelta, ClusterView } from '../../main/contract/views.ts';
 
-/** Deltas that may arrive while the snapshot is on its way. */
+/** Maximum number of deltas buffered while a snapshot request is in flight. */
 export const bufferedDeltasMax = 1_000;
 
 export type SyncStep =
@@ -13,12 +13,12 @@ export type SyncStep =
   | { readonly do: 'apply'; readonly delta: ClusterDelta };
 
 export class SnapshotSync {
-  /** Number of the last delta that is part of our copy; null while we have no copy that can be continued. */
+  /** Number of the last delta applied to the copy, or null while a snapshot is needed. */
   #last: number | null = null;
   #buffer: ClusterDelta[] = [];
   #waiting = false;
 
-  /** The link is (again) up: what we had may be old. */
+  /** Call on every connect and reconnect. The copy may be stale, so a snapshot is requested. */
   connected(): SyncStep {
     return this.#restart();
   }

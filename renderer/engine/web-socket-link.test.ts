@@ -3,7 +3,7 @@ import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts
 import { type Connection, RequestRefused } from './engine-link.ts';
 import { createWebSocketLink } from './web-socket-link.ts';
 
-/** The browser's side of a socket and a clock that moves by hand. */
+/** Fake WebSockets and a manually advanced clock. */
 function surroundings() {
   const sockets: { sent: ClientMessage[]; fire(type: string, event: object): void }[] = [];
   const timers = new Set<{ atMs: number; run: () => void }>();
@@ -56,7 +56,7 @@ function connected() {
   return { world, link, seen, receive };
 }
 
-test('an answer resolves its request, a refusal rejects with what the engine said', async () => {
+test('resolves a request on a response and rejects it with RequestRefused on a refusal', async () => {
   const { world, link, receive } = connected();
   const first = link.bridge.request('broker.kill', { brokerId: 1 });
   const second = link.bridge.request('broker.start', { brokerId: 1 });
@@ -71,7 +71,7 @@ test('an answer resolves its request, a refusal rejects with what the engine sai
   await expect(second).rejects.toBeInstanceOf(RequestRefused);
 });
 
-test('channels are subscribed again after a reconnect', () => {
+test('resubscribes to channels after a reconnect', () => {
   const { world, link, receive } = connected();
   const numbers: number[] = [];
   link.bridge.subscribe('cluster.delta', (delta) => numbers.push(delta.number));
@@ -83,7 +83,7 @@ test('channels are subscribed again after a reconnect', () => {
   expect(numbers).toEqual([3]);
 });
 
-test('attempts back off, and the time of the loss stays', () => {
+test('backs off between reconnect attempts and keeps the time of the original disconnect', () => {
   const { world, seen } = connected();
   world.pass(1_000);
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
@@ -95,7 +95,7 @@ test('attempts back off, and the time of the loss stays', () => {
   ]);
 });
 
-test('a broken link rejects what was asked', async () => {
+test('rejects pending and new requests after the connection is lost', async () => {
   const { world, link } = connected();
   const asked = link.bridge.request('workload.stop', {});
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
@@ -103,14 +103,14 @@ test('a broken link rejects what was asked', async () => {
   await expect(link.bridge.request('workload.stop', {})).rejects.toMatchObject({ refusal: { code: 'DISCONNECTED' } });
 });
 
-test('a request without an answer ends at its deadline', async () => {
+test('times out a request that gets no response', async () => {
   const { world, link } = connected();
   const asked = link.bridge.request('workload.stop', {});
   world.pass(30_000);
   await expect(asked).rejects.toMatchObject({ refusal: { code: 'TIMED_OUT' } });
 });
 
-test('a host that rejects the token is not asked again', () => {
+test('stops reconnecting when the host rejects the token', () => {
   const { world, seen } = connected();
   world.sockets[0]?.fire('close', { code: 4401, reason: 'old token' });
   world.pass(60_000);
@@ -118,7 +118,7 @@ test('a host that rejects the token is not asked again', () => {
   expect(world.sockets).toHaveLength(1);
 });
 
-test('a host that serves files but refuses the WebSocket does not want this page', async () => {
+test('reports a rejection when the host serves files but keeps refusing the WebSocket', async () => {
   const world = surroundings();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
@@ -134,12 +134,12 @@ test('a host that serves files but refuses the WebSocket does not want this page
   expect(world.sockets).toHaveLength(2);
 });
 
-test('a host that comes back just after it was tried is tried again at once, and not taken for one that refuses', async () => {
+test('retries immediately, without reporting a rejection, when the host comes up just after a failed attempt', async () => {
   const world = surroundings();
   const link = createWebSocketLink(world.around);
   const seen: Connection[] = [];
   link.watch((connection) => seen.push(connection));
-  // Down when the socket was refused, up when the page asks.
+  // The host was down for the WebSocket attempt, but is up for the HTTP check that follows.
   world.hostIsUp();
   world.sockets[0]?.fire('close', { code: 1006, reason: '' });
   await Promise.resolve();

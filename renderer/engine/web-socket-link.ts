@@ -1,5 +1,5 @@
-// The way through a WebSocket: requests with ids and a deadline, channels that survive a reconnect, and a
-// back-off with jitter. It carries messages; what they mean is `snapshot-sync.ts`'s business.
+// The engine link over a WebSocket: requests with ids and deadlines, subscriptions that survive a reconnect, and
+// back-off with jitter. It only transports messages; `snapshot-sync.ts` interprets the deltas.
 
 import { ContractClient } from '../../main/contract/client.ts';
 import {
@@ -17,18 +17,18 @@ const requestTimeoutMs = 30_000;
 const pendingRequestsMax = 64;
 const backOffFirstMs = 250;
 const backOffMaxMs = 5_000;
-/** Close codes by which a host says "not you": policy violation, and ours for a bad token. */
+/** Close codes that mean the host rejected this page: policy violation, and our own codes for a bad token. */
 const rejectionCodes = new Set([1008, 4401, 4403]);
 
 type Socket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
 
-/** The browser's own things, injected so that the back-off can be tested without waiting. */
+/** Browser APIs, injected so that the back-off can be tested without waiting. */
 export type WebSocketSurroundings = {
   connect(): Socket;
   nowMs(): number;
   random(): number;
   after(delayMs: number, run: () => void): () => void;
-  /** Whether the host serves files: then a refused WebSocket means that it does not want us. */
+  /** Whether the host responds to HTTP. If it does, a refused WebSocket means that it rejected this page. */
   isHostUp(): Promise<boolean>;
 };
 
@@ -58,7 +58,7 @@ class WebSocketLink {
   #pendingCount = 0;
   #attempt = 0;
   #lostAtMs = 0;
-  /** When the last attempt began, as far as we know. */
+  /** Whether the host was known to be up when the last connection attempt began. */
   #wasHostUp = false;
   #cancelRetry: (() => void) | null = null;
   #closed = false;
@@ -166,8 +166,9 @@ class WebSocketLink {
   }
 
   /**
-   * A browser does not tell a page that its WebSocket was answered 403; a host that is up but won't have us did so. One
-   * that is up only now may have come back since we tried: it is asked once more, at once.
+   * Browsers hide a 403 response to a WebSocket handshake, so a rejection is inferred when the host responds to HTTP
+   * but refuses the socket. A host that has only now been seen up may have started after the failed attempt, so it gets
+   * one immediate retry first.
    */
   async #askWhetherRejected(): Promise<void> {
     const attempt = this.#attempt;

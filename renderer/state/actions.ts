@@ -1,4 +1,4 @@
-// All actions of the page on the cluster. Each sends a request to the engine and reports the result.
+// The actions that the page performs on the cluster. Each sends a request to the engine and reports the result.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { CauseKind, RepairKind } from '../../main/contract/incident-views.ts';
@@ -24,7 +24,7 @@ export const verbTexts: Readonly<Record<BrokerVerb, VerbText>> = {
 
 export const brokerVerbs: readonly BrokerVerb[] = ['kill', 'pause', 'resume', 'stop', 'start', 'restart'];
 
-/** Why a verb makes no sense for a broker now; null: it does. */
+/** Returns the reason why `verb` is unavailable for the broker in its current state, or null if it is available. */
 export function blockedBecause(verb: BrokerVerb, broker: BrokerView): string | null {
   if (isElsewhere(broker)) return 'not our process';
   const standing = standingOf(broker);
@@ -37,7 +37,7 @@ export function blockedBecause(verb: BrokerVerb, broker: BrokerView): string | n
   return standing === 'stopping' ? 'shutting down' : null;
 }
 
-/** A broker of ours has a directory here, whether it runs or not. */
+/** Whether the broker is external. A broker that Highwater manages always has a log directory, even when stopped. */
 export function isElsewhere({ logDir }: BrokerView): boolean {
   return logDir === null;
 }
@@ -65,18 +65,18 @@ export class Actions {
     );
   }
 
-  /** Throws a refusal, since the dialog shows it beside its fields. */
+  /** Throws on refusal, so that the dialog can show the error beside its fields. */
   async addBroker(input: InputOf<'broker.add'>): Promise<void> {
     const { brokerId } = await this.#bridge.request('broker.add', input);
     this.#notices.done(`Broker ${brokerId} has joined.`);
   }
 
-  /** Throws as `addBroker`. How far it is stands in the view. */
+  /** Throws on refusal, like `addBroker`. The cluster view reports the progress of the removal. */
   async removeBroker(brokerId: number): Promise<void> {
     await this.#bridge.request('broker.remove', { brokerId });
   }
 
-  /** What has arrived stays; also takes away what is told of a change that failed. */
+  /** Cancels the replica moves of a broker change, or dismisses a failed change. Completed moves are not reverted. */
   async cancelMoves(): Promise<void> {
     await this.#ask('broker.cancelMoves', {}, 'The replicas could not be stopped');
   }
@@ -92,17 +92,17 @@ export class Actions {
     await this.#ask('fault.clear', { faultId }, 'The fault could not be healed');
   }
 
-  /** The Requests screen shows it, and how it goes on. */
+  /** Shows no notice on success, because the Requests screen displays the hold and its progress. */
   async holdMessage(fault: MessageHold): Promise<void> {
     await this.#ask('fault.add', { fault }, 'No message can be held');
   }
 
-  /** What a hold has caught never arrives. */
+  /** Drops the message that a hold has caught. */
   async dropMessage(faultId: string): Promise<void> {
     await this.#ask('fault.drop', { faultId }, 'The message could not be dropped');
   }
 
-  /** In one step; false when it was refused. */
+  /** Clears and adds faults in a single request. Returns false if it was refused. */
   async replaceFaults(clear: string[], add: Fault[]): Promise<boolean> {
     const answered = await this.#ask('fault.replace', { clear, add }, 'The network could not be changed');
     return answered !== undefined;
@@ -152,7 +152,7 @@ export class Actions {
       );
   }
 
-  /** Back to the first of their replicas, topic by topic; the first refusal ends it. */
+  /** Runs preferred leader elections topic by topic, and stops at the first refused request. */
   async electAllPreferred(partitions: ReadonlyMap<string, readonly number[]>): Promise<void> {
     let elected = 0;
     for (const [topic, some] of partitions) {
@@ -181,13 +181,13 @@ export class Actions {
     }
   }
 
-  /** Throws a refusal, since the dialog shows it beside its fields. */
+  /** Throws on refusal, so that the dialog can show the error beside its fields. */
   async createTopic(input: InputOf<'topic.create'>): Promise<void> {
     await this.#bridge.request('topic.create', input);
     this.#notices.done(`Topic ${input.topic} was created.`);
   }
 
-  /** Says what was done to a group's offsets, and offers the way back. */
+  /** Shows a notice about a change to a group's offsets, with an Undo button if the change can be undone. */
   async offsetsChanged(groupId: string, what: string): Promise<void> {
     const change = await this.#bridge.request('groups.lastOffsetChange', { groupId }).catch(() => null);
     const undo =

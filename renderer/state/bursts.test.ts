@@ -27,7 +27,7 @@ const shrunk = (partition: number): JournalEntry => ({
   leaderEpoch: 5,
 });
 
-test('interleaved kinds of one moment become one burst each', () => {
+test('groups interleaved events into one burst per kind', () => {
   const events = [killed, shrunk(0), elected(0, 1), shrunk(1), elected(1, 3)].map((entry, index) =>
     anEvent(index, index === 0 ? 0 : 1_000 + index, entry),
   );
@@ -43,7 +43,7 @@ test('interleaved kinds of one moment become one burst each', () => {
   ]);
 });
 
-test('the same kind later is another burst', () => {
+test('starts a new burst for an event of the same kind that occurs much later', () => {
   expect(toBursts([anEvent(0, 0, shrunk(0)), anEvent(1, 5_000, shrunk(1))], all)).toHaveLength(2);
 });
 
@@ -54,16 +54,16 @@ test('a burst keeps its key while it grows', () => {
   expect(grown?.key).toBe(alone?.key);
 });
 
-test('events are timed against the fault before them, even when faults are filtered away', () => {
+test('times events from the preceding fault, even when faults are filtered out', () => {
   const bursts = toBursts([anEvent(0, 100, killed), anEvent(1, 712, elected(0, 1))], new Set(['leader'] as const));
   expect(bursts.map((burst) => burst.sinceFaultMs)).toEqual([612]);
 });
 
-test('a fault long ago times nothing', () => {
+test('does not time an event from a fault that happened long before', () => {
   expect(toBursts([anEvent(0, 0, killed), anEvent(1, 60_000, elected(0, 1))], all)[1]?.sinceFaultMs).toBeNull();
 });
 
-test('the end of a killed process is no second fault, a crash is one', () => {
+test('counts a crash as a fault, but not the exit of a killed process', () => {
   const exit: JournalEntry = {
     kind: 'process.exited',
     brokerId: 2,
@@ -87,7 +87,7 @@ test('the end of a killed process is no second fault, a crash is one', () => {
   ]);
 });
 
-test('a client that fails again and again is one line', () => {
+test('merges repeated errors of one client into one burst', () => {
   const error: JournalEntry = {
     kind: 'client.error',
     client: 'producer',
@@ -102,7 +102,7 @@ test('a client that fails again and again is one line', () => {
   expect(burst && burstSentence(burst)).toBe('The producer got REQUEST_TIMED_OUT 3 times: no answer.');
 });
 
-test('granted votes stand alone, since each has its own answer', () => {
+test('does not merge a granted vote with other vote responses', () => {
   const vote = (voter: number, granted: boolean): JournalEntry => ({
     kind: 'quorum.voteAnswered',
     epoch: 3,
@@ -115,7 +115,7 @@ test('granted votes stand alone, since each has its own answer', () => {
   expect(toBursts([anEvent(0, 0, vote(2, true)), anEvent(1, 1, vote(3, false))], all)).toHaveLength(2);
 });
 
-test('the narrator tells the newest thing that matters, and how long after the fault', () => {
+test('narrate describes the latest significant event and its delay after the fault', () => {
   const events = [
     anEvent(0, 0, killed),
     anEvent(1, 1_012, elected(0, 1)),
@@ -128,7 +128,7 @@ test('the narrator tells the newest thing that matters, and how long after the f
   expect(narrate([])).toBeNull();
 });
 
-test('a fault itself is told without a time', () => {
+test('narrate describes a fault without a delay since the previous fault', () => {
   expect(narrate([anEvent(0, 0, killed), anEvent(1, 2_000, { ...killed, brokerId: 3 })])?.sentence).toBe(
     'Broker 3 was killed (SIGKILL). The cluster finds out when its session ends.',
   );

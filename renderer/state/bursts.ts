@@ -1,39 +1,39 @@
-// Groups journal events for the screen: which are faults, how long after a fault others followed, and which belong
-// together (fifty partitions that change their leader at once are one line). Pure.
+// Groups journal events for display. It identifies faults, measures how long after a fault other events occurred, and
+// merges related events into bursts, so that fifty simultaneous leader changes take one line.
 
 import type { JournalEntry, JournalEvent } from '../../main/contract/views.ts';
 import { type Family, familyOf } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
-/** Events of one swarm follow each other within this time. */
+/** Maximum gap between consecutive events of one burst. */
 const swarmGapMs = 150;
-/** Clients and voters repeat themselves at the pace of their retries. */
+/** A longer gap for client errors and denied votes, which repeat at the retry interval. */
 const retryGapMs = 1_500;
-/** How long after a fault other events are timed against it. */
+/** Events up to this long after a fault are shown with the time since that fault. */
 export const afterFaultMs = 30_000;
 
 /**
- * When an event happened, for order and intervals on the screen: the wall clock, which all processes of the machine
- * share and which is also what the list shows.
+ * Returns the time used to order events and compute intervals. It is the wall clock, which all processes on the machine
+ * share and which the event list displays.
  */
 export function timeOf(event: JournalEvent): number {
   return event.wallMs;
 }
 
 export type Burst = {
-  /** Id of its first event: stays the same while the burst grows. */
+  /** Id of the first event, so the key is stable while the burst grows. */
   readonly key: string;
-  /** In time order, at least one. */
+  /** The events in time order. */
   readonly events: readonly [JournalEvent, ...JournalEvent[]];
-  /** Since the fault before it, when that is recent. */
+  /** Time since the preceding fault, or null if there was no recent fault. */
   readonly sinceFaultMs: number | null;
 };
 
 type GrowingBurst = { key: string; events: [JournalEvent, ...JournalEvent[]]; sinceFaultMs: number | null };
 
-/** Oldest first, as the journal is. */
+/** Groups `events` into bursts. Both the input and the result are ordered oldest first. */
 export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Family>): readonly Burst[] {
   const bursts: GrowingBurst[] = [];
-  // Kinds interleave (a new leader, its ISR, the next leader), so each swarm has its own open burst.
+  // Event kinds interleave (a new leader, its ISR, the next leader), so keep one open burst per grouping key.
   const open = new Map<string, GrowingBurst>();
   const faults = new FaultFinder();
   for (const event of events) {
@@ -53,26 +53,26 @@ export function toBursts(events: readonly JournalEvent[], shown: ReadonlySet<Fam
   return bursts;
 }
 
-/** Null when the fault is no longer what explains the event. */
+/** Returns the time from `fault` to `event`, or null unless the event falls within `afterFaultMs` after the fault. */
 export function sinceFault(fault: JournalEvent | null, event: JournalEvent): number | null {
   if (fault === null) return null;
   const since = timeOf(event) - timeOf(fault);
   return since >= 0 && since <= afterFaultMs ? since : null;
 }
 
-/** Follows the journal and knows the newest fault: something done to a broker, or a broker that died by itself. */
+/** Tracks the latest fault in a stream of journal events. A fault is a kill, stop, freeze or crash of a broker. */
 export class FaultFinder {
   readonly #expectedToExit = new Set<number>();
   #newest: JournalEvent | null = null;
 
-  /** The newest fault before this event; the event itself counts from the next on. */
+  /** Returns the latest fault before `event`. If `event` is itself a fault, later calls return it. */
   before(event: JournalEvent): JournalEvent | null {
     const newest = this.#newest;
     if (this.isFault(event.entry)) this.#newest = event;
     return newest;
   }
 
-  /** To be asked once for each event, in order. */
+  /** Updates internal state, so call it exactly once per event, in order. */
   isFault(entry: JournalEntry): boolean {
     switch (entry.kind) {
       case 'process.killed':
@@ -85,7 +85,7 @@ export class FaultFinder {
         this.#expectedToExit.delete(entry.brokerId);
         return false;
       case 'process.exited':
-        // The end of a process that was killed or stopped belongs to that fault and is none of its own.
+        // The exit of a killed or stopped process is part of that earlier fault.
         return !entry.wanted && !this.#expectedToExit.has(entry.brokerId);
       default:
         return false;
@@ -93,7 +93,7 @@ export class FaultFinder {
   }
 }
 
-/** Events with the same key, close in time, are one swarm; null: the event stands alone. */
+/** Returns the key and maximum time gap by which an event is grouped, or null if it is never grouped. */
 function swarmOf({ source, entry }: JournalEvent): { key: string; gapMs: number } | null {
   const key = `${source} ${entry.kind}`;
   switch (entry.kind) {

@@ -4,7 +4,7 @@ import { eventsMax } from '../../main/contract/views.ts';
 import { modelOf, reduce } from './cluster-model.ts';
 import { anEvent, aPartition, aTopic, aView } from './fixtures.test-data.ts';
 
-test('a snapshot is put in order: partitions by number, topics of drills and labs behind a person’s own, internal ones last', () => {
+test('sorts partitions by number, and topics as user topics, then drill and lab topics, then internal topics', () => {
   const names = ['drill-payments', 'lab-compaction', 'orders', 'a'];
   const topics = [aTopic('__consumer_offsets', 1, true), ...names.map((name) => aTopic(name, 1))];
   const model = modelOf(aView({ topics }));
@@ -18,7 +18,7 @@ test('a snapshot is put in order: partitions by number, topics of drills and lab
   expect(model.partitions.get('orders')?.map((partition) => partition.partition)).toEqual([0, 1]);
 });
 
-test('what a delta does not touch keeps its identity', () => {
+test('keeps the identity of objects that a delta does not change', () => {
   const before = modelOf(
     aView({
       topics: [aTopic('orders', 2), aTopic('payments', 1)],
@@ -33,7 +33,7 @@ test('what a delta does not touch keeps its identity', () => {
   expect(after.events).toBe(before.events);
 });
 
-test('figures move the numbers of a partition and nothing else', () => {
+test('applies a figures delta only to the partition it names, and ignores unknown topics', () => {
   const before = modelOf(aView());
   const moved = aPartition('orders', 1, { logEndOffset: 120, highWatermark: 110, messagesInPerSecond: 4.26 });
   const after = reduce(before, {
@@ -48,20 +48,20 @@ test('figures move the numbers of a partition and nothing else', () => {
   expect(after.partitions.has('gone')).toBe(false);
 });
 
-test('the model before a delta stays as it was, so a paused view does not move', () => {
+test('does not mutate the previous model', () => {
   const before = modelOf(aView());
   reduce(before, { number: 1, partitions: [aPartition('orders', 0, { leader: 3 })], cluster: { state: 'degraded' } });
   expect(before.partitions.get('orders')?.[0]?.leader).toBe(1);
   expect(before.facts.state).toBe('ready');
 });
 
-test('a removed topic takes its partitions along', () => {
+test('removes the partitions of a removed topic', () => {
   const model = reduce(modelOf(aView()), { number: 1, removedTopics: ['orders'] });
   expect(model.topics).toEqual([]);
   expect(model.partitions.has('orders')).toBe(false);
 });
 
-test('a topic deleted and made anew in one delta shows only the new partitions', () => {
+test('keeps only the new partitions of a topic that is deleted and recreated in one delta', () => {
   const model = reduce(modelOf(aView()), {
     number: 1,
     removedTopics: ['orders'],
@@ -72,7 +72,7 @@ test('a topic deleted and made anew in one delta shows only the new partitions',
   expect(model.partitions.get('orders')?.map((partition) => partition.leader)).toEqual([3]);
 });
 
-test('a removed partition is found by the last dash of its key', () => {
+test('splits the key of a removed partition at its last dash', () => {
   const model = reduce(
     modelOf(aView({ topics: [aTopic('a-1', 2)], partitions: [aPartition('a-1', 0), aPartition('a-1', 1)] })),
     { number: 1, removedPartitions: ['a-1-0'] },
@@ -80,7 +80,7 @@ test('a removed partition is found by the last dash of its key', () => {
   expect(model.partitions.get('a-1')?.map((partition) => partition.partition)).toEqual([1]);
 });
 
-test('partitions that arrive out of order are sorted', () => {
+test('sorts partitions that arrive out of order', () => {
   const model = reduce(modelOf(aView({ topics: [], partitions: [] })), {
     number: 1,
     partitions: [aPartition('x', 2), aPartition('x', 0), aPartition('x', 1)],
@@ -88,7 +88,7 @@ test('partitions that arrive out of order are sorted', () => {
   expect(model.partitions.get('x')?.map((partition) => partition.partition)).toEqual([0, 1, 2]);
 });
 
-test('events are kept up to their limit, the newest ones', () => {
+test('keeps only the newest eventsMax events', () => {
   const events = Array.from({ length: eventsMax }, (_, index) =>
     anEvent(index, index, { kind: 'cluster.ready', readyMs: 1 }),
   );
@@ -101,7 +101,7 @@ test('events are kept up to their limit, the newest ones', () => {
   expect(model.events.at(-1)?.sequence).toBe(eventsMax);
 });
 
-test('events of several processes stand in the order in which they happened', () => {
+test('merges events from several processes in time order', () => {
   const ready = { kind: 'cluster.ready', readyMs: 1 } as const;
   const model = modelOf(aView({ events: [anEvent(1, 100, ready, 'broker-1'), anEvent(2, 300, ready, 'broker-1')] }));
   const after = reduce(model, {

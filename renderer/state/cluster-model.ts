@@ -1,5 +1,5 @@
-// The renderer's copy of the cluster as one immutable value: reduce(model, delta) → model. What a delta does
-// not touch keeps its identity, so the screen only redraws what changed and a paused view is just an old value.
+// The renderer's copy of the cluster as one immutable value: reduce(model, delta) → model. Objects that a delta does
+// not change keep their identity, so only the changed parts are redrawn and a paused view is simply an older value.
 
 import {
   type BrokerView,
@@ -20,15 +20,15 @@ export type ClusterFacts = Omit<ClusterView, 'brokers' | 'topics' | 'partitions'
 
 export type ClusterModel = {
   readonly facts: ClusterFacts;
-  /** By id. */
+  /** Sorted by id. */
   readonly brokers: readonly BrokerView[];
-  /** By name; then those that drills and labs left behind, then internal ones. */
+  /** Sorted by name within three sections: user topics, drill and lab topics, and internal topics. */
   readonly topics: readonly TopicView[];
-  /** Per topic, by partition number. */
+  /** Each topic's partitions, sorted by partition number. */
   readonly partitions: ReadonlyMap<string, readonly PartitionView[]>;
-  /** By group id; those of drills and labs last. */
+  /** Sorted by group id, with the groups of drills and labs last. */
   readonly groups: readonly GroupView[];
-  /** Newest last. */
+  /** Sorted by time, oldest first. */
   readonly events: readonly JournalEvent[];
 };
 
@@ -55,7 +55,7 @@ export function reduce(model: ClusterModel, delta: ClusterDelta): ClusterModel {
   };
 }
 
-/** Reports of several processes arrive in turns: their events are put in the order in which they happened. */
+/** Merges new events in time order. Processes report separately, so new events can be older than known ones. */
 function mergeEvents(known: readonly JournalEvent[], added: readonly JournalEvent[]): readonly JournalEvent[] {
   const earliest = Math.min(...added.map(timeOf));
   let settled = known.length;
@@ -103,7 +103,9 @@ function reducePartitions(partitions: ClusterModel['partitions'], delta: Cluster
   return replacePartitions(remaining, delta.partitions ?? [], delta.removedPartitions ?? []);
 }
 
-/** Partitions are numbered without holes, so the number is nearly always the index; −1 when it is not there. */
+/**
+ * Returns the partition's index in `list`, or −1. Partition numbers are contiguous, so this is almost always `number`.
+ */
 function indexOf(list: readonly PartitionView[], number: number): number {
   return list[number]?.partition === number ? number : list.findIndex((other) => other.partition === number);
 }
@@ -122,7 +124,7 @@ function replacePartitions(
     return copy;
   };
   for (const key of removedKeys) {
-    // A topic name may hold dashes itself; the partition is what follows the last one.
+    // A topic name may contain dashes, so split at the last one.
     const dash = key.lastIndexOf('-');
     const number = Number(key.slice(dash + 1));
     const list = copyOf(key.slice(0, dash));
@@ -158,7 +160,10 @@ function byGroup(a: GroupView, b: GroupView): number {
   return byName(a.groupId, b.groupId);
 }
 
-/** A drill's topics and groups stay, so that one can look at them; they must not push a person's own off the screen. */
+/**
+ * Returns a sort key that puts the topics and groups of drills and labs last. They are kept for inspection and must not
+ * push the user's own off the screen.
+ */
 export function orderOf(name: string): string {
   return `${isOfRehearsal(name) ? '\uffff' : ''}${name}`;
 }

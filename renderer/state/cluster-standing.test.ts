@@ -3,7 +3,7 @@ import { modelOf } from './cluster-model.ts';
 import { clusterStanding } from './cluster-standing.ts';
 import { aPartition, aView } from './fixtures.test-data.ts';
 
-test('a cluster that runs is ready only when it is whole', () => {
+test('is degraded with an under-replicated partition, and unavailable without a controller or a partition leader', () => {
   expect(clusterStanding(modelOf(aView()))).toBe('ready');
   expect(clusterStanding(modelOf(aView({ partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })))).toBe(
     'degraded',
@@ -16,13 +16,13 @@ test('a cluster that runs is ready only when it is whole', () => {
   );
 });
 
-test('partitions without a leader are unavailable, also while the engine says that a broker is missing', () => {
+test('is unavailable with a leaderless partition, even if the engine reports only degraded', () => {
   const partitions = [aPartition('orders', 0, { leader: -1 })];
   expect(clusterStanding(modelOf(aView({ state: 'degraded', partitions })))).toBe('unavailable');
   expect(clusterStanding(modelOf(aView({ state: 'degraded' })))).toBe('degraded');
 });
 
-test('what the engine says about starting and failing stands', () => {
+test('keeps the starting state that the engine reports, regardless of partition health', () => {
   expect(
     clusterStanding(
       modelOf(aView({ state: 'starting', partitions: [aPartition('orders', 0, { inSyncReplicas: [1] })] })),

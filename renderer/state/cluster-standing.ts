@@ -1,5 +1,5 @@
-// The overall state of the cluster. The engine reports whether it runs. Its health is computed from the same brokers
-// and partitions as the matrix, so that the two always agree. Pure.
+// The overall status of the cluster. The engine reports whether it is running. Its health is computed from the same
+// brokers and partitions as the partition matrix, so that the two always agree.
 
 import { isUp } from '../../main/contract/broker-status.ts';
 import type { ClusterView } from '../../main/contract/views.ts';
@@ -7,8 +7,8 @@ import type { ClusterModel } from './cluster-model.ts';
 import { summarise } from './matrix-rows.ts';
 
 /**
- * Unavailable: something can't be written, read or changed, for lack of a leader or of in-sync replicas. Unreachable: no broker of an
- * external cluster answers, and everything on the page is the last known state.
+ * `unavailable`: some reads, writes or metadata changes fail because a leader or in-sync replicas are missing.
+ * `unreachable`: no broker of an external cluster responds, and the page shows the last known state.
  */
 export type ClusterStanding = ClusterView['state'] | 'unavailable' | 'unreachable';
 
@@ -26,7 +26,9 @@ export function clusterStanding(model: ClusterModel): ClusterStanding {
   return isWhole ? state : 'degraded';
 }
 
-/** Of a cluster elsewhere we may not be allowed to know who leads it. */
+/**
+ * An external cluster may not permit describing its quorum, so an unknown leader does not imply a missing controller.
+ */
 export function lacksController({ quorum, external }: Pick<ClusterView, 'quorum' | 'external'>): boolean {
   return external === null ? quorum.leaderId === null : external.isControllerSilent === true;
 }

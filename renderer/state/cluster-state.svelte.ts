@@ -1,5 +1,5 @@
-// The cluster as the screen sees it: follows the engine through the link, publishes at most once a frame, and can
-// be paused. Owns the connection to the page's clock; decides nothing about clusters.
+// The reactive cluster model. It applies the engine's snapshots and deltas, publishes at most once per frame, and can
+// be paused. It also provides the page's clock.
 
 import { errorMessage } from '../../main/core/error-message.ts';
 import type { Bridge } from '../../main/contract/contract.ts';
@@ -10,21 +10,21 @@ import { isUnreachable } from './cluster-standing.ts';
 import { RecentAnswers } from './recent-answers.ts';
 import { WorkloadHistory } from './workload-history.ts';
 
-/** Without any delta for this long the figures are called old. */
+/** The data is marked stale after this long without a delta. */
 const staleAfterMs = 3_000;
 const clockTickMs = 100;
 const snapshotRetryMs = 1_000;
 
 export class ClusterState {
-  /** null until the first snapshot. */
+  /** Null until the first snapshot arrives. */
   model = $state.raw<ClusterModel | null>(null);
   connection = $state.raw<Connection>({ phase: 'connecting' });
   paused = $state(false);
-  /** Deltas that arrived while paused. */
+  /** Number of deltas received since the view was paused. */
   heldBack = $state(0);
-  /** The page's monotonic clock, ten times a second; for ages and countdowns. */
+  /** The page's monotonic clock, updated ten times per second, for ages and countdowns. */
   nowMs = $state(performance.now());
-  /** Engine that answers but with a refusal to the snapshot itself. */
+  /** The error message if the engine is connected but the snapshot request failed. */
   snapshotProblem = $state<string | null>(null);
 
   readonly history = new WorkloadHistory();
@@ -44,7 +44,7 @@ export class ClusterState {
     this.answers = new RecentAnswers(link.bridge);
   }
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     this.#isFollowed = true;
     const endDeltas = this.bridge.subscribe('cluster.delta', (delta) => this.#carryOut(this.#sync.delta(delta)));
@@ -80,7 +80,7 @@ export class ClusterState {
     return this.connection.phase === 'connected';
   }
 
-  /** How old the shown figures are. */
+  /** Time since the displayed data was received. */
   get ageMs(): number {
     return this.model === null ? 0 : Math.max(0, this.nowMs - this.#receivedAtMs);
   }
@@ -89,17 +89,17 @@ export class ClusterState {
     if (!this.connected) return 'disconnected';
     if (this.paused) return 'paused';
     if (this.model !== null && isUnreachable(this.model)) return 'unreachable';
-    // A cluster elsewhere is asked, and says nothing in between.
+    // An external cluster is polled, so allow for the polling interval.
     const betweenMs = this.model?.facts.external?.everyMs ?? 0;
     return this.ageMs > staleAfterMs + betweenMs ? 'stale' : 'live';
   }
 
-  /** How long the shown figures stand, while they are live: what to add to the engine's own times. */
+  /** Time to add to the engine's timestamps to bring them up to date: the data's age while live, otherwise 0. */
   get carriedOnMs(): number {
     return this.freshness === 'live' ? this.ageMs : 0;
   }
 
-  /** The engine's wall clock, carried on by ours while the view is live. */
+  /** The engine's wall clock, extrapolated with the page's clock while the view is live. */
   get engineNowMs(): number {
     if (this.model === null) return 0;
     return this.model.facts.wallMs + this.carriedOnMs;
@@ -119,7 +119,7 @@ export class ClusterState {
       this.snapshotProblem = null;
       this.#carryOut(this.#sync.snapshot(number, view));
     } catch (error) {
-      // A broken link asks again by itself when it is back; a refusal while connected is asked again here.
+      // A reconnect requests a snapshot anyway, so only retry failures that occur while connected.
       if (!this.connected) return;
       this.snapshotProblem = errorMessage(error);
       setTimeout(() => {
@@ -139,7 +139,7 @@ export class ClusterState {
     this.#publishSoon();
   }
 
-  /** At most once a frame, however many deltas come. */
+  /** Publishes the model on the next animation frame, coalescing all deltas that arrive before it. */
   #publishSoon(): void {
     if (this.#publishing || this.paused) return;
     this.#publishing = true;

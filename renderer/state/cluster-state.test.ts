@@ -6,7 +6,7 @@ import { ClusterState } from './cluster-state.svelte.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a cluster that gives no snapshot is not asked on when its page has been left', async () => {
+test('stops retrying a failed snapshot request after unsubscribing', async () => {
   const request = vi.fn(() => Promise.reject(new Error('the cluster is stopped')));
   const link: EngineLink = {
     bridge: { request, subscribe: () => () => undefined } as unknown as Bridge,

@@ -1,4 +1,4 @@
-// How components reach the page's few owners of state, without a global.
+// Svelte contexts through which components access the page's shared state.
 
 import { createContext } from 'svelte';
 import type { EngineLink } from '../engine/engine-link.ts';
@@ -18,7 +18,7 @@ import type { Screen } from './screen.svelte.ts';
 import type { WorkspaceActions } from './workspace-actions.svelte.ts';
 import type { WorkspacesState } from './workspaces.svelte.ts';
 
-/** What outlives a change of workspace. */
+/** State that survives a switch between workspaces. */
 export type AppOwners = {
   readonly link: EngineLink;
   readonly kept: KeptInput;
@@ -30,7 +30,7 @@ export type AppOwners = {
   readonly workspaceActions: WorkspaceActions;
 };
 
-/** With what belongs to the one cluster that is shown. */
+/** The app-wide state plus the state of the displayed cluster. */
 export type Page = Omit<AppOwners, 'notices'> & {
   readonly notices: NoticeTeller;
   readonly cluster: ClusterState;
@@ -44,5 +44,5 @@ export type Page = Omit<AppOwners, 'notices'> & {
 
 export const [getPage, setPage] = createContext<Page>();
 
-/** For components below the cluster view, where a snapshot is there. */
+/** The current cluster model. Only for components that are rendered after the first snapshot has arrived. */
 export const [getModel, setModel] = createContext<{ readonly current: ClusterModel }>();

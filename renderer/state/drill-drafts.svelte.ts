@@ -6,16 +6,16 @@ import { formatCount } from '../text/format.ts';
 
 export type Draft = {
   readonly source: string;
-  /** As it was when its file was last without problems; null: never yet. */
+  /** Summary of the last valid version of the file, or null if it has never been valid. */
   readonly summary: DrillSummary | null;
   readonly problems: readonly string[];
 };
 
-/** Where they are kept. */
+/** The store for drafts, which outlives a `DrillDrafts` instance. */
 type Kept = { drills: ReadonlyMap<string, Draft> };
 type Check = (source: string) => Promise<Pick<Draft, 'problems' | 'summary'>>;
 
-/** The engine does not take it; null: it does. */
+/** Returns a failed check if the source exceeds the engine's size limit, otherwise null. */
 function tooLong({ length }: string): Pick<Draft, 'problems' | 'summary'> | null {
   if (length <= drillCharactersMax) return null;
   const problem = `the file has ${formatCount(length)} characters, ${formatCount(drillCharactersMax)} are allowed`;
@@ -35,19 +35,19 @@ export class DrillDrafts {
     return this.#kept.drills;
   }
 
-  /** Keeps what is written there now. */
+  /** Saves the source without validating it. */
   note(name: string, source: string): void {
     const before = this.all.get(name);
     if (before?.source !== source) this.#set(name, { summary: null, problems: [], ...before, source });
   }
 
-  /** The same, and finds out what is wrong with it. */
+  /** Saves the source and validates it. */
   async write(name: string, source: string): Promise<Draft> {
     this.note(name, source);
     const before = this.all.get(name);
     const { problems, summary } = tooLong(source) ?? (await this.#check(source));
     const draft = { source, problems, summary: summary ?? before?.summary ?? null };
-    // Written on meanwhile: that has a check of its own.
+    // Discard the result if the source was edited during the check. The newer edit gets its own check.
     if (this.all.get(name)?.source === source) this.#set(name, draft);
     return draft;
   }

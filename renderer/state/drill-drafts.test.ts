@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
 import { KeptInput } from './kept-input.svelte.ts';
 
-test('an edited drill file is still there when another cluster is shown', async () => {
+test('keeps an edited drill file across a cluster switch', async () => {
   const kept = new KeptInput();
   const check = () => Promise.resolve({ problems: [], summary: null });
   await new DrillDrafts(check, kept).write('kill-leader', 'title: Mine');

@@ -1,4 +1,4 @@
-// The running drill: its past is requested once, updates are pushed.
+// Tracks the running drill. Its history is requested on connect, and updates are pushed.
 
 import { joinMarks } from '../../main/rehearsal/timeline/drill-marks.ts';
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
@@ -6,12 +6,12 @@ import type { EngineLink } from '../engine/engine-link.ts';
 import { DrillDrafts } from './drill-drafts.svelte.ts';
 import type { KeptInput } from './kept-input.svelte.ts';
 
-/** An incident may last: of its samples the last minutes are kept. */
+/** An incident can run for a long time, so only its latest samples and marks are kept. */
 const onCallSamplesMax = 3000;
 const onCallMarksMax = 500;
 
 export class DrillFeed {
-  /** The run at hand, or the one that has just ended; null before any. */
+  /** The current or most recently finished run, or null if there has been none. */
   run = $state.raw<DrillProgress | null>(null);
   readonly drafts: DrillDrafts;
   readonly #link: EngineLink;
@@ -25,7 +25,7 @@ export class DrillFeed {
     return this.run !== null && !this.run.isOver;
   }
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('drill.progress', (progress) => this.#take(progress));
     const endConnection = this.#link.watch(({ phase }) => {
@@ -41,10 +41,10 @@ export class DrillFeed {
     try {
       const { current } = await this.#link.bridge.request('drill.runs', {});
       if (current !== null) this.run = current;
-      // It ended while nobody could tell.
+      // The run ended while the page was disconnected.
       else if (this.run !== null) this.run = { ...this.run, isOver: true };
     } catch {
-      // Lost again: it is asked when the connection is back.
+      // The connection was lost again. The request is repeated on reconnect.
     }
   }
 
@@ -61,7 +61,7 @@ export class DrillFeed {
     this.run = {
       ...progress,
       steps: [...known.steps.slice(0, from), ...progress.steps],
-      // What was asked for and what was pushed may overlap.
+      // Requested and pushed samples may overlap, so skip the known ones.
       samples: [...kept, ...progress.samples.filter((sample) => sample.atMs > newest)],
       marks: joinMarks(isLong ? known.marks.slice(-onCallMarksMax) : known.marks, progress.marks),
     };

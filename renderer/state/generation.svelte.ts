@@ -1,5 +1,6 @@
-// Made-up messages that are being written, a run for each topic. The page asks for one portion after another, and each answer takes as long as
-// its portion should: no timer of a hidden tab slows a run down, and nothing runs on when the page has gone.
+// Writes generated messages, with one run per topic. The page requests one portion at a time, and the engine delays
+// each response to pace the run. Timer throttling in a hidden tab therefore cannot slow a run down, and a run stops
+// when the page closes.
 
 import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
 import { type Portion, runGeneration } from '../../main/serde/generator/generation-run.ts';
@@ -9,7 +10,7 @@ export type GenerationChoices = {
   readonly topic: string;
   readonly plan: InputOf<'messages.generate'>['plan'];
   readonly perSecond: number;
-  /** null: until somebody stops it. */
+  /** Duration of the run, or null to run until stopped. */
   readonly forMs: number | null;
 };
 
@@ -19,9 +20,9 @@ export class Generation {
   readonly choices: GenerationChoices;
   written = $state(0);
   failed = $state(0);
-  /** Why the last ones failed. */
+  /** Error message of the latest failure. It is cleared by the next successful portion. */
   problem = $state<string | null>(null);
-  /** What the topic really got, over the last seconds; null: not known yet. */
+  /** Measured write rate over the last `rateOverMs`, or null until it is known. */
   perSecond = $state<number | null>(null);
   isRunning = $state(true);
   tookMs = $state(0);
@@ -38,7 +39,7 @@ export class Generation {
     this.isRunning = false;
   }
 
-  /** The first portion; what it is refused for, nobody needs to wait for. */
+  /** Writes a single message without pacing, so that a refusal is reported immediately. */
   async begin(): Promise<void> {
     await this.#ask({ from: 0, count: 1, atLeastMs: 0 });
     this.#begun = 1;
@@ -96,7 +97,7 @@ export class Generations {
     this.#bridge = bridge;
   }
 
-  /** Throws when the cluster refuses the first message. A run that is there for the topic gives way. */
+  /** Starts a run, replacing any existing run for the topic. Throws if the cluster refuses the first message. */
   async start(choices: GenerationChoices): Promise<void> {
     const run = new Generation(this.#bridge, choices);
     await run.begin();

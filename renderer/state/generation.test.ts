@@ -11,7 +11,7 @@ const plan: GenerationChoices['plan'] = {
 };
 type Input = { readonly from: number; readonly count: number; readonly atLeastMs: number };
 
-/** Answers like the engine, and now and then not at all. */
+/** A fake engine that fails the calls selected by `refuses`. */
 function engine(refuses: (call: number) => boolean = () => false) {
   const asked: Input[] = [];
   const request = async (_endpoint: string, input: Input) => {
@@ -26,7 +26,7 @@ function engine(refuses: (call: number) => boolean = () => false) {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a run keeps its rate and its time, and each message has a number of its own', async () => {
+test('a run keeps to its rate and duration, and numbers its messages consecutively', async () => {
   const { asked, generations } = engine();
   const started = generations.start({ topic: 'orders', plan, perSecond: 100, forMs: 2000 });
   await vi.advanceTimersByTimeAsync(1900);
@@ -39,7 +39,7 @@ test('a run keeps its rate and its time, and each message has a number of its ow
   expect(asked.map(({ from }) => from)).toEqual([0, 1, 51, 101, 151]);
 });
 
-test('a first message that is refused is told to who starts; later ones count as failed, and the run goes on', async () => {
+test('start throws if the first message is refused, while later refusals count as failures and the run continues', async () => {
   const refused = engine(() => true);
   await expect(refused.generations.start({ topic: 'orders', plan, perSecond: 100, forMs: null })).rejects.toThrow(
     'no broker',

@@ -1,10 +1,10 @@
-// What a person wrote and nothing has taken yet. It outlives a change of cluster, and lasts as long as the page.
+// Unsaved user input. It survives a cluster switch and lasts until the page is closed.
 
 import type { Draft } from './drill-drafts.svelte.ts';
 
 export class KeptInput {
-  /** Edited drill files: by the name of the drill that was changed, or of the file that was opened. */
+  /** Edited drill files, keyed by drill name or by the name of the opened file. */
   drills = $state.raw<ReadonlyMap<string, Draft>>(new Map());
-  /** One's own keys in the key-skew lab: too long for the address. */
+  /** The user's own keys for the key-skew lab. The list is too long to store in the URL. */
   keyList = $state('');
 }

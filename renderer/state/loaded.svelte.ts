@@ -1,5 +1,5 @@
-// The answer to one request, as a screen shows it: loading, there, or refused. The newest question wins; the last
-// answer stays visible while the next one is on its way, also one that was known before (see recent-answers.ts).
+// Reactive state of a request: loading, loaded or refused. Only the latest request's result is used. The previous
+// value, which may come from the response cache, stays visible while the next request is in flight.
 
 import type { Refusal } from '../../main/contract/contract.ts';
 import { toRefusal } from '../engine/engine-link.ts';
@@ -14,7 +14,7 @@ export class Loaded<Value> {
     this.value = known;
   }
 
-  /** Forgets the last answer when `what` is asked about something else. */
+  /** Pass `forget` to clear the previous result first, for example when the request is for a different object. */
   async load(question: Promise<Value>, options: { readonly forget?: boolean } = {}): Promise<void> {
     const number = ++this.#asked;
     this.loading = true;

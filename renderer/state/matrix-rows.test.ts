@@ -26,12 +26,12 @@ const everything: RowChoice = { filter: '', condition: 'all', showInternal: fals
 const keys = (choice: Partial<RowChoice>): string[] =>
   matrixRows(topics, partitions, { ...everything, ...choice }).map((row) => row.key);
 
-test('topics stand above their partitions, internal ones are hidden', () => {
+test('lists each topic above its partitions and hides internal topics by default', () => {
   expect(keys({})).toEqual(['orders', 'orders-0', 'orders-1', 'payments', 'payments-0']);
   expect(keys({ showInternal: true })).toContain('__consumer_offsets-0');
 });
 
-test('a folded topic hides its partitions, but not from a search', () => {
+test('hides the partitions of a folded topic unless a filter is set', () => {
   const folded = new Set(['orders']);
   expect(keys({ folded })).toEqual(['orders', 'payments', 'payments-0']);
   expect(keys({ folded, filter: 'orders-1' })).toEqual(['orders', 'orders-1']);
@@ -42,29 +42,29 @@ test('every word of the filter must match', () => {
   expect(keys({ filter: 'nothing' })).toEqual([]);
 });
 
-test('a filter that names an internal topic finds it', () => {
+test('shows an internal topic that matches the filter', () => {
   expect(keys({ filter: '__consumer' })).toEqual(['__consumer_offsets', '__consumer_offsets-0']);
 });
 
-test('conditions keep only the partitions in trouble', () => {
+test('keeps only the partitions that meet the selected condition', () => {
   expect(keys({ condition: 'under-replicated' })).toEqual(['orders', 'orders-1']);
   expect(keys({ condition: 'offline' })).toEqual(['payments', 'payments-0']);
 });
 
-test('trouble of internal topics is shown also while those are hidden', () => {
+test('shows offline partitions of internal topics even while internal topics are hidden', () => {
   const lost = new Map(partitions).set('__consumer_offsets', [aPartition('__consumer_offsets', 0, { leader: -1 })]);
   const offline = matrixRows(topics, lost, { ...everything, condition: 'offline' }).map((row) => row.key);
   expect(offline).toEqual(['payments', 'payments-0', '__consumer_offsets', '__consumer_offsets-0']);
 });
 
-test('a leader that does not answer is none, whatever the metadata says', () => {
+test('treats a partition as leaderless if the leader named in the metadata is offline', () => {
   const [leader, ...followers] = aPartition('orders', 0).replicas;
   const dead = { ...leader, brokerId: 1, state: 'offline', logEndOffset: 9, highWatermark: 9, sizeBytes: 0 } as const;
   expect(isLeaderless(aPartition('orders', 0))).toBe(false);
   expect(isLeaderless(aPartition('orders', 0, { replicas: [dead, ...followers] }))).toBe(true);
 });
 
-test('the shape changes with the number of partitions, not with their state', () => {
+test('matrixShape changes with the partition count, but not with partition state', () => {
   const moved = new Map(partitions).set('orders', [aPartition('orders', 0, { leader: 2 }), aPartition('orders', 1)]);
   expect(matrixShape(topics, moved)).toBe(matrixShape(topics, partitions));
   expect(matrixShape(topics, new Map(partitions).set('orders', [aPartition('orders', 0)]))).not.toBe(
@@ -72,18 +72,18 @@ test('the shape changes with the number of partitions, not with their state', ()
   );
 });
 
-test('the shape changes with the replication factor, which the row of a topic names', () => {
+test('matrixShape changes with the replication factor', () => {
   const grown = topics.map((topic) => ({ ...topic, replicationFactor: 2 }));
   expect(matrixShape(grown, partitions)).not.toBe(matrixShape(topics, partitions));
 });
 
-test('a replica trails the leader by records, and by nothing known while one of both is silent', () => {
+test("behindBy returns a replica's lag in records, or null if its log end offset is unknown", () => {
   const replica = { brokerId: 2, state: 'lagging', logEndOffset: 60, highWatermark: 60, sizeBytes: 0 } as const;
   expect(behindBy(aPartition('orders', 0), replica)).toBe(40);
   expect(behindBy(aPartition('orders', 0), { ...replica, logEndOffset: null })).toBeNull();
 });
 
-test('a partition is misplaced while its preferred leader could lead and does not', () => {
+test('misplacedPartitions finds partitions whose preferred leader is in sync but not leading', () => {
   const moved = { leader: 2, inSyncReplicas: [2, 1, 3] };
   const some = [
     aPartition('orders', 0),
@@ -93,7 +93,7 @@ test('a partition is misplaced while its preferred leader could lead and does no
   expect(misplacedPartitions(new Map([['orders', some]]))).toEqual(new Map([['orders', [1]]]));
 });
 
-test('why nothing is shown is said of what was looked for', () => {
+test('the empty-list message names the filter and the condition', () => {
   expect(nothingShown('topic', 'orders', 'all')).toBe('No topic matches “orders”');
   expect(nothingShown('partition', 'orders', 'offline')).toBe('Nothing without a leader matches “orders”');
   expect(nothingShown('partition', '', 'offline')).toBe('Every partition has a leader');

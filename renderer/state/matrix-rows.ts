@@ -1,4 +1,4 @@
-// Which rows the partition matrix has, and the questions that a row answers. Pure.
+// Computes the rows of the partition matrix and the health of partitions, topics and brokers.
 
 import type { BrokerView, PartitionView, ReplicaView, TopicView } from '../../main/contract/views.ts';
 import { rateSum, type RateSum } from './rate-sum.ts';
@@ -7,15 +7,15 @@ export type MatrixRow =
   | { readonly kind: 'topic'; readonly key: string; readonly topic: TopicView; readonly folded: boolean }
   | { readonly kind: 'partition'; readonly key: string; readonly topic: string; readonly partition: number };
 
-/** all · not every replica in sync · no leader. */
+/** A filter on partition health. `offline` means that the partition has no leader. */
 export type Condition = 'all' | 'under-replicated' | 'offline';
 
-/** As `show` in an address names it. */
+/** Parses the `show` URL parameter. */
 export function conditionOf(name: string): Condition {
   return name === 'under-replicated' || name === 'offline' ? name : 'all';
 }
 
-/** Why nothing is shown; `kind`: of what there would be rows. */
+/** Returns the message for an empty list of topics or partitions. */
 export function nothingShown(kind: 'topic' | 'partition', filter: string, condition: Condition): string {
   if (condition === 'all') return `No ${kind} matches “${filter}”`;
   if (filter !== '')
@@ -38,7 +38,7 @@ export function matrixRows(
   const rows: MatrixRow[] = [];
   const words = choice.filter.toLowerCase().split(/\s+/).filter(Boolean);
   for (const topic of topics) {
-    // A filter that names an internal topic finds it even while internal topics are hidden, and trouble is trouble there, too.
+    // Hidden internal topics are still shown when they match the text filter or a health condition is selected.
     if (
       topic.internal &&
       !choice.showInternal &&
@@ -52,7 +52,7 @@ export function matrixRows(
         words.every((word) => names(topic.topic, partition.partition).includes(word)),
     );
     if (matching.length === 0 && (words.length > 0 || choice.condition !== 'all')) continue;
-    // What someone searches for is shown even inside a folded topic.
+    // Ignore folding while a filter is set, so that matches are visible.
     const folded = choice.folded.has(topic.topic) && words.length === 0;
     rows.push({ kind: 'topic', key: topic.topic, topic, folded });
     if (folded) continue;
@@ -63,7 +63,10 @@ export function matrixRows(
   return rows;
 }
 
-/** Changes exactly when the rows, or what they hold of a topic, may change while nothing is filtered by condition. */
+/**
+ * Returns a key that changes when the topics, their partition counts or their replication factors change. Unless a
+ * health condition is selected, the rows only need recomputing when it changes.
+ */
 export function matrixShape(
   topics: readonly TopicView[],
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
@@ -87,17 +90,17 @@ export function isOffline(partition: PartitionView): boolean {
   return partition.leader < 0;
 }
 
-/** Nobody can write or read it: there is no leader, or the one that the metadata names does not answer. */
+/** Whether the partition is unavailable because it has no leader, or the leader named in the metadata is offline. */
 export function isLeaderless(partition: PartitionView): boolean {
   return isOffline(partition) || replicaOn(partition, partition.leader)?.state === 'offline';
 }
 
-/** As Kafka counts: replicas that a move adds are not missing yet. */
+/** Uses Kafka's definition: replicas that a reassignment is adding do not count as missing. */
 export function isUnderReplicated({ inSyncReplicas, replicas, move }: PartitionView): boolean {
   return inSyncReplicas.length < replicas.length - (move?.adding.length ?? 0);
 }
 
-/** Its leader answers, and refuses whoever asks for acks=all. */
+/** Whether the leader is up but rejects acks=all writes, because the ISR is smaller than min.insync.replicas. */
 export function refusesWrites(partition: PartitionView): boolean {
   return !isLeaderless(partition) && lacksReplicas(partition);
 }
@@ -114,7 +117,7 @@ export function preferredLeader(partition: PartitionView): number {
   return partition.replicas[0]?.brokerId ?? -1;
 }
 
-/** By topic: partitions that another broker leads than the first of their replicas, though that one is in sync. */
+/** Returns, per topic, the partitions whose preferred leader is in sync but is not the leader. */
 export function misplacedPartitions(
   partitions: ReadonlyMap<string, readonly PartitionView[]>,
 ): ReadonlyMap<string, readonly number[]> {
@@ -133,7 +136,7 @@ export function misplacedPartitions(
   return found;
 }
 
-/** Bytes of the replicas on each broker; brokers of which no size is known are left out. */
+/** Returns the total replica size in bytes per broker. Brokers with no known sizes are omitted. */
 export function diskUse(partitions: ReadonlyMap<string, readonly PartitionView[]>): ReadonlyMap<number, number> {
   const bytes = new Map<number, number>();
   for (const some of partitions.values()) {
@@ -144,7 +147,7 @@ export function diskUse(partitions: ReadonlyMap<string, readonly PartitionView[]
   return bytes;
 }
 
-/** Records by which a replica trails the leader's log end; null where one of both is not reported. */
+/** Returns how many records a replica is behind the leader's log end offset, or null if either offset is unknown. */
 export function behindBy(partition: PartitionView, replica: ReplicaView): number | null {
   const leaderEnd = replicaOn(partition, partition.leader)?.logEndOffset ?? partition.logEndOffset;
   if (leaderEnd === null || replica.logEndOffset === null) return null;
@@ -154,14 +157,17 @@ export function behindBy(partition: PartitionView, replica: ReplicaView): number
 export type TopicSummary = {
   readonly underReplicated: number;
   readonly offline: number;
-  /** With a leader that refuses writes with acks=all. */
+  /** Number of partitions whose leader rejects acks=all writes. */
   readonly refusing: number;
-  /** With replicas on their way to other brokers. */
+  /** Number of partitions that are being reassigned. */
   readonly moving: number;
   readonly messagesIn: RateSum;
 };
 
-/** By the list, which keeps its identity while nothing in it changes: several parts of every screen ask after each push. */
+/**
+ * Summaries cached by partition list, which keeps its identity until a partition changes. Several components on every
+ * screen need the summary after each push.
+ */
 const summaries = new WeakMap<readonly PartitionView[], TopicSummary>();
 
 export function summarise(partitions: readonly PartitionView[]): TopicSummary {
@@ -187,7 +193,7 @@ function summaryOf(partitions: readonly PartitionView[]): TopicSummary {
   return { underReplicated, offline, refusing, moving, messagesIn };
 }
 
-/** How a broker stands: what the supervisor sees of the process and what the cluster believes, as one word. */
+/** A broker's status, combining the state of its process with its registration in the cluster. */
 export type BrokerStanding =
   | 'starting'
   | 'fenced'

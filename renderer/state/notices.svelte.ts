@@ -1,4 +1,4 @@
-// Short messages in the corner: what an action did, with the way back, or why it was refused.
+// Toast notifications that report the result of an action (with an optional undo button) or why it was refused.
 
 import type { Refusal } from '../../main/contract/contract.ts';
 
@@ -8,11 +8,11 @@ export type Notice = {
   readonly title: string;
   readonly detail: string | null;
   readonly action: { readonly label: string; run(): void } | null;
-  /** What it is about; null: nothing that could be said again. */
+  /** Key by which a later notice replaces this one, or null if it is never replaced. */
   readonly subject: string | null;
 };
 
-/** Where parts of the page say what they did. */
+/** The interface through which components show notices. */
 export type NoticeTeller = Pick<Notices, 'done' | 'refused'>;
 
 const noticesMax = 4;
@@ -21,24 +21,24 @@ const doneForMs = 7_000;
 export class Notices {
   list = $state.raw<readonly Notice[]>([]);
   #nextId = 1;
-  /** Somebody points at one, or has the keyboard there. */
+  /** Whether a notice is hovered or has keyboard focus. */
   #isHeld = false;
-  /** Those whose time was over meanwhile. */
+  /** Ids of the notices that expired during a hold. */
   readonly #overdue = new Set<number>();
 
-  /** Takes the place of what was said before of the same subject: its way back may be gone. */
+  /** Shows a success notice. It replaces any notice with the same subject, whose undo action may no longer apply. */
   done(title: string, action: Notice['action'] = null, subject: string | null = null): void {
     if (subject !== null) this.list = this.list.filter((notice) => notice.subject !== subject);
     const id = this.#add({ tone: 'done', title, detail: null, action, subject });
     setTimeout(() => (this.#isHeld ? this.#overdue.add(id) : this.dismiss(id)), doneForMs);
   }
 
-  /** Stays until it is dismissed: someone must have read it. */
+  /** Shows an error notice, which has no timeout, so that the user does not miss it. */
   refused(what: string, refusal: Refusal): void {
     const code = refusal.code === 'REQUEST_FAILED' ? '' : ` (${refusal.code})`;
     this.#add({
       tone: 'refused',
-      // Without an answer nobody knows whether it failed.
+      // After a timeout the action may still have succeeded.
       title: `${refusal.code === 'TIMED_OUT' ? 'Outcome unknown' : what}${code}`,
       detail: refusal.advice === null ? refusal.message : `${refusal.message} ${refusal.advice}`,
       action: null,
@@ -46,7 +46,7 @@ export class Notices {
     });
   }
 
-  /** Nothing goes away from under the pointer or the keyboard. */
+  /** Suspends automatic dismissal while a notice is hovered or focused. */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
     if (isHeld) return;
@@ -58,7 +58,7 @@ export class Notices {
     this.list = this.list.filter((notice) => notice.id !== id);
   }
 
-  /** Those with a way back. */
+  /** Removes the notices that have an action and match `isOver`. */
   withdraw(isOver: (notice: Notice) => boolean): void {
     this.list = this.list.filter((notice) => notice.action === null || !isOver(notice));
   }
@@ -66,7 +66,7 @@ export class Notices {
   #add(notice: Omit<Notice, 'id'>): number {
     const id = this.#nextId++;
     const before = [...this.list];
-    // What was done needs no reading; a refusal does.
+    // Evict success notices first, because the user needs to read the errors.
     while (before.length >= noticesMax) {
       before.splice(
         Math.max(
@@ -82,8 +82,9 @@ export class Notices {
 }
 
 /**
- * What is said of one cluster while its page is shown. Another page takes no way back to this one: it would lead elsewhere, or ask
- * where nobody sees it. What comes late names the cluster.
+ * Shows notices for one cluster's page. When the user leaves the page, its notices with actions are removed, because an
+ * action could target the wrong cluster or open a confirmation that is not displayed. Notices that arrive later are
+ * prefixed with the cluster's name.
  */
 export class ClusterNotices implements NoticeTeller {
   readonly #all: Notices;
@@ -109,7 +110,7 @@ export class ClusterNotices implements NoticeTeller {
   leave(): void {
     this.#isLeft = true;
     this.#all.withdraw(({ action }) => this.#ways.has(action));
-    // A notice that is pointed at goes with the page, and tells nobody that the pointer left it.
+    // A hovered notice that is removed with the page fires no pointer-leave event, so release the hold here.
     this.#all.hold(false);
   }
 

@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 const refusal = { code: 'POLICY_VIOLATION', message: 'No.', advice: null };
 const titles = ({ list }: Notices): readonly string[] => list.map(({ title }) => title);
 
-test('a refusal stays until it is read, whatever else is done', () => {
+test('keeps an error notice while success notices are evicted or expire', () => {
   const notices = new Notices();
   notices.refused('Topic a could not be deleted', refusal);
   for (const id of [1, 2, 3, 4, 5]) notices.done(`Broker ${id} goes on.`);
@@ -21,14 +21,14 @@ test('a refusal stays until it is read, whatever else is done', () => {
   expect(titles(notices)).toHaveLength(1);
 });
 
-test('what was not answered in time is not called a failure', () => {
+test('reports a timeout as an unknown outcome, not as a failure', () => {
   const notices = new Notices();
   const message = 'The engine did not answer broker.start within 30 s.';
   notices.refused('Broker 2 could not be started', { ...refusal, code: 'TIMED_OUT', message });
   expect(notices.list).toMatchObject([{ title: 'Outcome unknown (TIMED_OUT)', detail: message }]);
 });
 
-test('what was done can be undone for as long as somebody is at it', () => {
+test('does not dismiss a success notice while it is held', () => {
   const notices = new Notices();
   notices.done('Broker 1 was killed.');
   notices.hold(true);
@@ -38,7 +38,7 @@ test('what was done can be undone for as long as somebody is at it', () => {
   expect(titles(notices)).toHaveLength(0);
 });
 
-test('a way back goes with the page of its cluster, and what comes late names the cluster', () => {
+test('removes undo notices when the cluster page is left, and prefixes later notices with the cluster name', () => {
   const all = new Notices();
   const shop = new ClusterNotices(all, () => 'Shop');
   const back = { label: 'Start broker 1', run: () => undefined };
@@ -50,7 +50,7 @@ test('a way back goes with the page of its cluster, and what comes late names th
   expect(titles(all)).toEqual(['Topic a could not be deleted (POLICY_VIOLATION)', 'Billing has stopped.']);
   shop.done('5 of 5 messages written to b.', back);
   expect(all.list.at(-1)).toMatchObject({ title: 'Shop: 5 of 5 messages written to b.', action: null });
-  // The pointer was above a notice that is gone.
+  // Leaving the page released the hold, so the success notices expire.
   vi.runAllTimers();
   expect(titles(all)).toHaveLength(1);
 });

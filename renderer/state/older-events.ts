@@ -1,9 +1,9 @@
-// The journal of the page forgets elections and rebalances when much else happens; the engine keeps them longer.
+// The page's journal drops elections and rebalances when many other events occur. The engine keeps them longer.
 
 import type { JournalEvent } from '../../main/contract/views.ts';
 import { timeOf } from './bursts.ts';
 
-/** Both in one order, each event once. */
+/** Merges the engine's older events with the page's events, in time order and without duplicates. */
 export function withOlderEvents(
   older: readonly JournalEvent[] | null,
   known: readonly JournalEvent[],

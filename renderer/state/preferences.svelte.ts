@@ -5,7 +5,7 @@ import { followZone, type TimeZone } from '../text/time-zone.ts';
 export type Theme = 'system' | 'dark' | 'light';
 export type Density = 'compact' | 'comfortable';
 
-/** How values are typed that a schema writes. */
+/** The editor for entering values that are encoded with a schema. */
 export type ValueEditor = 'json' | 'form';
 
 type Saved = {
@@ -36,15 +36,15 @@ export class Preferences {
   theme = $state<Theme>(initial.theme);
   density = $state<Density>(initial.density);
   showInternal = $state(initial.showInternal);
-  /** Beside what the operating system asks for, which always holds. */
+  /** Reduces motion even if the operating system does not request it. The system's setting always applies. */
   reduceMotion = $state(initial.reduceMotion);
-  /** Was shown the way to the first drill, or sent it away. */
+  /** Whether the user has followed or dismissed the invitation to the first drill. */
   welcomed = $state(initial.welcomed);
   valueEditor = $state<ValueEditor>(initial.valueEditor);
   timeZone = $state<TimeZone>(initial.timeZone);
-  /** Expressions that messages were filtered by, the latest first. */
+  /** Recently used message filter expressions, newest first. */
   messageFilters = $state.raw<readonly string[]>(initial.messageFilters);
-  /** What the operating system asks for. */
+  /** Whether the operating system prefers a dark theme. */
   systemDark = $state(true);
 
   constructor() {
@@ -65,7 +65,7 @@ export class Preferences {
     return this.systemDark ? 'dark' : 'light';
   }
 
-  /** Writes the choices to the document and keeps them; to be called inside an effect root. */
+  /** Applies the preferences to the document and saves them on every change. Call it inside an effect root. */
   apply(): void {
     const query = matchMedia('(prefers-color-scheme: dark)');
     this.systemDark = query.matches;
@@ -107,7 +107,7 @@ function read(): Saved {
         : [],
     };
   } catch {
-    // Storage may be forbidden or hold something else: the defaults do.
+    // Storage may be blocked or contain invalid data. Use the defaults.
     return initial;
   }
 }
@@ -116,6 +116,6 @@ function write(saved: Saved): void {
   try {
     localStorage.setItem(storageKey, JSON.stringify(saved));
   } catch {
-    // Forbidden or full storage costs only that the choice is forgotten.
+    // Storage is blocked or full. The preferences still apply, but are not saved.
   }
 }

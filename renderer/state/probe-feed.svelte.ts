@@ -1,11 +1,11 @@
-// The running or last probe and the saved ones: requested once, then updated by push.
+// Tracks the running or latest probe and the saved probes. They are requested on connect, then updated by push.
 
 import type { ProbeSummary, ProbeView } from '../../main/contract/probe-views.ts';
 import type { EngineLink } from '../engine/engine-link.ts';
 
 export class ProbeFeed {
   current = $state.raw<ProbeView | null>(null);
-  /** Newest first; null until they are known. */
+  /** The saved probes, newest first, or null until they are loaded. */
   kept = $state.raw<readonly ProbeSummary[] | null>(null);
   readonly #link: EngineLink;
 
@@ -17,7 +17,7 @@ export class ProbeFeed {
     return this.current?.isOver === false;
   }
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('probe.progress', (view) => {
       this.current = view;
@@ -37,10 +37,10 @@ export class ProbeFeed {
       const { current, probes } = await this.#link.bridge.request('probe.list', {});
       this.kept = probes;
       if (current !== null) this.current = current;
-      // It ended while nobody could tell.
+      // The probe ended while the page was disconnected.
       else if (this.current !== null) this.current = { ...this.current, isOver: true };
     } catch {
-      // Lost again: it is asked when the connection is back.
+      // The connection was lost again. The request is repeated on reconnect.
     }
   }
 }

@@ -1,5 +1,5 @@
-// Holds back destructive requests to a production cluster until its name has been typed. All dialogs and menus send
-// their requests through this link, so none can forget it.
+// Holds back destructive requests to a production cluster until the user has typed its name. All dialogs and menus send
+// their requests through the guarded link, so none can skip the confirmation.
 
 import { untrack } from 'svelte';
 import { effectOf } from '../../main/contract/changes.ts';
@@ -18,7 +18,7 @@ export class ProductionGuard {
   question = $state.raw<ProductionQuestion | null>(null);
   readonly #guardedName: () => string | null;
 
-  /** `guardedName`: of the cluster that is shown, when it is a production cluster. */
+  /** `guardedName` returns the name of the displayed cluster if it needs confirmations, otherwise null. */
   constructor(guardedName: () => string | null) {
     this.#guardedName = guardedName;
   }
@@ -29,7 +29,7 @@ export class ProductionGuard {
       bridge: {
         ...link.bridge,
         request: async (endpoint, input) => {
-          // An effect that asks something must not run again, and ask again, whenever the list of clusters is told.
+          // Read untracked. Otherwise an effect that sends a request would rerun on every update of the cluster list.
           const cluster = untrack(this.#guardedName);
           if (cluster !== null && effectOf(endpoint, input) === 'loss') await this.#ask(cluster, endpoint, input);
           return link.bridge.request(endpoint, input);

@@ -11,7 +11,7 @@ test.each([
   expect(rateText(rateSum(rates))).toBe(text);
 });
 
-test('sums are added up, and what one lacks the whole lacks', () => {
+test('addRates returns a partial or unknown total if its inputs are partial or unknown', () => {
   expect(rateText(addRates([rateSum([30, null]), rateSum([12])]))).toBe('≥ 42');
   expect(rateText(addRates([rateSum([null]), rateSum([null])]))).toBe('—');
 });

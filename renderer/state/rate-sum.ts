@@ -1,12 +1,11 @@
-// Records a second of several partitions, topics or brokers. What those take that do not answer is not known, and not
-// nothing. Pure.
+// Sums the record rates of several partitions, topics or brokers. A missing rate is treated as unknown, not as zero.
 
 import { formatRate, unknown } from '../text/format.ts';
 
 export type RateSum = {
-  /** Of those that are known; null: none is. */
+  /** Sum of the known rates, or null if all are unknown. */
   readonly perSecond: number | null;
-  /** Some are not known. */
+  /** Whether at least one rate is unknown. */
   readonly isPartial: boolean;
 };
 
@@ -24,7 +23,7 @@ export function addRates(sums: readonly RateSum[]): RateSum {
   return { perSecond, isPartial: isPartial || sums.some((sum) => sum.isPartial) };
 }
 
-/** `40`, `≥ 40` where some are not known, `—` where that would say nothing. */
+/** Formats a sum as `40`, as `≥ 40` if it is partial, or as `—` if it is partial and the known part is zero. */
 export function rateText({ perSecond, isPartial }: RateSum): string {
   if (!isPartial) return formatRate(perSecond);
   return (perSecond ?? 0) === 0 ? unknown : `≥ ${formatRate(perSecond)}`;

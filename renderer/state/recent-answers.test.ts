@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import type { Bridge } from '../../main/contract/contract.ts';
 import { RecentAnswers } from './recent-answers.ts';
 
-/** Answers each question with its number. */
+/** Creates a cache whose bridge responds with the request's sequence number. */
 function answersOf(): RecentAnswers {
   let asked = 0;
   const bridge = { request: () => Promise.resolve({ configs: [], asked: ++asked }) } as unknown as Bridge;
   return new RecentAnswers(bridge);
 }
 
-test('an answer is known by its question until there is a newer one', async () => {
+test('returns the latest response for the same endpoint and input', async () => {
   const answers = answersOf();
   expect(answers.last('topic.configs', { topic: 'orders' })).toBeNull();
   await answers.ask('topic.configs', { topic: 'orders' });
@@ -18,14 +18,14 @@ test('an answer is known by its question until there is a newer one', async () =
   expect(answers.last('topic.configs', { topic: 'payments' })).toBeNull();
 });
 
-test('the oldest answers are forgotten', async () => {
+test('evicts the oldest responses', async () => {
   const answers = answersOf();
   for (let number = 0; number < 100; number++) await answers.ask('topic.configs', { topic: `t-${number}` });
   expect(answers.last('topic.configs', { topic: 't-0' })).toBeNull();
   expect(answers.last('topic.configs', { topic: 't-99' })).not.toBeNull();
 });
 
-test('a refusal leaves the last answer known', async () => {
+test('keeps the previous response when a request fails', async () => {
   const requests = [Promise.resolve({ configs: [] }), Promise.reject(new Error('no broker answers'))];
   const answers = new RecentAnswers({ request: () => requests.shift() } as unknown as Bridge);
   await answers.ask('topic.configs', { topic: 'orders' });
