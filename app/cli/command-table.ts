@@ -5,7 +5,7 @@ import { faultKindOptions, faultKindsHelp } from './fault-options.ts';
 import { flag, repeated, value, type Options } from './parse-options.ts';
 
 export type Command = {
-  /** The ways to call the command: the words after its name, and what that does. */
+  /** Each form of the command: the words after its name, and their description. */
   readonly forms: readonly (readonly [synopsis: string, description: string])[];
   readonly options: Options;
   /** Whether it accepts words other than options. */
