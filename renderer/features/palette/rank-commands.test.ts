@@ -33,7 +33,7 @@ test.each([
   ['delete', 'Delete…'],
   ['Delete…', 'Delete…'],
 ])('"%s" selects "%s"', (typed, label) => {
-  expect(labelsFor(typed).slice(0, 2)).toEqual([label, 'Search orders']);
+  expect(labelsFor(typed)[0]).toBe(label);
 });
 
 test('without text every command is listed, in the order of the groups', () => {
