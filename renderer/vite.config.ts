@@ -1,12 +1,14 @@
-// Builds the renderer to dist/renderer: static files that both shells serve. No inline script or style leaves
-// this build, so that the strict content security policy below holds.
+// Builds the renderer into dist/renderer as static files that both shells serve. The output has no inline scripts or
+// styles, as the strict content security policy requires.
 
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
 import { localSockets, pagePolicy } from '../main/contract/page-policy.ts';
 
-/** Only in builds: the dev server injects styles inline. The shells send the same policy as a header. */
+/**
+ * Adds the policy to builds only, because the dev server injects inline styles. The shells also send it as a header.
+ */
 function contentSecurityPolicy(): Plugin {
   const content = pagePolicy(localSockets);
   return {
@@ -18,8 +20,10 @@ function contentSecurityPolicy(): Plugin {
   };
 }
 
-/** Icons as markup, which is copied whole. The library builds each of them from data, element by element, and the dozen of
- *  a screen took a tenth of its opening. */
+/**
+ * Compiles Lucide icons to static SVG markup. The library builds each icon from data, element by element, and a
+ * screen's dozen icons took a tenth of its opening time.
+ */
 function drawnIcons(): Plugin {
   const attributes = (of: Readonly<Record<string, string>>): string =>
     Object.entries(of)
@@ -44,7 +48,7 @@ function drawnIcons(): Plugin {
 
 export default defineConfig({
   root: fileURLToPath(new URL('.', import.meta.url)),
-  // Relative, since Electron serves the files under app:// and the browser host under a path of its choice.
+  // Use relative URLs, because Electron serves the files under app:// and the browser host under its own path.
   base: './',
   plugins: [drawnIcons(), svelte({ configFile: false }), contentSecurityPolicy()],
   build: {
@@ -52,9 +56,9 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'chrome120',
     modulePreload: { polyfill: false },
-    // Who starts the app is not told which plugin took how long.
+    // Do not print plugin timings when the app is built at startup.
     rolldownOptions: { checks: { bundlerTimings: false } },
-    // Fonts and icons stay files: data: urls would need a wider policy.
+    // Never inline fonts and icons, because data: URLs would need a looser content security policy.
     assetsInlineLimit: 0,
     reportCompressedSize: true,
   },

@@ -1,5 +1,5 @@
-// Caches recent responses by request. A screen that is opened again shows them at once and refreshes them. Bounded, and
-// deleted with the page of its cluster.
+// Caches recent responses by request, so that a reopened screen can show them immediately while it refreshes them. The
+// cache is bounded and is discarded when the user leaves the cluster's page.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 
@@ -7,14 +7,14 @@ const answersKeptMax = 64;
 
 export class RecentAnswers {
   readonly #bridge: Bridge;
-  /** Oldest first. */
+  /** Responses by request key, oldest first. */
   readonly #known = new Map<string, unknown>();
 
   constructor(bridge: Bridge) {
     this.#bridge = bridge;
   }
 
-  /** null: not asked yet, or forgotten. */
+  /** Returns the cached response, or null if there is none. */
   last<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): OutputOf<Name> | null {
     return (this.#known.get(keyOf(endpoint, input)) as OutputOf<Name> | undefined) ?? null;
   }

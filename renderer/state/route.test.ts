@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { home, readRoute, writeRoute } from './route.ts';
 
-test('an address survives the way there and back, whatever is in it', () => {
+test('round-trips a route that contains special characters', () => {
   const route = {
     workspace: null,
     screen: 'topics',
@@ -12,7 +12,7 @@ test('an address survives the way there and back, whatever is in it', () => {
   expect(readRoute(writeRoute(route))).toEqual(route);
 });
 
-test('an address names its workspace', () => {
+test('reads and writes the workspace prefix', () => {
   const route = { workspace: 'orders-dev', screen: 'topics', path: ['a'], query: {} } as const;
   expect(writeRoute(route)).toBe('#/@orders-dev/topics/a');
   expect(readRoute('#/@orders-dev/topics/a')).toEqual(route);
@@ -21,6 +21,6 @@ test('an address names its workspace', () => {
   expect(readRoute('#/@a%2Fb/topics')).toEqual(home);
 });
 
-test('an address that means nothing leads home', () => {
+test('falls back to the home route for an empty or invalid hash', () => {
   for (const hash of ['', '#', '#/', '#/nowhere', '#cluster/', '#/%E0%A4%A']) expect(readRoute(hash)).toEqual(home);
 });

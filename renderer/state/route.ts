@@ -1,4 +1,4 @@
-// Where in the app a person is, as a part of the address: `#/@orders-dev/topics/orders?tab=configs`. Pure.
+// Parses and formats the app's routes, which are stored in the URL hash: `#/@orders-dev/topics/orders?tab=configs`.
 
 import { screenFacts, type ScreenName } from './screen-list.ts';
 
@@ -7,10 +7,10 @@ export type { ScreenName };
 export type Query = Readonly<Record<string, string>>;
 
 export type Route = {
-  /** Whose cluster; null: the one that the app was started with. */
+  /** The workspace id, or null for the workspace that the app was started with. */
   readonly workspace: string | null;
   readonly screen: ScreenName;
-  /** What is looked at within the screen: `['orders', '3']`. */
+  /** Path segments within the screen, for example `['orders', '3']` for a partition. */
   readonly path: readonly string[];
   /** Filters, tabs, selections. */
   readonly query: Query;
@@ -18,7 +18,7 @@ export type Route = {
 
 export const home: Route = { workspace: null, screen: 'cluster', path: [], query: {} };
 
-/** An address that means nothing leads home. */
+/** Parses a URL hash. An unknown screen falls back to the home screen. */
 export function readRoute(hash: string): Route {
   const [place = '', search = ''] = hash.replace(/^#\/?/, '').split('?', 2);
   const parts = place.split('/').map(decode);
@@ -45,7 +45,7 @@ function decode(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    // A lone percent sign is no escape; it stands for itself.
+    // Treat an invalid percent escape as literal text.
     return part;
   }
 }

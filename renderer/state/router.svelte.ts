@@ -1,13 +1,13 @@
-// The address bar as state: what is shown follows it, so that every place has a link and back and forward work.
+// Keeps the current route in sync with the URL, so that every view has a link and Back and Forward work.
 
 import { type Query, type Route, readRoute, type ScreenName, writeRoute } from './route.ts';
 
 export class Router {
   route = $state.raw<Route>(readRoute(location.hash));
-  /** By name, what was last chosen on this page. */
+  /** The latest value of each query parameter that was set on this page through `setQuery`. */
   #chosen = $state.raw<Query>({});
 
-  /** Begins to follow the address; returns the function that ends it. */
+  /** Listens for URL changes. Returns an unsubscribe function. */
   follow(): () => void {
     const read = (): void => {
       if (writeRoute(this.route) !== location.hash) this.route = readRoute(location.hash);
@@ -20,25 +20,25 @@ export class Router {
     return writeRoute({ workspace: this.route.workspace, screen, path: path.map(String), query });
   }
 
-  /** Another cluster's screen, with nothing carried over. */
+  /** Navigates to a screen of another workspace, with an empty path and query. */
   enter(workspace: string, screen: ScreenName = 'cluster'): void {
     this.route = { workspace, screen, path: [], query: {} };
     history.pushState(null, '', writeRoute(this.route));
   }
 
-  /** Goes somewhere else: a new entry of the history. */
+  /** Navigates within the current workspace and adds a history entry. */
   go(screen: ScreenName, path: readonly (string | number)[] = [], query: Query = {}): void {
     this.route = { ...this.route, screen, path: path.map(String), query };
     history.pushState(null, '', writeRoute(this.route));
   }
 
-  /** The same place by its full name: no new entry. */
+  /** Replaces the screen and path, keeping the query, without adding a history entry. */
   replace(screen: ScreenName, path: readonly string[]): void {
     this.route = { ...this.route, screen, path };
     history.replaceState(null, '', writeRoute(this.route));
   }
 
-  /** Changes filters or selections of the place itself: no new entry. null removes one. */
+  /** Updates query parameters without adding a history entry. A null or empty value removes the parameter. */
   setQuery(changes: Readonly<Record<string, string | null>>): void {
     const query: Record<string, string> = { ...this.route.query };
     for (const [name, value] of Object.entries(changes)) {
@@ -46,7 +46,7 @@ export class Router {
       else query[name] = value;
     }
     this.route = { ...this.route, query };
-    // What else stands in the address may still be somebody else's.
+    // Record only the changed parameters. The others may still come from an untrusted link.
     this.#chosen = {
       ...this.#chosen,
       ...Object.fromEntries(Object.entries(changes).map(([name, to]) => [name, to ?? ''])),
@@ -54,7 +54,7 @@ export class Router {
     history.replaceState(null, '', writeRoute(this.route));
   }
 
-  /** False: it came with a link, and somebody else may have written it. */
+  /** Whether a query parameter is empty or was set on this page. Otherwise it came from a link and is untrusted. */
   isChosen(name: string): boolean {
     const value = this.query(name);
     return value === '' || this.#chosen[name] === value;

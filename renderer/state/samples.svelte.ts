@@ -1,4 +1,4 @@
-// The last minutes of one broker or group: what the engine has kept, then what it pushes each second.
+// Recent metric samples of one broker or group: the engine's history, followed by the samples it pushes every second.
 
 import type { Bridge } from '../../main/contract/contract.ts';
 import { samplesMax, type ClusterSample } from '../../main/contract/sample-views.ts';
@@ -6,7 +6,7 @@ import { samplesMax, type ClusterSample } from '../../main/contract/sample-views
 export class Samples<Sample> {
   list = $state.raw<readonly (Sample & { readonly wallMs: number })[]>([]);
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Loads the history and subscribes to new samples. Returns an unsubscribe function. */
   follow(
     bridge: Bridge,
     history: Promise<readonly (Sample & { readonly wallMs: number })[]>,
@@ -20,7 +20,7 @@ export class Samples<Sample> {
         const newest = past.at(-1)?.wallMs ?? 0;
         this.list = [...past, ...this.list.filter((each) => each.wallMs > newest)].slice(-samplesMax);
       })
-      // Without the past the chart begins now.
+      // If the history fails to load, the chart starts with the pushed samples.
       .catch(() => undefined);
     const end = bridge.subscribe('cluster.sample', (sample) => {
       const picked = pick(sample);

@@ -1,5 +1,5 @@
-// Schemas that a person pasted or loaded, to read and write messages with. Kept in the browser: they are about the person's own
-// data, and no cluster knows them.
+// Schemas that the user pasted or loaded for decoding and encoding messages. They belong to no cluster, so they are
+// stored in the browser.
 
 import type { SavedSchema } from '../../main/serde/decoders/schema-decoders.ts';
 
@@ -9,7 +9,7 @@ const schemasMax = 100;
 export class Schemas {
   list = $state.raw<readonly SavedSchema[]>(read());
 
-  /** Takes the place of one of the same name. */
+  /** Saves a schema, replacing any schema with the same name. */
   save(schema: SavedSchema): void {
     this.#keep([...this.list.filter((one) => one.name !== schema.name), schema].slice(-schemasMax));
   }
@@ -23,7 +23,7 @@ export class Schemas {
     try {
       localStorage.setItem(storageKey, JSON.stringify(this.list));
     } catch {
-      // Forbidden or full storage: the schemas last as long as the page.
+      // Storage is blocked or full. The schemas remain available until the page is closed.
     }
   }
 }
@@ -33,7 +33,7 @@ function read(): readonly SavedSchema[] {
     const saved: unknown = JSON.parse(localStorage.getItem(storageKey) ?? '[]');
     return Array.isArray(saved) ? saved.filter(isSchema) : [];
   } catch {
-    // Storage may be forbidden or hold something else.
+    // Storage may be blocked or contain invalid data.
     return [];
   }
 }

@@ -1,7 +1,7 @@
-// The list of all screens. Addresses, the side bar, the palette, the keyboard shortcuts and the desktop app's menu
-// derive from it. Pure. Icons are in features/shell/screens.ts, loaders in views/screens.ts.
+// The list of all screens. Routes, the sidebar, the command palette, the keyboard shortcuts and the desktop app's menu
+// are derived from it. Icons are in features/shell/screens.ts, and loaders in views/screens.ts.
 
-/** What a person is doing: the side bar's groups. */
+/** The sidebar's sections, which group the screens by task. */
 export const tasks = [
   { id: 'home', label: null },
   { id: 'manage', label: 'Manage' },
@@ -10,31 +10,31 @@ export const tasks = [
   { id: 'app', label: null },
 ] as const;
 
-/** A place within a screen that people look for by its own name. */
+/** A section of a screen that has its own entry in the command palette. */
 export type ScreenPart = {
   readonly label: string;
   readonly hint: string;
-  /** Other words that people type for it. */
+  /** Additional search keywords for the palette. */
   readonly words?: string;
   readonly path?: readonly string[];
   readonly query?: Readonly<Record<string, string>>;
-  /** It has an entry of its own in the side bar. */
+  /** Whether the section also has its own sidebar entry. */
   readonly inSideBar?: boolean;
 };
 
 export type ScreenFacts = {
   readonly name: string;
   readonly label: string;
-  /** What it answers, for the palette. */
+  /** A short description, shown in the palette. */
   readonly hint: string;
-  /** Other words that people type for it. */
+  /** Additional search keywords for the palette. */
   readonly words?: string;
-  /** Pressed after `g`. */
+  /** The key that opens the screen when pressed after `g`. */
   readonly key: string;
-  /** With Ctrl or ⌘ in the desktop app. */
+  /** The digit that opens the screen with Ctrl or ⌘ in the desktop app. */
   readonly digit?: number;
   readonly task: (typeof tasks)[number]['id'];
-  /** Why it has nothing to show of an external cluster; absent: it has. */
+  /** If set, the screen is unavailable for external clusters and this text explains why. */
   readonly needsLocal?: string;
   readonly parts?: readonly ScreenPart[];
 };

@@ -1,29 +1,29 @@
-// What the person is looking at: folds, selections, open dialogs. Lives as long as the page; filters stand in the address.
+// UI state of a cluster's page: folded topics, selections and open dialogs. Most filters are stored in the URL instead.
 
 import { families, type Family } from '../../main/rehearsal/timeline/journal-sentences.ts';
 
-/** Some topics, by name; or everything that a broker has. */
+/** The replicas to reassign: those of the named topics, or all replicas on one broker. */
 export type MoveRequest = { readonly topics: readonly string[] } | { readonly offBroker: number };
 
 export class Screen {
-  /** Topics whose partitions are folded away. */
+  /** Topics whose partitions are collapsed. */
   folded = $state.raw<ReadonlySet<string>>(new Set());
   families = $state.raw<ReadonlySet<Family>>(new Set(families));
-  /** Event whose details are open. */
+  /** Id of the event whose details are open. */
   selectedEvent = $state<string | null>(null);
-  /** Groups that the person opened or closed; the others stand as the room allows. */
+  /** Groups that the user expanded or collapsed. Other groups are expanded if there is room. */
   groupsOpen = $state.raw<ReadonlyMap<string, boolean>>(new Map());
   paletteOpen = $state(false);
   keysOpen = $state(false);
   createTopicOpen = $state(false);
-  /** Topic that is to be filled with made-up messages. */
+  /** The topic for which the Generate dialog is open. */
   generateInto = $state<string | null>(null);
   addBrokerOpen = $state(false);
-  /** Broker that is asked about before it leaves for good. */
+  /** The broker for which the removal confirmation is open. */
   brokerToRemove = $state<number | null>(null);
-  /** Topics that are asked about before they are deleted. */
+  /** The topics for which the delete confirmation is open. */
   topicsToDelete = $state.raw<readonly string[]>([]);
-  /** Whose replicas are to be moved; null: none. */
+  /** The subject of the open reassignment dialog, or null if it is closed. */
   move = $state.raw<MoveRequest | null>(null);
 
   toggleFold(topic: string): void {
@@ -46,7 +46,7 @@ export class Screen {
     this.families = new Set(families);
   }
 
-  /** Shows an event in the list, whatever was filtered. */
+  /** Selects an event and unhides its family if that is filtered out. */
   revealEvent(id: string, family: Family): void {
     if (!this.families.has(family)) this.toggleFamily(family);
     this.selectedEvent = id;

@@ -1,4 +1,4 @@
-// Words and shapes for the states of brokers, replicas, the cluster and the quorum's nodes.
+// Labels, glyphs and descriptions for the statuses of brokers, replicas, the cluster and quorum nodes.
 
 import type { ClusterView, ReplicaView } from '../../main/contract/views.ts';
 import type { ClusterStanding } from './cluster-standing.ts';
@@ -77,7 +77,7 @@ export const replicaLooks: Readonly<Record<ReplicaView['state'], Look>> = {
   },
 };
 
-/** A replica that a move adds, until it has caught up. */
+/** Style of a replica that a reassignment is adding and that has not caught up yet. */
 export const copyingReplicaLook: Look = {
   word: 'copying',
   shape: 'half',
@@ -85,7 +85,7 @@ export const copyingReplicaLook: Look = {
   meaning: 'Moving here: its records are being copied.',
 };
 
-/** The broker that the metadata still names as leader, while it does not answer. */
+/** Style of a replica that the metadata still names as leader although its broker is down. */
 export const deadLeaderLook: Look = {
   word: 'leader down',
   shape: 'hollow-diamond',
@@ -93,7 +93,7 @@ export const deadLeaderLook: Look = {
   meaning: 'Still the leader in the metadata, but it does not answer. Writes fail until the controller elects another.',
 };
 
-/** What the cluster still believes of a replica whose process is frozen, until its session ends. */
+/** Style of a frozen leader. The cluster treats it as the leader until its session expires. */
 export const frozenLeaderLook: Look = {
   word: 'leader frozen',
   shape: 'hollow-diamond',

@@ -4,7 +4,7 @@ import { WorkloadHistory } from './workload-history.ts';
 
 const { workload } = aView();
 
-test('the ring forgets the oldest samples and keeps their order', () => {
+test('drops the oldest samples and keeps the rest in order', () => {
   const history = new WorkloadHistory();
   for (let index = 0; index < 1_500; index++) history.add(index * 50, { ...workload, acknowledgedPerSecond: index });
   expect(history.count).toBe(1_200);
@@ -12,7 +12,7 @@ test('the ring forgets the oldest samples and keeps their order', () => {
   expect(history.atMs(history.count - 1)).toBe(1_499 * 50);
 });
 
-test('samples that are not newer are ignored', () => {
+test('ignores samples that are not newer than the last one', () => {
   const history = new WorkloadHistory();
   history.add(100, workload);
   history.add(100, workload);

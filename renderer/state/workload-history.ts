@@ -1,9 +1,9 @@
-// The last minute of the workload's figures, for the chart. A ring of numbers; the oldest samples fall out.
+// A ring buffer of the last minute of workload rates, for the chart.
 
 import type { WorkloadView } from '../../main/contract/views.ts';
 
 export const historySpanMs = 60_000;
-/** 60 s at the 20 deltas a second that a host may send. */
+/** Enough for 60 s at up to 20 deltas per second. */
 const samplesMax = 1_200;
 
 export class WorkloadHistory {

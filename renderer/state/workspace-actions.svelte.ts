@@ -1,5 +1,4 @@
-// All actions on workspaces. Each sends a request to the engine and reports the result. Also knows which dialog is
-// open.
+// Actions on workspaces. Each sends a request to the engine and reports the result. Also tracks the open dialog.
 
 import type { Bridge, Endpoint, InputOf, OutputOf } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -36,12 +35,12 @@ export class WorkspaceActions {
     await this.#ask('workspaces.start', { id }, `${name} could not be started`);
   }
 
-  /** Of a connection that was just made: the list may not have it yet. */
+  /** Connects by id, because a newly created connection may not be in the workspace list yet. */
   async startById(id: string, name: string): Promise<void> {
     await this.#ask('workspaces.start', { id }, `No connection to ${name}`);
   }
 
-  /** Asks first where stopping loses data. */
+  /** Stops the workspace, or opens a confirmation dialog if stopping would delete its data. */
   async stop(workspace: WorkspaceView): Promise<void> {
     if (losesDataOnStop(workspace)) return this.open({ kind: 'stop', workspace });
     const { id, name } = workspace;
@@ -61,13 +60,13 @@ export class WorkspaceActions {
     if (file !== undefined) saveFile(file.fileName, 'application/json', file.text);
   }
 
-  // What follows is asked from dialogs: they show the refusal beside their fields.
+  // This method and the next three throw on refusal, because the dialogs that call them display the error.
 
   request<Name extends Endpoint>(endpoint: Name, input: InputOf<Name>): Promise<OutputOf<Name>> {
     return this.#bridge.request(endpoint, input);
   }
 
-  /** Of one whose data go with it. */
+  /** Stops an ephemeral cluster, which deletes its data. */
   async stopForGood({ id, name }: WorkspaceView): Promise<void> {
     await this.#bridge.request('workspaces.stop', { id });
     this.#notices.done(`${name} has stopped; its data were removed.`);

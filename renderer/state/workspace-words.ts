@@ -1,11 +1,14 @@
-// Words and shapes for the state and the kind of a workspace.
+// Labels and glyphs for the state and kind of a workspace, and the actions that each state allows.
 
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { environmentLooks } from '../text/external-words.ts';
 import type { Look } from './standings.ts';
 import { clusterLooks } from './standings.ts';
 
-/** The first cluster, when it was asked for without a directory: its data go when it stops, not only with the app. */
+/**
+ * Whether stopping the workspace deletes its data. This applies to the initial cluster if it was started without a data
+ * directory. Other ephemeral clusters keep their data until the app exits.
+ */
 export function losesDataOnStop({ ephemeral, isHome }: WorkspaceView): boolean {
   return ephemeral && isHome;
 }
@@ -84,14 +87,14 @@ export function environmentOf(workspace: WorkspaceView): Environment {
   return { word: ephemeral ? 'local, ephemeral' : 'local', tone: 'plain', meaning: `Runs on this machine.${kept}` };
 }
 
-/** Why a verb makes no sense for a workspace now; null: it does. */
+/** Returns the reason why `verb` is unavailable for the workspace in its current state, or null if it is available. */
 export function workspaceBlocked(
   verb: 'start' | 'stop' | 'edit' | 'duplicate' | 'reset' | 'delete',
   workspace: WorkspaceView,
 ): string | null {
   const { state, figures, runBy, isAdopted } = workspace;
   const runs = figures !== null;
-  /** An address that does not answer is tried for a while. */
+  /** Connecting to an unresponsive address can take a while, so a starting workspace also counts as in use. */
   const isTaken = runs || state === 'starting';
   if (workspace.settings.kind === 'external') {
     if (verb === 'reset') return 'not our data';

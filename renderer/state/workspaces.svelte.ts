@@ -1,14 +1,14 @@
-// All workspaces of the app: requested once, then updated by push.
+// The list of workspaces. It is requested on connect, then updated by push.
 
 import type { Refusal } from '../../main/contract/contract.ts';
 import type { WorkspaceList, WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { type EngineLink, toRefusal } from '../engine/engine-link.ts';
 
 export class WorkspacesState {
-  /** null until the first answer. */
+  /** Null until the first response arrives. */
   list = $state.raw<WorkspaceList | null>(null);
   refusal = $state.raw<Refusal | null>(null);
-  /** Workspaces whose cluster was started anew since the page looked: what is shown of them must be, too. */
+  /** Number of restarts seen per workspace. A workspace's page is recreated when its count changes. */
   #restarts = $state.raw<ReadonlyMap<string, number>>(new Map());
   readonly #link: EngineLink;
 
@@ -16,7 +16,7 @@ export class WorkspacesState {
     this.#link = link;
   }
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     const endPushes = this.#link.bridge.subscribe('workspaces.changed', (list) => this.#take(list));
     const endConnection = this.#link.watch(({ phase }) => {
@@ -28,7 +28,7 @@ export class WorkspacesState {
     };
   }
 
-  /** null: the one that the app was started with. */
+  /** Finds a workspace by id. A null id means the workspace that the app was started with. */
   find(id: string | null): WorkspaceView | null {
     return this.list?.workspaces.find((each) => (id === null ? each.isHome : each.id === id)) ?? null;
   }

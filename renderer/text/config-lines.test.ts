@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readConfigLines } from './config-lines.ts';
 
-test('pairs are read, blank lines and comments skipped, values keep their equals signs', () => {
+test('parses name=value pairs, skips blank lines and comments, and keeps equals signs in values', () => {
   expect(readConfigLines('retention.ms = 1000\n\n# note\nx=a=b')).toEqual({
     values: { 'retention.ms': '1000', x: 'a=b' },
     count: 2,
@@ -9,11 +9,11 @@ test('pairs are read, blank lines and comments skipped, values keep their equals
   });
 });
 
-test('a line without a name or an equals sign is named', () => {
+test('reports the number of a line that lacks a name or an equals sign', () => {
   expect(readConfigLines('a=1\nnonsense').problem).toBe('Line 2 is not name=value.');
   expect(readConfigLines('=1').problem).toBe('Line 1 is not name=value.');
 });
 
-test('a name set twice is refused', () => {
+test('rejects a name that is set twice', () => {
   expect(readConfigLines('a=1\na=2').problem).toBe('a is set twice (line 2).');
 });

@@ -1,4 +1,4 @@
-// Reads `name=value` lines as a person types them. Kafka judges names and values; this only finds the pairs.
+// Parses user-entered `name=value` lines. Validating the names and values is left to Kafka.
 
 export type ConfigLines = {
   readonly values: Record<string, string>;

@@ -12,7 +12,7 @@ const config: ConfigView = {
   synonyms: [own, { name: 'log.retention.hours', value: '168', source: 'default' }],
 };
 
-test('what holds without an override is said in the topic’s unit, not in the broker’s', () => {
+test('converts an inherited broker value to the unit of the topic config', () => {
   expect(inheritedOf(config)).toMatchObject({ value: '604800000', source: 'default' });
   const unlimited = { name: 'log.retention.minutes', value: '-1', source: 'static' } as const;
   expect(inheritedOf({ ...config, synonyms: [own, unlimited] })?.value).toBe('-1');
@@ -20,6 +20,6 @@ test('what holds without an override is said in the topic’s unit, not in the b
   expect(inheritedOf({ ...config, synonyms: [own, inMs] })?.value).toBe('500000');
 });
 
-test('what Kafka does not say stays unknown', () => {
+test('returns null if Kafka reports no inherited value', () => {
   expect(inheritedOf({ ...config, synonyms: [own] })).toBeNull();
 });

@@ -1,4 +1,4 @@
-// Where a config's value comes from, in words; and what would hold without the topic's own override.
+// Describes the source of a config value, and finds the value that would apply without the topic's override.
 
 import type { ConfigSource, ConfigView } from '../../main/contract/endpoints/topics.ts';
 
@@ -19,7 +19,7 @@ export const sourceWords: Readonly<Record<ConfigSource, SourceWords>> = {
 
 type Inherited = { readonly name: string; readonly value: string | null; readonly source: ConfigSource };
 
-/** Brokers may have these in hours or minutes, which a topic has in milliseconds. */
+/** Milliseconds per unit for broker configs in hours or minutes, whose topic equivalents are in milliseconds. */
 const unitMs: Readonly<Record<string, number>> = {
   'log.retention.hours': 3_600_000,
   'log.retention.minutes': 60_000,
@@ -27,7 +27,7 @@ const unitMs: Readonly<Record<string, number>> = {
   'log.roll.jitter.hours': 3_600_000,
 };
 
-/** In the topic's own unit. */
+/** Returns the value that applies without a topic override, in the topic config's unit, or null if it is unknown. */
 export function inheritedOf(config: ConfigView): Inherited | null {
   const below = config.synonyms.find((synonym) => synonym.source !== 'topic');
   if (below) {

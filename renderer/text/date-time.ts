@@ -1,19 +1,19 @@
-// Dates with their time, in the zone that the person chose.
+// Formats dates and times in the time zone that the user selected.
 
 import { formatClock, unknown } from './format.ts';
 import { wallClock } from './time-zone.ts';
 
-/** Of what took a while itself: a drill, a run. */
+/** Formats the date and time to the second, for example for the start of a drill run. */
 export function formatWhen(wallMs: number): string {
   return formatDateTime(wallMs).slice(0, -'.000'.length);
 }
 
-/** The time of day to the second; with the date when that is another day. */
+/** Formats the time of day to the second, adding the date if it is not today. */
 export function formatTime(wallMs: number): string {
   return isToday(wallMs) ? formatClock(wallMs).slice(0, -'.000'.length) : formatMoment(wallMs);
 }
 
-/** The time of day to the millisecond: of today it needs no date, and what lists keep may be days old. */
+/** Formats a time today to the millisecond, and any other time as a date and time to the second. */
 export function formatMoment(wallMs: number): string {
   if (isToday(wallMs)) return formatClock(wallMs);
   const at = wallClock(wallMs);
@@ -27,12 +27,12 @@ export function isToday(wallMs: number): boolean {
   return day(wallClock(wallMs)) === day(wallClock(Date.now()));
 }
 
-/** As a `datetime-local` field takes it. */
+/** Formats a time as the value of a `datetime-local` input. */
 export function fieldTime(wallMs: number): string {
   return wallClock(wallMs).toISOString().slice(0, 19);
 }
 
-/** Milliseconds always; the number itself where no calendar reaches. */
+/** Formats the date and time with milliseconds. A value outside the Date range is shown as a plain number. */
 export function formatDateTime(wallMs: number): string {
   if (wallMs < 0) return unknown;
   const at = wallClock(wallMs);

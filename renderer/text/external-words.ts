@@ -1,4 +1,4 @@
-// Words for external clusters: environment and state.
+// Labels and descriptions for external clusters: environments, security protocols and login methods.
 
 import type {
   Environment,
@@ -9,7 +9,7 @@ import type {
 import type { ClusterView } from '../../main/contract/views.ts';
 import type { RegistrySettings } from '../../main/contract/registry-settings.ts';
 
-/** Why a topic is not there. What a user may not describe Kafka leaves out of its lists. */
+/** Explains why a topic is missing. Kafka omits topics that the user is not authorized to describe. */
 export function absenceText({ external }: Pick<ClusterView, 'external'>): string {
   return external === null
     ? 'It was deleted, or never existed in this cluster.'

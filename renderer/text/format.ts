@@ -1,10 +1,10 @@
-// Numbers as people read them, as reports write them too, and the time of day.
+// Re-exports the number formats that the page shares with reports, and formats the time of day.
 
 import { wallClock } from './time-zone.ts';
 
 export * from '../../main/rehearsal/timeline/format.ts';
 
-/** Time of day with milliseconds, in the zone that the person chose. */
+/** Formats the time of day with milliseconds, in the time zone that the user selected. */
 export function formatClock(wallMs: number): string {
   const at = wallClock(wallMs);
   const two = (value: number): string => String(value).padStart(2, '0');

@@ -1,4 +1,4 @@
-// The order of names in every list: as people look for them, whatever their case, and 2 before 10.
+// Natural sort order for all lists of names: alphabetical regardless of case, with 2 before 10.
 
 const collator = new Intl.Collator('en', { numeric: true });
 

@@ -1,12 +1,12 @@
-// Who leads a cluster's metadata, in words; also where the cluster tells clients little of it or nothing. Pure.
+// Describes the leader of the metadata quorum, including for external clusters that report little about it.
 
 import type { ClusterView } from '../../main/contract/views.ts';
 
 export type QuorumWords = {
   readonly leader: string;
-  /** Nobody leads: metadata can't change. Not so where nobody says who does. */
+  /** Whether there is known to be no leader, so that metadata cannot change. False if the leader is not reported. */
   readonly isLeaderless: boolean;
-  /** With its comma; empty where it is not told. */
+  /** A suffix such as `, epoch 7`, or an empty string if the epoch is not reported. */
   readonly epoch: string;
 };
 
@@ -17,7 +17,7 @@ export function quorumWords({ quorum, external }: Pick<ClusterView, 'quorum' | '
     return { leader, isLeaderless: leaderId === null, epoch: `, epoch ${quorum.epoch}` };
   }
   if (external.isControllerSilent === true) return { leader: 'no controller', isLeaderless: true, epoch: '' };
-  // With ZooKeeper one of the brokers is the controller, and there is no quorum to see.
+  // In ZooKeeper mode one of the brokers is the controller, and there is no metadata quorum.
   const leader = leaderId === null ? 'not reported' : `broker ${leaderId} is the controller`;
   return { leader, isLeaderless: false, epoch: '' };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { levelTakenBack, levelText, readReferences } from './schema-words.ts';
 
-test('references are lines of a name, a subject and a version', () => {
+test('parses one NAME = SUBJECT VERSION reference per line', () => {
   expect(readReferences('\n shop.Customer = customers 2 \na.proto=a.proto 1')).toEqual({
     references: [
       { name: 'shop.Customer', subject: 'customers', version: 2 },
@@ -11,7 +11,7 @@ test('references are lines of a name, a subject and a version', () => {
   expect(readReferences('customers 2')).toEqual({ problem: '“customers 2” is not NAME = SUBJECT VERSION.' });
 });
 
-test('a subject follows the default only where nothing else is set for it', () => {
+test('says that a subject follows the default compatibility level only if it has no other settings', () => {
   expect(levelTakenBack('orders', { level: null })).toBe('orders follows the default now.');
   const other = { level: null, builtInLevel: 'BACKWARD' };
   expect(levelTakenBack('orders', other)).toBe(

@@ -1,4 +1,4 @@
-// Words for schemas and their compatibility.
+// Labels and descriptions for schema types and compatibility levels.
 
 import type { CompatibilityLevel, SchemaKind, SubjectView } from '../../main/contract/endpoints/schemas.ts';
 import { unknown } from './format.ts';
@@ -25,14 +25,14 @@ export function levelMeaning(level: string): string {
 
 type Levels = Pick<SubjectView, 'level' | 'builtInLevel'>;
 
-/** What holds for a subject, and why. `forAll`: the registry's level; null: not known. */
+/** Describes a subject's effective compatibility level. `forAll` is the registry's global level, or null if unknown. */
 export function levelText({ level, builtInLevel }: Levels, forAll: string | null): string {
   if (level === undefined) return unknown;
   if (builtInLevel !== undefined) return `${builtInLevel} (built-in default)`;
   return level ?? `${forAll ?? ''} (default)`.trimStart();
 }
 
-/** `now`: what the registry tells after a subject's own level was taken back; null: nothing. */
+/** Returns the notice shown after a subject's own level is removed. `now` is what the registry reports afterwards. */
 export function levelTakenBack(subject: string, now: Levels | null): string {
   if (now?.level === null && now.builtInLevel === undefined) return `${subject} follows the default now.`;
   const inForce = now?.level ?? now?.builtInLevel;
@@ -40,7 +40,7 @@ export function levelTakenBack(subject: string, now: Levels | null): string {
   return `${subject} has no level of its own now.${why}`;
 }
 
-/** `customer.proto = customer.proto 1`, one per line: what the schema calls it, subject and version. */
+/** Parses schema references, one `NAME = SUBJECT VERSION` per line, for example `customer.proto = customer.proto 1`. */
 export function readReferences(
   text: string,
 ):

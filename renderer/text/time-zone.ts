@@ -1,10 +1,10 @@
-// In which zone the page shows times and takes them: the person's own, or UTC, as most servers write their logs.
+// The time zone in which the page displays and accepts times: the user's local zone, or UTC to match server logs.
 
 export type TimeZone = 'local' | 'utc';
 
 let chosen: () => TimeZone = () => 'local';
 
-/** Who keeps the choice. What shows a time reads it there each time, and so changes with it. */
+/** Registers the getter for the selected zone. It is called on every use, so displayed times react to a change. */
 export function followZone(choice: () => TimeZone): void {
   chosen = choice;
 }
@@ -13,13 +13,13 @@ export function zoneText(): string {
   return chosen() === 'utc' ? 'UTC' : 'your time zone';
 }
 
-/** Its UTC parts are what a clock on the wall of that zone shows. */
+/** Returns a shifted Date whose UTC fields give the time in the selected zone. */
 export function wallClock(wallMs: number): Date {
   const at = new Date(wallMs);
   return chosen() === 'utc' ? at : new Date(wallMs - at.getTimezoneOffset() * 60_000);
 }
 
-/** What was typed into a `datetime-local` field; NaN when nothing was. */
+/** Parses the value of a `datetime-local` input in the selected zone. Returns NaN for an empty value. */
 export function typedTime(text: string): number {
   return new Date(chosen() === 'utc' && text !== '' ? `${text}Z` : text).getTime();
 }

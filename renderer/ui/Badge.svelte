@@ -1,4 +1,4 @@
-<!-- A word that classifies, optionally with a state's tone. Never the only carrier of a state. -->
+<!-- A short label with an optional status color. The color must never be the only indicator of a status. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,4 +1,4 @@
-<!-- The one text button. `primary` once per region at most. -->
+<!-- The standard text button. Use `primary` at most once per region. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';

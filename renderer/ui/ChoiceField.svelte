@@ -1,4 +1,4 @@
-<!-- A few visible options in a form. The description of the selected one is shown below. -->
+<!-- A form field that shows all of its few options at once, with a description of the selected option below. -->
 <script lang="ts" generics="Value extends string">
   import Segmented, { type Choice } from './Segmented.svelte';
 

@@ -1,4 +1,4 @@
-<!-- Closes the panel that contains it. Escape presses the last one on the screen (WorkspaceShell). -->
+<!-- A panel's close button. Escape clicks the last such button on the screen (see WorkspaceShell). -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import IconButton from './IconButton.svelte';

@@ -1,4 +1,4 @@
-<!-- An editor for JSON, YAML or plain text. The text is shown plainly until the editor has loaded. -->
+<!-- An editor for JSON, YAML or plain text. CodeMirror is loaded on demand. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Editor, Language, Problem } from './code-editor.ts';
@@ -42,7 +42,7 @@
     };
   });
   $effect(() => {
-    // Read also while there is no editor yet: else its later changes would not come here.
+    // Read `text` even before the editor exists, so that this effect tracks it.
     const next = text;
     editor?.setText(next);
   });

@@ -1,4 +1,4 @@
-<!-- Copies a text and says for a moment whether it could, also to screen readers. -->
+<!-- Copies text to the clipboard and briefly shows the result, which is also announced to screen readers. -->
 <script lang="ts">
   import Check from '@lucide/svelte/icons/check';
   import Copy from '@lucide/svelte/icons/copy';
@@ -11,7 +11,7 @@
   const told = $derived(outcome === null ? '' : outcome === 'copied' ? copiedLabel : 'The browser refused to copy it');
 
   async function copy(): Promise<void> {
-    // A browser may forbid it, as for a page that has lost the focus.
+    // The browser may deny clipboard access, for example when the page is not focused.
     outcome = await navigator.clipboard.writeText(text).then(
       () => 'copied' as const,
       () => 'refused' as const,

@@ -1,14 +1,16 @@
-<!-- A name that is truncated before its last part, because the part after the last hyphen distinguishes it from others
-     (a partition's number, a member's id). -->
+<!--
+  Truncates a name before its last hyphen, because the suffix (a partition number, a member id) is what distinguishes
+  it from similar names.
+-->
 <script lang="ts">
   const { text }: { text: string } = $props();
-  /** Shorter ones have room wherever this stands. */
+  /** Shorter names fit everywhere this component is used. */
   const longFrom = 24;
   const end = $derived(Math.max(0, text.lastIndexOf('-')));
 </script>
 
 {#if text.length < longFrom}<span class="truncate">{text}</span>{:else}
-  <!-- Two boxes would be read as two words. -->
+  <!-- Screen readers would read the two spans below as separate words, so give them the full text. -->
   <span class="visually-hidden">{text}</span>
   <span class="cut" aria-hidden="true" data-tip={text}
     ><span class="truncate">{text.slice(0, end)}</span><span class="end">{text.slice(end)}</span></span

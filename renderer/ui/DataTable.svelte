@@ -1,30 +1,34 @@
-<!-- The table of all screens: rows of equal height, of which only the visible ones exist, sorting, resizable columns,
-     a sticky head and first column, and one active row that the keyboard moves. The order does not change under the
-     pointer. -->
+<!--
+  The table used by all screens. It has virtualized rows of equal height, sorting, resizable columns, a sticky header
+  and first column, and keyboard navigation. Rows are not re-sorted while the pointer is over them.
+-->
 <script lang="ts" module>
   import type { Snippet } from 'svelte';
 
   export type Column<Row> = {
     readonly id: string;
     readonly label: string;
-    /** The cells speak for themselves: the head is for screen readers only. */
+    /** Shows the column label only to screen readers, for cells that are self-explanatory. */
     readonly hidesLabel?: boolean;
-    /** Least width in pixels; the columns with `grow` share what is left. */
+    /** Minimum width in pixels. Columns with `grow` share the remaining space. */
     readonly width: number;
     readonly grow?: boolean;
     readonly align?: 'start' | 'end';
-    /** Source and kind of the figures, for the head's tooltip. */
+    /** Tooltip of the header, which explains where the values come from and how exact they are. */
     readonly tip?: string;
     readonly text?: (row: Row) => string;
-    /** Where there is no room the text is cut before its last hyphen. */
+    /** Truncates long text before its last hyphen, so that the suffix stays visible. */
     readonly keepsEnd?: boolean;
-    /** Shown instead of `text`. */
+    /** A custom cell, rendered instead of `text`. */
     readonly cell?: Snippet<[Row]>;
     readonly mono?: boolean;
     readonly quiet?: boolean;
-    /** Left out where there is no room for all columns, the last of them first: the row's details have it, too. */
+    /**
+     * The column is hidden when the table is too narrow, rightmost first. Use it for values that the row's details
+     * repeat.
+     */
     readonly spare?: boolean;
-    /** Makes the column sortable; null stands last. */
+    /** Makes the column sortable. Null values sort last. */
     readonly sortBy?: (row: Row) => number | string | null;
   };
   export type Sort = { readonly column: string; readonly descending: boolean };
@@ -48,18 +52,18 @@
     label: string;
     sort?: Sort | null;
     selectedKey?: string | number | null;
-    /** The active row changed, by click or arrow. */
+    /** Called when a click or the keyboard changes the active row. */
     onselect?: (row: Row) => void;
-    /** `x` on the active row: it is chosen beside others, or not any more. */
+    /** Called when `x` is pressed on the active row, to toggle it in a multiple selection. */
     onmark?: (row: Row) => void;
-    /** Enter, or a click when there is no `onselect`, else a double click. */
+    /** Called on Enter and on a click. If `onselect` is set, it takes a double click instead. */
     onopen?: (row: Row) => void;
     tone?: (row: Row) => 'lost' | 'degraded' | 'muted' | null;
-    /** Where rows are compact. */
+    /** Row height in pixels at compact density. */
     rowHeight?: number;
-    /** Rows come in at the top: what is looked at stays where it is. */
+    /** Keeps the visible rows in place when new rows are inserted at the top. */
     keepPlace?: boolean;
-    /** Told which rows can be seen, for what depends on them all. */
+    /** Called with the rendered rows whenever they change. */
     onview?: (rows: readonly Row[]) => void;
     empty?: Snippet;
   };
@@ -84,14 +88,14 @@
   const rowHeight = $derived(leastHeight + rowRoom());
   const headHeight = 28;
   const columnWidthMin = 40;
-  /** How much more a name takes of the room that is left than a figure. */
+  /** Weight of the name column relative to the other columns when the spare width is shared. */
   const nameShare = 1.5;
   const uid = $props.id();
 
   let scroller = $state<HTMLElement>();
   let scrollTop = $state(0);
-  // Told after the first layout (`contentRect`), not asked for in the middle of it. Until then what is surely in view:
-  // the rest comes before the frame is painted, and what is beyond the edge when the screen stands.
+  // Set by a ResizeObserver after the first layout, to avoid forcing a layout. The initial estimate covers only rows
+  // that are certainly visible. The other visible rows are added before the first paint, and the overscan rows later.
   let viewHeight = $state(innerHeight * 0.4);
   let beyond = $state(0);
   $effect(() => later(() => (beyond = rowsBeyond)));
@@ -99,7 +103,7 @@
   let widened = $state.raw<ReadonlyMap<string, number>>(new Map());
   let focused = $state(false);
   let activeKey = $state<string | number | null>(null);
-  /** The order at the moment the pointer came in; null: none inside. */
+  /** The row order when the pointer entered the table, or null while the pointer is outside. */
   let held = $state.raw<ReadonlyMap<string | number, number> | null>(null);
 
   const sortColumn = $derived(columns.find((column) => column.id === sort?.column && column.sortBy));
@@ -115,7 +119,7 @@
   const current = $derived(selectedKey ?? activeKey);
   const active = $derived(current === null ? -1 : sorted.findIndex((row) => keyOf(row) === current));
 
-  /** Where the active row stood when it went away: the keyboard goes on from there. */
+  /** Last index of the active row. If that row is removed, keyboard navigation continues from here. */
   let stood = -1;
   $effect.pre(() => {
     if (active >= 0) stood = active;
@@ -136,11 +140,11 @@
     }
     return kept;
   });
-  /** Where nobody says who takes what is left, the last one does. */
+  /** If no column has `grow`, the last column takes the remaining width. */
   const growing = $derived(
     fitting.some((column) => column.grow) ? fitting.filter(({ grow }) => grow) : fitting.slice(-1),
   );
-  /** Names alone would push their figures to the far side of a wide screen: all columns share what is left. */
+  /** If only the name column grew, it would push the values to the far side of a wide screen, so all columns share. */
   const isShared = $derived(growing.length === 1 && growing[0] === fitting[0] && fitting.length > 1);
   const template = $derived(
     fitting
@@ -154,10 +158,10 @@
   const leastWidth = $derived(sumOf(fitting));
   const rowId = (index: number): string => `${uid}-row-${index}`;
 
-  /** To the top, where the list follows what comes in. */
+  /** Scrolls to the top, where the table keeps showing the newest rows. */
   export function follow(): void {
     activeKey = null;
-    // At once: what comes in before the list has scrolled would hold it where it was.
+    // Update the state now. Otherwise rows that arrive before the scroll event would restore the old position.
     scrollTop = 0;
     scroller?.scrollTo({ top: 0 });
   }
@@ -168,14 +172,14 @@
     if (!keepPlace || !scroller) return;
     const place = firstShown;
     const top = untrack(() => scrollTop);
-    // Whoever has picked a row reads it, also at the top.
+    // Keep the position when scrolled down, and also at the top if a row is selected.
     if (place !== null && (top > rowHeight || untrack(() => current) !== null)) {
       const index = list.findIndex((row) => keyOf(row) === place.key);
       const last = headHeight + list.length * rowHeight - untrack(() => viewHeight);
       const wanted = Math.min(index * rowHeight + place.within, Math.max(0, last));
       if (index >= 0 && wanted !== top) {
         const element = scroller;
-        // At once, or the rows of the old place would be made for the new list, and thrown away when it has scrolled.
+        // Update the state now, to avoid rendering rows for the old position and discarding them after the scroll.
         scrollTop = wanted;
         void tick().then(() => element.scrollTo({ top: wanted }));
       }
@@ -188,7 +192,7 @@
     firstShown = row === undefined ? null : { key: keyOf(row), within: scrollTop - index * rowHeight };
   }
 
-  // What is chosen from outside comes into view once.
+  // The last `selectedKey` that was scrolled into view. Each selection is revealed only once.
   let revealed: string | number | null = null;
   $effect(() => {
     const key = selectedKey;
@@ -197,7 +201,7 @@
     revealed = key;
     untrack(() => {
       const top = scrollToRow(index, scrollTop, viewHeight, rowHeight, headHeight);
-      // At the very top the list follows what comes in, and would carry it off again.
+      // Scroll away from the very top, where incoming rows would push the selected row out of view again.
       const least = keepPlace && key !== activeKey && index > 1 ? rowHeight + 1 : 0;
       if (top !== null || scrollTop < least) scroller?.scrollTo({ top: Math.max(top ?? 0, least) });
     });
@@ -210,7 +214,7 @@
   function sortOn(column: Column<Row>): void {
     if (!column.sortBy) return;
     held = null;
-    // Numbers are asked for from the largest, names from the first.
+    // Numeric (right-aligned) columns sort descending first, and text columns ascending.
     const firstDescending = column.align === 'end';
     sort =
       sort?.column === column.id
@@ -268,7 +272,7 @@
     const from = head?.getBoundingClientRect().width ?? widthOf(column);
     const startX = event.clientX;
     handle.setPointerCapture(event.pointerId);
-    // What stands before it stays as it is, or its edge would run away from the pointer.
+    // Fix the widths of the preceding columns, so that the dragged edge stays under the pointer.
     const heads = [...(head?.parentElement?.children ?? [])];
     const before = fitting.slice(0, fitting.indexOf(column));
     widened = new Map([
@@ -328,7 +332,7 @@
           {:else}<span class={column.hidesLabel ? 'visually-hidden' : 'truncate'} data-tip={column.tip}
               >{column.label}</span
             >{/if}
-          <!-- Widening is a comfort of the pointer; nothing depends on it. -->
+          <!-- Resizing is an optional convenience for pointer users, so it needs no keyboard equivalent. -->
           <span
             class="handle"
             aria-hidden="true"
@@ -348,7 +352,7 @@
       {#each shown as row, offset (keyOf(row))}
         {@const index = visible.first + offset}
         {@const key = keyOf(row)}
-        <!-- The grid moves the active row by keyboard; a click is the pointer's way. -->
+        <!-- The grid handles the keyboard for all rows, so a row only needs click handlers. -->
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
         <div
           role="row"
@@ -401,11 +405,11 @@
     overflow-anchor: none;
     background: var(--surface-1);
   }
-  /* The active row has the ring; where there is none yet, the head. */
+  /* The focus ring is drawn on the active row, or on the header if no row is active. */
   .grid:focus-visible {
     outline: none;
   }
-  /* Above the cells: the first one stands still over the others, and would hide its part. */
+  /* Draw the ring above the cells. Otherwise the sticky first cell would cover part of it. */
   .grid:focus-visible:not([aria-activedescendant]) > .head::after,
   .row.focused::after {
     content: '';
@@ -471,7 +475,7 @@
     cursor: col-resize;
     z-index: 1;
   }
-  /* Beyond the last column it would be something to scroll to. */
+  /* Keep the last handle inside the table, so that it does not cause horizontal scrolling. */
   .heading:last-child .handle {
     right: 0;
   }
@@ -501,7 +505,7 @@
     white-space: nowrap;
     overflow: hidden;
   }
-  /* Text needs no box of its own: there are hundreds of them, and a scrolled list makes new ones in every frame. */
+  /* Truncate text in the cell itself, without a wrapper element. Scrolling creates hundreds of cells per frame. */
   .cell.truncate {
     display: block;
     align-content: center;
@@ -513,14 +517,16 @@
     padding-left: 16px;
     font-weight: 500;
   }
-  /* Only where there is something to scroll to: the browser draws each of them as a layer. */
+  /*
+   * Make the first column sticky only when the table overflows, because each sticky cell becomes a compositing layer.
+   */
   .wide .cell:first-child {
     position: sticky;
     left: 0;
     z-index: 1;
     background: inherit;
   }
-  /* The row leads there, too: blue would say that this cell alone does. */
+  /* The whole row is clickable. A link color would suggest that only this cell is. */
   .cell :global(a) {
     color: inherit;
     text-decoration: none;

@@ -1,5 +1,6 @@
-<!-- A modal dialog: focus stays inside and returns to where it was. Once something was typed, a click beside it no longer
-     closes it. -->
+<!--
+  A modal dialog that traps focus and restores it on close. After any input, clicking outside no longer closes it.
+-->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { Dialog } from 'bits-ui';
@@ -9,7 +10,7 @@
   type Props = { open: boolean; title: string; description?: string; children: Snippet; width?: number };
   let { open = $bindable(), title, description, children, width = 480 }: Props = $props();
   let dialog = $state<HTMLElement>();
-  /** Before it is opened for the first time there is nothing of it: screens have many, and open without them. */
+  /** Render nothing until the dialog is first opened. Screens contain many dialogs, which would slow their loading. */
   let wasOpened = $state(false);
   let isEdited = $state(false);
   $effect.pre(() => {
@@ -17,7 +18,7 @@
     else isEdited = false;
   });
 
-  /** Where one goes on: the first field, or the way out where nothing is asked but yes or no. */
+  /** Focuses the form's first enabled control. In a plain confirmation dialog, that is the Cancel button. */
   function focusFirst(event: Event): void {
     const first = dialog?.querySelector<HTMLElement>('form :is(input, select, textarea, button):not(:disabled)');
     if (!first) return;
@@ -29,7 +30,9 @@
 {#if wasOpened}<Dialog.Root bind:open>
     <Dialog.Portal>
       <Dialog.Overlay class="dialog-overlay" />
-      <!-- What lies behind can't be selected through the overlay; guarding it would restyle the whole page at every click. -->
+      <!--
+        The overlay already blocks text selection. The library's own guard would restyle the whole page on every click.
+      -->
       <Dialog.Content
         onOpenAutoFocus={focusFirst}
         preventOverflowTextSelection={false}
@@ -65,7 +68,7 @@
     max-width: calc(100vw - 32px);
     max-height: 80vh;
     overflow: auto;
-    /* Title and buttons stay in sight: what has the focus is scrolled to between them. */
+    /* Keep the focused control clear of the sticky title and buttons when it is scrolled into view. */
     scroll-padding: 44px 0 56px;
     border-radius: var(--radius-panel);
     background: var(--surface-1);
@@ -91,7 +94,7 @@
     font-weight: 600;
     padding: 2px 0;
     min-width: 0;
-    /* A name may have 249 letters without a place to break. */
+    /* A topic name can be 249 characters long with no break opportunity. */
     overflow-wrap: anywhere;
   }
   .dialog :global(.dialog-description) {

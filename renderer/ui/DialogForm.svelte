@@ -1,6 +1,9 @@
-<!-- The content of a dialog: fields in one or two columns, errors, and a last line with the status at the left and the
-     buttons at the right. It can't be submitted again before the response. Children with `wide` take the whole line,
-     `note` is quiet, and `consequences` is a list of what will happen. -->
+<!--
+  A dialog's form: fields in one or two columns, an error box, and a footer with a status on the left and buttons on
+  the right. It cannot be submitted again while a request is pending.
+
+  Classes for children: `wide` spans all columns, `note` is secondary text, and `consequences` lists what will happen.
+-->
 <script lang="ts">
   import { onDestroy, type Snippet } from 'svelte';
   import type { Refusal } from '../../main/contract/contract.ts';
@@ -10,20 +13,20 @@
   import RefusalBox from './RefusalBox.svelte';
 
   type Props = {
-    /** What it throws stands in the form. */
+    /** Errors thrown by this handler are displayed in the form. */
     onsubmit?: () => void | Promise<void>;
     onclose: () => void;
-    /** The word on the button that does it; without one there is nothing but to close. */
+    /** Label of the submit button. If omitted, the form has only a close button. */
     submit?: string;
-    /** On that button while the answer is awaited. */
+    /** Label of the submit button while the request is pending. */
     submitting?: string;
     close?: string;
     disabled?: boolean;
-    /** Something is lost by it. */
+    /** Styles the submit button as destructive. */
     danger?: boolean;
     columns?: 1 | 2;
     refusal?: Refusal | null;
-    /** Refusals that a field shows, by code. */
+    /** Refusal codes that a field displays itself, and that the form's error box therefore omits. */
     shownByFields?: readonly string[];
     children: Snippet;
     before?: Snippet;
@@ -49,7 +52,7 @@
 
   async function send(event: SubmitEvent & { readonly currentTarget: HTMLFormElement }): Promise<void> {
     event.preventDefault();
-    // Each field says itself what it does not take.
+    // Each field displays its own validation error, so just focus the first invalid one.
     if (!event.currentTarget.checkValidity()) {
       event.currentTarget.querySelector<HTMLElement>(':is(input, select, textarea):invalid')?.focus();
       return;
@@ -109,7 +112,7 @@
     color: var(--text-2);
     overflow-wrap: anywhere;
   }
-  /* Its words begin where the fields do. */
+  /* Align the switch's content with the left edge of the fields. */
   form :global([role='switch']) {
     margin-left: -4px;
   }

@@ -1,10 +1,10 @@
-<!-- A region without content: why, and what to do. One primary action at most. -->
+<!-- Placeholder for an empty region that explains why it is empty and what to do. Use at most one primary action. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
   type Props = {
     title: string;
-    /** The region may be a few lines high only. */
+    /** Uses a compact layout, for regions that may be only a few lines high. */
     low?: boolean;
     children?: Snippet;
     actions?: Snippet;

@@ -1,5 +1,7 @@
-<!-- A labelled control with its hint and its error; gives every control of the app one look. The child must carry
-     `{...props}`, which ties it to label, hint and error. -->
+<!--
+  A labeled form control with a hint and an error message, in the app's standard style. The control must spread
+  `{...props}`, which associates it with the label, hint and error.
+-->
 <script lang="ts" module>
   export type ControlProps = {
     readonly id: string;
@@ -13,11 +15,11 @@
 
   type Props = {
     label: string;
-    /** Beside the label, quiet: unit, default, what is allowed. */
+    /** Secondary text beside the label, such as the unit, the default or the allowed values. */
     hint?: string | undefined;
     error?: string | null | undefined;
     wide?: boolean;
-    /** Label at the left of the control instead of above it. */
+    /** Places the label to the left of the control instead of above it. */
     inline?: boolean;
     control: Snippet<[ControlProps]>;
   };

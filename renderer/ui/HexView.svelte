@@ -1,5 +1,7 @@
-<!-- Bytes: address, hex and text. A range can be marked from outside, and hovering or walking tells which byte is
-     looked at. Only visible rows exist. -->
+<!--
+  A virtualized hex dump with address, hex and text columns. The parent can highlight a range, and is notified of the
+  byte under the pointer or the keyboard cursor.
+-->
 <script lang="ts">
   import { bytesPerRow, type ByteRange, hexRow, hexRowCount, holds } from './hex-rows.ts';
   import { scrollToRow, windowOfRows } from './window-of-rows.ts';
@@ -8,15 +10,15 @@
   type Props = {
     bytes: Uint8Array;
     label: string;
-    /** Address of the first byte, as in its file. */
+    /** File position of the first byte. */
     base?: number;
-    /** What another part of the screen points at. */
+    /** A range that is temporarily highlighted from another part of the screen. */
     marked?: ByteRange | null;
-    /** Kept until something else is chosen. */
+    /** The selected range, which stays highlighted until the selection changes. */
     chosen?: ByteRange | null;
-    /** Tints ranges by meaning: the index of the tint, or null. */
+    /** Returns the index of the color for the byte at `at`, or null for no color. */
     tintOf?: (at: number) => number | null;
-    /** A place of which the byte is not known. */
+    /** Whether the byte at `at` is unknown and must be shown as a placeholder. */
     isMissing?: (at: number) => boolean;
     onhover?: (at: number | null) => void;
     onchoose?: (at: number) => void;
@@ -49,7 +51,7 @@
   );
   const addressDigits = $derived(Math.max(4, (base + bytes.length).toString(16).length));
 
-  // What is pointed at from outside comes into view.
+  // Scroll the highlighted or selected range into view.
   $effect(() => {
     const target = marked ?? chosen;
     if (!target || !scroller) return;

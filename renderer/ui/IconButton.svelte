@@ -1,4 +1,4 @@
-<!-- A button that is only an icon: the label is its name and its tooltip. -->
+<!-- An icon-only button. `label` is its accessible name and its default tooltip. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';

@@ -1,4 +1,4 @@
-<!-- Names and values, one a line; a name may explain itself in its tooltip. -->
+<!-- A list of names and values, one pair per line. A name can have a tooltip. -->
 <script lang="ts" module>
   export type KeyValue = {
     readonly key: string;
@@ -35,7 +35,7 @@
     overflow-wrap: anywhere;
     font-weight: 450;
   }
-  /* Texts of others, as a stack trace in a header. */
+  /* Preserve line breaks in user data, such as a stack trace in a record header. */
   .mono {
     white-space: pre-wrap;
   }

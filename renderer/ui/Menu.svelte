@@ -1,5 +1,7 @@
-<!-- A menu of actions, opened by its trigger or at an element. Blocked actions stay visible and give the reason. Before
-     the first hover or focus only the button exists, because a screen has many menus. -->
+<!--
+  A menu of actions, opened by its trigger or anchored to an element. Disabled actions stay visible and show the
+  reason. Screens contain many menus, so only the button is rendered until it is first hovered or focused.
+-->
 <script lang="ts" module>
   import type { Component } from 'svelte';
 
@@ -10,7 +12,7 @@
         readonly hint?: string | undefined;
         readonly icon?: Component<{ size?: number }> | undefined;
         readonly danger?: boolean;
-        /** Why it can't be done now; null or absent: it can. */
+        /** The reason why the action is disabled. Null or absent if it is enabled. */
         readonly blocked?: string | null;
         run(): void;
       }
@@ -27,9 +29,9 @@
   type Props = {
     items: readonly MenuItem[];
     heading?: string | undefined;
-    /** Under the heading: what to know before one picks. Asked when the menu opens, and while it is open. */
+    /** Returns the lines of information shown under the heading. It is only called while the menu is open. */
     notes?: (() => readonly string[]) | undefined;
-    /** Receives the props that the button must spread. */
+    /** Renders the trigger button, which must spread the given props. */
     trigger?: Snippet<[{ props: Record<string, unknown> }]>;
     anchor?: HTMLElement | null;
     open?: boolean;
@@ -49,7 +51,7 @@
   const uid = $props.id();
 
   let isNear = $state(false);
-  // It closes by itself, and gives the focus back: it may not go with `open`.
+  // Keep the menu mounted after `open` turns false, because it still has to close and restore focus.
   $effect.pre(() => {
     if (open) isNear = true;
   });
@@ -61,7 +63,7 @@
     'data-state': 'closed',
     onpointerenter: comeNear,
     onfocus: comeNear,
-    // A screen reader may press without either.
+    // A screen reader can click the button without hovering over it or focusing it.
     onclick: () => (open = true),
   };
 </script>
@@ -90,7 +92,7 @@
         }}
       >
         {#if heading}<div class="menu-heading">{heading}</div>{/if}
-        <!-- A menu may hold nothing but its items: the notes are its description, in elements without a role. -->
+        <!-- An ARIA menu may contain only items, so the notes have no role and serve as the menu's description. -->
         {#if notes}{@const lines = notes()}{#if lines.length > 0}<div class="menu-notes" id="{uid}-notes">
               {#each lines as line (line)}<div>{line}</div>{/each}
             </div>{/if}{/if}

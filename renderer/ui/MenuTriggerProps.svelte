@@ -1,4 +1,4 @@
-<!-- Hands what a menu wants of its button to the button, which stood there before the menu was made. -->
+<!-- Passes a lazily created menu's trigger props to the button, which was rendered before the menu existed. -->
 <script lang="ts">
   type Given = Readonly<Record<string, unknown>>;
   const { props, ongiven }: { props: Given; ongiven: (props: Given) => void } = $props();

@@ -1,23 +1,25 @@
-<!-- A number field for all forms: checks range and step, and shows what is wrong. An empty field is null. -->
+<!-- The number field used by all forms. It validates range and step and shows the error. An empty field is null. -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Field from './Field.svelte';
   import { numberProblem, rangeWords } from './number-problem.ts';
 
-  /** Inline there is no room for words: the edge tells that a number does not fit, the tooltip what would. */
+  /**
+   * An inline field has no room for an error message. Its border marks an invalid value, and its tooltip explains why.
+   */
   type Props = Omit<ComponentProps<typeof Field>, 'control'> & {
     value?: number | null | undefined;
     min?: number;
     max?: number;
-    /** `any`: fractions, too. */
+    /** Use `any` to allow fractions. */
     step?: number | 'any';
     required?: boolean;
     disabled?: boolean;
     placeholder?: string;
     width?: number;
-    /** Whether what stands there can be taken; forms ask their fields themselves. */
+    /** Whether the current input is valid. Only needed outside forms, which check their fields on submit. */
     fits?: boolean;
-    /** Told of every value that fits. */
+    /** Called with every valid value. */
     onchange?: (value: number | null) => void;
   };
   let {
@@ -37,7 +39,7 @@
   }: Props = $props();
   let misfit = $state<string | null>(null);
   let input = $state<HTMLInputElement>();
-  // What others put there in place of what was wrong.
+  // Clear the error when the parent replaces an invalid value with a valid one.
   $effect(() => {
     void value;
     if (input?.validity.valid) [misfit, fits] = [null, true];

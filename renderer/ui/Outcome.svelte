@@ -1,4 +1,4 @@
-<!-- How something ended, in a word and a sentence. -->
+<!-- A success or failure result, shown as a glyph, a one-word verdict and a sentence. -->
 <script lang="ts">
   import StateGlyph from './StateGlyph.svelte';
 

@@ -1,4 +1,4 @@
-<!-- Where a person is: the way back as links, the thing looked at, its facts, its actions. -->
+<!-- A page header with breadcrumbs, a title, key facts and actions. -->
 <script lang="ts" module>
   export type Crumb = { readonly label: string; readonly href: string };
 </script>
@@ -8,7 +8,7 @@
 
   type Props = { title: string; crumbs?: readonly Crumb[]; facts?: Snippet; actions?: Snippet; mono?: boolean };
   const { title, crumbs = [], facts, actions, mono = false }: Props = $props();
-  /** Shorter ones have room on every screen. */
+  /** Shorter titles fit on every screen. */
   const longFrom = 40;
   const givesWay = $derived((crumbs.at(-1)?.label.length ?? 0) >= longFrom / 2);
 </script>
@@ -43,7 +43,7 @@
     gap: 8px;
     color: var(--text-3);
   }
-  /* Where there is no room the last crumb gives way, before the facts do; a short one would save nothing. */
+  /* When space is short, shrink a long last breadcrumb before the facts. Shrinking a short one would gain little. */
   .gives {
     flex: 0 8 auto;
     min-width: 0;
@@ -70,7 +70,7 @@
     font-weight: 600;
     flex: none;
   }
-  /* It takes what its facts leave: half a fact says nothing. */
+  /* Shrink a long title before the facts, because a truncated fact is useless. */
   .long {
     flex: 0 10000 auto;
     min-width: 240px;

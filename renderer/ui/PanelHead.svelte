@@ -1,16 +1,16 @@
-<!-- The head of a region beside or below another: what it is about, what that is, what can be done with it. -->
+<!-- The header of a panel, with a title, a description and actions. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
   type Props = {
     title: string;
-    /** Of the title, for the region's label. */
+    /** Id of the title element, for the panel's `aria-labelledby`. */
     id?: string | undefined;
     meta?: string | undefined;
-    /** Instead of `meta`. */
+    /** Custom content, rendered instead of `meta`. */
     facts?: Snippet;
     actions?: Snippet | undefined;
-    /** What follows begins at once, without an edge of its own. */
+    /** Draws a bottom border, for content that has no top border of its own. */
     edge?: boolean;
   };
   const { title, id, meta, facts, actions, edge = true }: Props = $props();
@@ -31,7 +31,7 @@
     height: 36px;
     flex: none;
     min-width: 0;
-    /* A region whose content begins further in says so. */
+    /* A panel with more deeply indented content sets `--head-inset` to match. */
     padding: 0 8px 0 var(--head-inset, 12px);
     background: var(--surface-1);
   }
@@ -45,7 +45,7 @@
     line-height: 16px;
     font-weight: 600;
   }
-  /* Gives way before the title does. */
+  /* Shrink the caption before the title. */
   .caption {
     flex: 0 1000 auto;
     min-width: 0;

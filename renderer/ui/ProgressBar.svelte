@@ -1,4 +1,4 @@
-<!-- The progress of long work, in numbers and as a bar, with a button to cancel it. -->
+<!-- The progress of a long operation as a bar and as text, with an optional Stop button. -->
 <script lang="ts">
   import Button from './Button.svelte';
 

@@ -1,4 +1,4 @@
-<!-- What Kafka or the engine refused: its own name for it, its words, what to do. -->
+<!-- Displays an error from Kafka or the engine: its code, its message and any advice. -->
 <script lang="ts">
   import type { Refusal } from '../../main/contract/contract.ts';
   import Button from './Button.svelte';
@@ -6,7 +6,7 @@
 
   type Props = {
     refusal: Refusal;
-    /** It may pass by itself. */
+    /** Adds a "Try again" button, for errors that may be transient. */
     onretry?: () => unknown;
   };
   const { refusal, onretry }: Props = $props();

@@ -1,5 +1,7 @@
-<!-- Filters the list. `/` focuses it on every screen. Escape clears it, then leaves it. Enter and arrow down move into
-     the results. -->
+<!--
+  A search box that filters a list. `/` focuses it. Escape clears it, or blurs it if it is empty. Enter and ArrowDown
+  move focus into the results.
+-->
 <script lang="ts">
   import Search from '@lucide/svelte/icons/search';
   import X from '@lucide/svelte/icons/x';
@@ -10,7 +12,7 @@
     label: string;
     oninput: (value: string) => void;
     width?: number;
-    /** Only one box of a screen is where `/` goes. */
+    /** Whether `/` focuses this box. Only one box per screen may set it. */
     main?: boolean;
   };
   const { value, label, oninput, width = 220, main = true }: Props = $props();
@@ -21,7 +23,7 @@
       oninput('');
       return;
     }
-    // In a form Enter sends it.
+    // Inside a form, Enter submits the form instead.
     const goesOn = event.key === 'ArrowDown' || (event.key === 'Enter' && event.currentTarget.form === null);
     if (goesOn && enterList(event.currentTarget)) event.preventDefault();
   }
@@ -51,7 +53,7 @@
     align-items: center;
     gap: 6px;
     height: 26px;
-    /* As wide as it may be where there is room, before anything else grows. */
+    /* Grow to the maximum width before the other toolbar items grow. */
     min-width: 100px;
     flex: 100 1 100px;
     padding: 0 6px 0 8px;

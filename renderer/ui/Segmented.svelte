@@ -1,4 +1,4 @@
-<!-- One of a few, all visible. -->
+<!-- A segmented control for choosing one of a few options. -->
 <script lang="ts" module>
   export type Choice<Value extends string> = {
     readonly value: Value;

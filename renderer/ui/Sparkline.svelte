@@ -1,11 +1,14 @@
-<!-- A figure's last minutes in a table's cell. The figures themselves stand beside it, so it is hidden from screen readers. -->
+<!--
+  A small chart of a metric's recent values for a table cell. It is hidden from screen readers, because the numbers are
+  shown beside it.
+-->
 <script lang="ts">
   type Props = {
-    /** One a step, the newest last; null where none is known. */
+    /** One value per time step, oldest first. Null marks an unknown value. */
     values: readonly (number | null)[];
-    /** Steps that the whole width stands for: what is young begins further right. */
+    /** Number of time steps across the full width. A shorter series is right-aligned. */
     steps: number;
-    /** The top of the picture: one for all rows, so that they can be compared. */
+    /** Maximum of the y axis. Use the same value for all rows, so that they are comparable. */
     most: number;
   };
   const { values, steps, most }: Props = $props();

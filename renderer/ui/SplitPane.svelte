@@ -1,18 +1,20 @@
-<!-- Two regions with a border that can be moved, by pointer and by arrow keys. The second one has the given size. -->
+<!--
+  Two panes with a divider that can be moved with the pointer or the arrow keys. `size` applies to the second pane.
+-->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { sizeOf } from './size-of.ts';
 
   type Props = {
-    /** side: the second region stands at the right; below: beneath. */
+    /** Whether the second pane is to the right of the first (`side`) or under it (`below`). */
     direction?: 'side' | 'below';
     size: number;
     least?: number;
-    /** The first region keeps at least this much. */
+    /** Minimum size of the first pane, in pixels. */
     leastFirst?: number;
     label: string;
     first: Snippet;
-    /** Without it the first region has all the room. */
+    /** If omitted, the first pane fills the whole area. */
     second?: Snippet | undefined;
   };
   let { direction = 'side', size = $bindable(), least = 200, leastFirst = 240, label, first, second }: Props = $props();
@@ -49,7 +51,7 @@
 <div class="split {direction}" {@attach sizeOf((view) => ([width, height] = [view.width, view.height]))}>
   <div class="first">{@render first()}</div>
   {#if second}
-    <!-- A separator that can be moved takes focus, says ARIA; the checker knows only those that can't. -->
+    <!-- ARIA makes a movable separator focusable, but Svelte's checker treats every separator as non-interactive. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
     <div
       class="handle"

@@ -1,4 +1,6 @@
-<!-- State as a shape, readable without colour. Always beside a word or inside a named element. -->
+<!--
+  Shows a status as a shape, so that it is readable without color. Use it beside a label or inside a labeled element.
+-->
 <script lang="ts" module>
   export type GlyphShape =
     'diamond' | 'hollow-diamond' | 'disc' | 'half' | 'ring' | 'cross' | 'snow' | 'square' | 'clock' | 'triangle';

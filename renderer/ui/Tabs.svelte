@@ -1,4 +1,6 @@
-<!-- Tabs of a region. The tab is part of the address, so each has its own link. Arrow keys move between them. -->
+<!--
+  A tab bar and its panel. Callers store the current tab in the URL, so each tab has a link. Arrow keys switch tabs.
+-->
 <script lang="ts" module>
   export type Tab = { readonly id: string; readonly label: string; readonly count?: string | number | undefined };
 </script>
@@ -11,9 +13,9 @@
     current: string;
     label: string;
     onchange: (id: string) => void;
-    /** At the right end of the row. */
+    /** Rendered at the right end of the tab bar. */
     actions?: Snippet;
-    /** The panel of the chosen tab. */
+    /** Content of the selected tab. */
     children: Snippet;
   };
   const { tabs, current, label, onchange, actions, children }: Props = $props();

@@ -1,4 +1,4 @@
-<!-- The strip of figures on top of a page: label over value. A tile that can be pressed narrows what is below. -->
+<!-- The row of key metrics at the top of a page. Each tile shows a label above a value. -->
 <script lang="ts" module>
   export type Tile = {
     readonly label: string;
@@ -48,7 +48,7 @@
     line-height: 14px;
     color: var(--text-3);
   }
-  /* The note stands beside the figure where there is room, and below it where there is none. */
+  /* Show the note beside the value, and wrap it below when there is no room. */
   dd {
     display: flex;
     flex-wrap: wrap;

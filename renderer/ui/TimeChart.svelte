@@ -1,9 +1,11 @@
-<!-- Lines over time, drawn on a canvas by uPlot. The value under the cursor, or the newest, stands beside each name: for screen
-     readers and tests, too. -->
+<!--
+  A time series chart, drawn on a canvas by uPlot. The legend shows each series' value at the cursor, or its newest
+  value, as text that screen readers and tests can read.
+-->
 <script lang="ts" module>
   export type Series = {
     readonly label: string;
-    /** A colour role: `accent`, `ok`, `epoch-2` … */
+    /** Name of a theme color, such as `accent`, `ok` or `epoch-2`. */
     readonly colour: string;
     readonly fill?: boolean;
     readonly dashed?: boolean;
@@ -20,31 +22,33 @@
   import { sizeOf } from './size-of.ts';
   import { type Gap, joinedGaps, timeGaps } from './time-gaps.ts';
 
-  /** Left of the picture, for the values, and right of it: a time that would be cut there is left out. */
+  /**
+   * Pixels reserved left of the plot for the y axis, and right of it. A time label that would be clipped is omitted.
+   */
   const valuesWidth = 56;
   const endRoom = 8;
   const letterWidth = 6.2;
   const wholeSteps = Array.from({ length: 13 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
   type Props = {
-    /** Wall time of each value, ms. */
+    /** Timestamp of each value, in milliseconds. */
     times: readonly number[];
     series: readonly Series[];
     label: string;
     format: (value: number) => string;
-    /** Values are counts: no tick between two whole numbers. */
+    /** Restricts y-axis ticks to whole numbers, for counts. */
     whole?: boolean;
     height?: number;
-    /** Width of the window in ms that ends at the newest value; without it all values show. */
+    /** Length in milliseconds of the visible window, which ends at the newest value. If null, all values are shown. */
     spanMs?: number | null;
-    /** Values come this often: where some are missing the lines stop. */
+    /** Expected interval between values. If set, the lines break where values are missing. */
     everyMs?: number | null;
-    /** Charts with one key move their cursors together. */
+    /** Charts with the same key have synchronized cursors. */
     syncKey?: string;
-    /** Times count from 0, not from 1970, and the axis ends here: ms. */
+    /** If set, the x axis shows elapsed time instead of the time of day, and ends at this many milliseconds. */
     elapsedMs?: number | null;
-    /** Where such an axis begins. */
+    /** Start of the elapsed-time axis. */
     fromMs?: number;
-    /** Where a cursor of the page's own stands: the figures beside the names are those of that moment. */
+    /** Time of an external cursor. The legend shows the values at that time unless the pointer is over the chart. */
     atMs?: number | null;
     onpick?: (wallMs: number) => void;
   };
@@ -64,7 +68,7 @@
     onpick,
   }: Props = $props();
 
-  // A canvas does not follow the theme by itself.
+  // A canvas does not use CSS colors, so watch for theme changes and redraw.
   let theme = $state(document.documentElement.dataset['theme']);
   $effect(() => {
     const observer = new MutationObserver(() => (theme = document.documentElement.dataset['theme']));
@@ -78,7 +82,7 @@
     times.map((time) => time / 1000),
     ...series.map((one) => one.values as (number | null)[]),
   ]);
-  /** What a chart must be made anew for. */
+  /** A key of all the options that require recreating the chart when they change. */
   const form = $derived(
     JSON.stringify([
       theme,
@@ -89,23 +93,23 @@
   );
   let chart: uPlot | null = null;
 
-  /** The time of day; a day more or less is not what these charts are about. */
+  /** Formats only the time of day, because these charts cover short periods. */
   const clockOf = (wallMs: number): string => formatClock(wallMs).slice(0, 8);
   const colourOf = (role: string): string =>
     getComputedStyle(document.documentElement).getPropertyValue(`--${role}`).trim();
 
-  /** At least a second when it is whole; as narrow as it was asked for when it is a part. */
+  /** Returns the elapsed-time axis range in seconds. It spans at least one second unless the chart is zoomed in. */
   function elapsedRange(): [number, number] {
     return [fromMs / 1000, Math.max(fromMs === 0 ? 1 : 0, (elapsedMs ?? 0) / 1000)];
   }
 
-  /** What is young does not stand in a corner of an empty picture: the window grows with it, from a minute on. */
+  /** The window starts at one minute and grows with the data, so that a short series is not squeezed into a corner. */
   const leastSeconds = 60;
   function windowOf(oldest: number, newest: number, spanSeconds: number): [number, number] {
     return [Math.max(newest - spanSeconds, Math.min(oldest, newest - leastSeconds)), newest];
   }
 
-  /** One value may come late, or not at all. */
+  /** Break the line only after this many intervals without data, because a single value may be late or missing. */
   const missesMost = 3;
   function refineGaps(plot: uPlot, _: number, __: number, ___: number, ofNulls: Gap[]): Gap[] {
     const place = (time: number): number => plot.valToPos(time, 'x', true);
@@ -147,7 +151,7 @@
           size: 24,
           space: 70,
           values: ({ scales }: uPlot, ticks: number[]) => {
-            // Before the first value nobody knows what time it is.
+            // Without data the axis has no meaningful times.
             if (times.length === 0) return ticks.map(() => '');
             const { min = 0, max = 1 } = scales['x'] ?? {};
             const perSecond = (width - valuesWidth - endRoom) / ((max ?? 1) - (min ?? 0));
@@ -162,7 +166,7 @@
           ...axis,
           font,
           size: valuesWidth,
-          // Also a low chart has a second tick: without one its line says nothing.
+          // Give even a short chart a second tick. Without one, the scale cannot be read.
           space: Math.min(32, (height - 32) * 0.4),
           ...(whole ? { incrs: wholeSteps } : {}),
           values: (_: uPlot, ticks: number[]) => ticks.map((tick) => format(tick)),
@@ -203,7 +207,7 @@
     void height;
     if (!host || width === 0) return;
     const element = host;
-    // New values are given to the chart that is there: making one costs more than all that it draws.
+    // Do not track the data here. Creating a chart costs more than drawing it, so new data goes to the existing chart.
     const made = untrack(() => {
       const fresh = new uPlot(options(), [[], ...series.map(() => [])] as unknown as uPlot.AlignedData, element);
       fresh.setData(data);
@@ -217,7 +221,7 @@
   });
   $effect(() => {
     const fresh = data;
-    // The axis may end later, or begin elsewhere, with the same values.
+    // Also redraw when the axis range changes while the data stays the same.
     void elapsedMs;
     void fromMs;
     void spanMs;
@@ -240,7 +244,7 @@
       >
     {/each}
   </figcaption>
-  <!-- A click is a shortcut to what lists and tables offer as well. -->
+  <!-- Clicking is only a shortcut. The same selection is available by keyboard in lists and tables. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
   <div
     class="canvas"

@@ -1,18 +1,21 @@
-<!-- One tooltip for the whole page: it shows the `data-tip` of an element, or truncated text in full. Names never depend on it, so it is hidden from screen readers, which have the names. -->
+<!--
+  The page's single tooltip. It shows an element's `data-tip`, or the full text of a truncated element. No accessible
+  name depends on it, so it is hidden from screen readers.
+-->
 <script lang="ts">
   const showAfterMs = 350;
   const margin = 8;
-  /** A message's value may be long; its details have the rest. */
+  /** Truncate long text, such as a message value. The details panel shows the rest. */
   const lettersMax = 600;
   let text = $state<string | null>(null);
   let target: Element | null = null;
-  /** Text under the pointer that may be cut. */
+  /** The element under the pointer whose text may be truncated. */
   let cuttable: Element | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let box = $state<HTMLElement>();
   let left = $state(0);
   let top = $state(0);
-  /** What it tells may change while it is read: a lag, a state. */
+  /** Update the tooltip when its source changes while it is open, as a lag or a status can. */
   const changes = new MutationObserver(() => (text = target && tipOf(target)));
 
   function aim(event: Event): void {
@@ -31,12 +34,12 @@
   }
 
   const textOf = (element: Element): string => element.textContent.replace(/\s+/g, ' ').trim();
-  /** Of whole words a second line is hidden. */
+  /** A `.whole-words` element truncates by wrapping onto a hidden second line, so check its height too. */
   const isCut = (element: Element): boolean =>
     element.scrollWidth > element.clientWidth ||
     (element.matches('.whole-words') && element.scrollHeight > 1.5 * element.clientHeight);
 
-  /** What is cut in full, then what it means; nothing that can be read without it. */
+  /** Returns the full truncated text followed by the `data-tip`, omitting any text that is already fully visible. */
   function tipOf(element: Element): string | null {
     const own = element.textContent.trim();
     const given = element.getAttribute('data-tip') ?? own;
@@ -78,7 +81,7 @@
   .tooltip {
     position: fixed;
     z-index: 100;
-    /* Not what is left of the window beside where the last one stood. */
+    /* Size to the content. Otherwise the width would be limited by the space beside the previous position. */
     width: max-content;
     max-width: 320px;
     padding: 6px 8px;

@@ -1,5 +1,5 @@
-// CodeMirror as the app uses it. In a file of its own so that it is loaded only when an editor is shown. It lives in a
-// shadow root: there its styles are adopted sheets, which the strict content security policy allows.
+// The CodeMirror setup, in a separate module so that it loads only when an editor is shown. The editor is mounted in a
+// shadow root, where it uses adopted style sheets, which the strict content security policy allows.
 
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { json } from '@codemirror/lang-json';
@@ -11,7 +11,7 @@ import { EditorView, keymap, lineNumbers, placeholder } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
 export type Language = 'json' | 'yaml' | 'text';
-/** A problem at a range of the text. */
+/** A diagnostic for a range of the text. */
 export type Problem = { readonly from: number; readonly to: number; readonly message: string };
 
 export type EditorOptions = {
@@ -44,7 +44,7 @@ const look = EditorView.theme({
   '.cm-cursor': { borderLeftColor: 'var(--text-1)' },
   '.cm-selectionBackground, &.cm-focused .cm-selectionBackground': { backgroundColor: 'var(--accent-soft)' },
   '.cm-placeholder': { color: 'var(--text-3)' },
-  // As specific as CodeMirror's own, whose green leaves too little contrast.
+  // Match the specificity of CodeMirror's own rule, whose green has too little contrast.
   '&.cm-focused .cm-matchingBracket, &.cm-focused .cm-nonmatchingBracket': { backgroundColor: 'var(--surface-3)' },
   '.cm-tooltip': {
     backgroundColor: 'var(--surface-3)',
@@ -61,12 +61,12 @@ export function createEditor(host: HTMLElement, options: EditorOptions): Editor 
     history(),
     indentOnInput(),
     bracketMatching(),
-    // Tab leaves the editor: the page is worked by keyboard.
+    // Tab is deliberately unbound, so that keyboard users can leave the editor.
     keymap.of([...defaultKeymap, ...historyKeymap, ...lintKeymap]),
     syntaxHighlighting(colours),
     look,
     EditorView.lineWrapping,
-    // Said outright that it takes the focus, so that whoever checks how its scroller is reached finds it.
+    // Set tabindex explicitly, so that accessibility checkers see that the scroller is reachable by keyboard.
     EditorView.contentAttributes.of({ 'aria-label': options.label, tabindex: '0' }),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) options.onchange(update.state.doc.toString());

@@ -1,6 +1,6 @@
-// A right click opens the menu that belongs to what is under the pointer: the nearest one around it.
+// Opens the menu of the nearest enclosing element on a right click.
 
-/** True when a menu was opened; the browser's own is for text, links and fields. */
+/** Returns true if a menu was opened. Selected text, links and form fields keep the browser's context menu. */
 export function openMenuAt(target: EventTarget | null): boolean {
   if (!(target instanceof Element) || target.closest('input, textarea, a[href], [contenteditable="true"]'))
     return false;
@@ -13,7 +13,7 @@ export function openMenuAt(target: EventTarget | null): boolean {
     const triggers = place.matches('[aria-haspopup="menu"]')
       ? [place]
       : place.querySelectorAll('[aria-haspopup="menu"]');
-    // Around several things no menu belongs to this one.
+    // This ancestor contains several menus, so none of them belongs to the clicked element.
     if (triggers.length > 1) return false;
     const [trigger] = triggers;
     if (trigger instanceof HTMLElement) {

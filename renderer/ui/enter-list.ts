@@ -1,10 +1,13 @@
-// By keyboard from a search box, or from nowhere, into the list that follows.
+// Moves keyboard focus into a screen's list.
 
 import { tick } from 'svelte';
 
 /**
- * False where nothing follows. Unless a row is the active one, the first becomes it; without a search box to come from, the one
- * where the last active row stood.
+ * Focuses the first visible list after `from`, or the first on the screen if `from` is null. Returns false if there is
+ * none.
+ *
+ * If the list has no active row, the first row is activated. When `from` is null, navigation instead resumes at the
+ * position of the last active row.
  */
 export function enterList(from: Element | null): boolean {
   const lists = [...document.querySelectorAll<HTMLElement>('main [role="grid"], main [role="listbox"]')];

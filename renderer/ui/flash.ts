@@ -1,12 +1,11 @@
-// Highlights an element for a moment when an important value has changed. With reduced motion it is marked without
-// animation.
+// Briefly highlights an element when an important value changes. With reduced motion, the highlight is not animated.
 
 import type { Attachment } from 'svelte/attachments';
 
 const flashMs = 600;
 const stillMarkMs = 2_000;
 
-/** Flashes when `value` differs from what it was; never on first sight. */
+/** Returns an attachment that flashes whenever `read()` changes, but not on the first render. */
 export function createFlash(read: () => string, colour: string): Attachment<HTMLElement> {
   let known: string | null = null;
   return (element) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { bytesOfBase64 } from '../../main/core/bytes.ts';
 import { hexRow, hexRowCount } from './hex-rows.ts';
 
-test('bytes are shown in hex and, where they are letters, as text', () => {
+test('shows bytes as hex, and printable ASCII also as text', () => {
   const bytes = bytesOfBase64(btoa('high\u0000water mark\u00ff!'));
   expect(hexRowCount(bytes)).toBe(2);
   expect(hexRow(bytes, 0).map((byte) => byte.text)).toEqual([...'high·water mark·']);

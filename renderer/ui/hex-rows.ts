@@ -1,4 +1,4 @@
-// Bytes as rows of sixteen, for the hex view. Pure.
+// Splits bytes into rows of sixteen for the hex view.
 
 export const bytesPerRow = 16;
 

@@ -1,7 +1,7 @@
 // Whether a key press goes into a text field and must not trigger a shortcut.
 
 export function isTyping(event: Event): boolean {
-  // Editors live in a shadow root: from outside, the event seems to come from the element around it.
+  // Editors are in a shadow root, where `event.target` would be the host element.
   const [target] = event.composedPath();
   return target instanceof HTMLElement && (target.matches('input, textarea, select') || target.isContentEditable);
 }

@@ -1,4 +1,4 @@
-// Where a refusal is shown whose form was closed before it came. Set once, by the page.
+// Context for reporting a refusal that arrives after its form was closed. WorkspaceShell sets it.
 
 import { createContext } from 'svelte';
 import type { Refusal } from '../../main/contract/contract.ts';

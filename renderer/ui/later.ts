@@ -1,7 +1,7 @@
-// Delays work that is not visible at first until the screen is shown: rows beyond the edge, options of a closed list.
-// For `$effect`.
+// Defers rendering that is not initially visible, such as overscan rows or the options of a closed list. Use it in an
+// `$effect`.
 
-/** Long enough for the first frames, short enough for whoever scrolls at once. */
+/** Long enough for the first frames to paint, and short enough for a user who scrolls immediately. */
 const laterMs = 150;
 
 export function later(run: () => void): () => void {

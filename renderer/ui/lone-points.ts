@@ -1,4 +1,4 @@
-// Values with a gap on both sides: no line leads to them, so that a chart has to draw them as points. Pure.
+// Finds the indexes of values with a gap on both sides. No line reaches them, so a chart must draw them as points.
 
 type Value = number | null | undefined;
 

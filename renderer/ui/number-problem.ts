@@ -1,4 +1,4 @@
-// Describes what is wrong with the content of a number field, by its `min`, `max`, `step` and `required`. Pure.
+// Builds the validation message of a number field from its `min`, `max`, `step` and `required` attributes.
 
 type NumberInput = Pick<HTMLInputElement, 'min' | 'max' | 'step'> & {
   readonly validity: Pick<ValidityState, 'valid' | 'badInput' | 'valueMissing' | 'rangeOverflow' | 'rangeUnderflow'>;
@@ -13,7 +13,7 @@ export function numberProblem({ validity, min, max, step }: NumberInput): string
 
 const written = (value: number): string => value.toLocaleString('en-US');
 
-/** What a field takes. */
+/** Describes the allowed range, or returns undefined if it is unbounded. */
 export function rangeWords(min: number | undefined, max: number | undefined): string | undefined {
   if (max === undefined) return min === undefined ? undefined : `At least ${written(min)}`;
   return min === undefined ? `At most ${written(max)}` : `From ${written(min)} to ${written(max)}`;

@@ -1,6 +1,6 @@
-// How much higher than compact the rows of all lists are, as the person has it. Set once, by the page.
+// Context for the user's row density setting. WorkspaceShell sets it.
 
 import { createContext } from 'svelte';
 
-/** In pixels. */
+/** Pixels to add to the compact row height of every list. */
 export const [getRowRoom, setRowRoom] = createContext<() => number>();

@@ -1,4 +1,4 @@
-// Hands a text or bytes to the person as a file; nothing leaves the machine.
+// Saves text or bytes as a browser download. Nothing is sent over the network.
 
 export function saveFile(name: string, type: string, text: string): void {
   saveBlob(name, new Blob([text], { type }));

@@ -1,5 +1,5 @@
-// Tells an element's inner size after each layout, the first included. Nobody asks for it in between, as `bind:clientWidth`
-// does: asking makes the browser lay out a page that is still being built.
+// Reports an element's content size through a ResizeObserver, starting with the first layout. Unlike
+// `bind:clientWidth`, it never forces a layout of a page that is still being built.
 
 import type { Attachment } from 'svelte/attachments';
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { sortRows } from './sort-rows.ts';
 
-test('names are ordered as people count, and what is unknown stands last either way', () => {
+test('sorts names in natural order, with null last in both directions', () => {
   const rows = ['topic-10', null, 'topic-9'];
   expect(sortRows(rows, (row) => row, false)).toEqual(['topic-9', 'topic-10', null]);
   expect(sortRows(rows, (row) => row, true)).toEqual(['topic-10', 'topic-9', null]);
 });
 
-test('equal rows keep the order they came in', () => {
+test('keeps the original order of equal rows', () => {
   const rows = [
     { name: 'a', value: 1 },
     { name: 'b', value: 1 },

@@ -1,4 +1,4 @@
-// Sorts rows by one column. Pure. Equal rows keep their order, null is always last.
+// Sorts rows by one column. The sort is stable, and null values always come last.
 
 import { compareNames } from '../text/name-order.ts';
 

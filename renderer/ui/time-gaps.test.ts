@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { joinedGaps, timeGaps } from './time-gaps.ts';
 
-test('a line stops where nothing was measured', () => {
+test('finds a gap between samples that are too far apart', () => {
   expect(timeGaps([0, 1000, 2050, 9000, 10_000], 3000)).toEqual([[2050, 9000]]);
   expect(timeGaps([], 3000)).toEqual([]);
 });
 
-test('gaps that touch or lie within each other are one', () => {
+test('merges gaps that touch or overlap', () => {
   expect(
     joinedGaps([
       [20, 30],

@@ -1,9 +1,10 @@
-// Where a line over time must stop: nothing was measured there, and a straight line would tell a story. Pure.
+// Finds the gaps where a chart must break its line, because a line across them would suggest data that was not
+// measured.
 
-/** From one value to the next: of times, or of places in a picture. */
+/** An interval, in time or in chart coordinates. */
 export type Gap = [from: number, to: number];
 
-/** Values that are further apart than that have something missing between them. */
+/** Returns the intervals between consecutive times that are more than `mostApart` apart. */
 export function timeGaps(times: readonly number[], mostApart: number): Gap[] {
   return times.flatMap((time, index): Gap[] => {
     const before = times[index - 1];
@@ -11,7 +12,7 @@ export function timeGaps(times: readonly number[], mostApart: number): Gap[] {
   });
 }
 
-/** In order, and none within another. */
+/** Sorts gaps and merges those that touch or overlap. */
 export function joinedGaps(gaps: readonly Gap[]): Gap[] {
   const joined: Gap[] = [];
   for (const [from, to] of [...gaps].sort(([one], [other]) => one - other)) {

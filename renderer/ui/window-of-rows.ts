@@ -1,6 +1,6 @@
-// Which rows of a long list with rows of one height must exist, for a scroll position. Pure.
+// Computes which rows of a virtualized list with a fixed row height must be rendered at a scroll position.
 
-/** Rows drawn beyond each edge, so that a fast scroll shows no holes. */
+/** Overscan: rows rendered beyond each edge, so that fast scrolling shows no blank areas. */
 export const rowsBeyond = 6;
 
 export type RowWindow = { readonly first: number; readonly end: number };
@@ -17,7 +17,7 @@ export function windowOfRows(
   return { first: Math.min(first, end), end };
 }
 
-/** The scroll position that shows a whole row below a sticky head, or null when it already shows. */
+/** Returns the scroll position that fully reveals a row below a sticky header, or null if it is already visible. */
 export function scrollToRow(
   index: number,
   scrollTop: number,

@@ -1,4 +1,4 @@
-<!-- The Access screen: who logs in, who may do what, who may use how much. -->
+<!-- The Access screen: quotas, users and access control lists. -->
 <script lang="ts">
   import AclsTab from '../features/access/AclsTab.svelte';
   import QuotasTab from '../features/access/QuotasTab.svelte';

@@ -1,5 +1,7 @@
-<!-- The Cluster screen: matrix in the middle; workload (of a cluster elsewhere the connection), groups and the journal at
-     its side. -->
+<!--
+  The Cluster screen: the partition matrix, with side panels for the workload (or an external cluster's connection),
+  the groups and the events.
+-->
 <script lang="ts">
   import EventsPanel from '../features/events/EventsPanel.svelte';
   import Narrator from '../features/events/Narrator.svelte';
@@ -43,7 +45,10 @@
 <style>
   .columns {
     display: grid;
-    /* In a window of 1280 the matrix of three brokers has room for all its columns: it scrolls only down, and cheaply. */
+    /*
+     * At a window width of 1280 px, a three-broker matrix fits without horizontal scrolling, which keeps scrolling
+     * cheap.
+     */
     grid-template-columns: minmax(0, 1fr) clamp(316px, 25vw - 4px, 348px);
     flex: 1;
     min-height: 0;

@@ -1,4 +1,6 @@
-<!-- Drills: the library, incidents for who is on call, probes of a person's own program, the run at hand, the runs that were kept, one of them in full. -->
+<!--
+  The Drills screen: the drill library, on-call incidents, probes of the user's program, and current and saved runs.
+-->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import DrillLibrary from '../features/drills/DrillLibrary.svelte';
@@ -27,25 +29,25 @@
   onMount(() => {
     void library.load(cluster.answers.ask('drill.list', {}));
   });
-  // The desktop shell hands a file over in the address: the page can read no files.
+  // The page cannot read files, so the desktop shell passes an opened file's content in the URL.
   $effect(() => {
     const source = router.query('source');
     if (source === '') return;
     untrack(() => {
       const file = router.query('file');
-      // A link may say anything: what it brings never takes the place of a drill of the library.
+      // Links are untrusted, so their content must never replace a library drill.
       const name = isDrillFile(file) ? file : 'drill.yaml';
       void feed.drafts.write(name, source);
       router.replace('drills', [name]);
       router.setQuery({ source: null, file: null, edit: 'yes' });
     });
   });
-  // The side bar's way back to the incident at hand.
+  // While an incident is running, the sidebar's On call entry leads to that incident.
   $effect(() => {
     if (first === 'on-call' && running && feed.run?.onCall) untrack(() => router.replace('drills', ['run']));
   });
   $effect(() => {
-    // Anew when a run has ended.
+    // Reload the list when a run starts or ends.
     void running;
     void runs.load(cluster.answers.ask('drill.runs', {}).then((answer) => answer.runs));
   });

@@ -1,4 +1,4 @@
-<!-- The Events screen: the journal as a table, filtered by kind, source and words, with the causes of each event. -->
+<!-- The Events screen: the journal as a table, filtered by kind, source and text, with the causes of each event. -->
 <script lang="ts">
   import Download from '@lucide/svelte/icons/download';
   import ListFilter from '@lucide/svelte/icons/list-filter';
@@ -49,7 +49,7 @@
   const hidden = $derived(new Set(router.query('without').split(',').filter(Boolean)));
   const chosen = $derived(router.query('event'));
   const shownFamilies = $derived(new Set(families.filter((family) => !hidden.has(family))));
-  // Who names an internal topic means it.
+  // Also show internal topics when the search text looks like the name of one.
   const withInternal = $derived(preferences.showInternal || text.includes('__') || text.includes(schemasTopic));
   const events = $derived(model.current.events);
   const sources = $derived([...new Set(events.map((event) => event.source))].sort());
@@ -94,7 +94,7 @@
     },
   ]);
 
-  /** Jumping to an event that the filters hide would lead nowhere. */
+  /** Selects an event, clearing the filters if they hide it. */
   function jump(id: string): void {
     const event = events.find((each) => each.id === id);
     if (event === undefined) return;

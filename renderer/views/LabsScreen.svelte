@@ -1,4 +1,4 @@
-<!-- Labs: what one can set up and see for oneself. -->
+<!-- The Labs screen: interactive experiments with Kafka's behavior. -->
 <script lang="ts">
   import DeliveryLab from '../features/labs/DeliveryLab.svelte';
   import KeySkewPage from '../features/labs/KeySkewPage.svelte';

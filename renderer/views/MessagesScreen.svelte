@@ -1,4 +1,4 @@
-<!-- Messages of the topic that the address names; without one, of the busiest. -->
+<!-- The Messages screen for the topic in the URL, or for the busiest topic if the URL names none. -->
 <script lang="ts">
   import MessageBrowser from '../features/messages/MessageBrowser.svelte';
   import { topicsByTraffic } from '../features/messages/topics-by-traffic.ts';
@@ -14,7 +14,7 @@
   const named = $derived(router.route.path[0]);
   const exists = $derived(named !== undefined && model.current.topics.some((one) => one.topic === named));
 
-  // Chosen once: the busiest may change while one reads.
+  // Write the busiest topic to the URL, so that the screen does not switch when another topic becomes busier.
   $effect(() => {
     if (named !== undefined || router.route.screen !== 'messages') return;
     const [busiest] = topicsByTraffic(model.current);

@@ -1,4 +1,4 @@
-<!-- The Producers screen: what presets cost and risk, and the transactions of those who have some. -->
+<!-- The Producers screen: the costs and risks of producer presets, and the state of transactions. -->
 <script lang="ts">
   import PresetsTab from '../features/producers/PresetsTab.svelte';
   import TransactionsView from '../features/transactions/TransactionsView.svelte';

@@ -1,4 +1,4 @@
-<!-- The Quorum screen: the nodes, the messages of elections, and the metadata log they agree on. -->
+<!-- The Quorum screen: the nodes, their election messages and the metadata log. -->
 <script lang="ts">
   import Elections from '../features/quorum/Elections.svelte';
   import MetadataLog from '../features/quorum/MetadataLog.svelte';

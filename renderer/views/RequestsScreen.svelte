@@ -1,4 +1,4 @@
-<!-- The Requests screen: who is connected, and every request live, as a browser's developer tools show a page's. -->
+<!-- The Requests screen: connected clients and a live list of requests, like a browser's network panel. -->
 <script lang="ts">
   import Columns from '@lucide/svelte/icons/columns-2';
   import Download from '@lucide/svelte/icons/download';
@@ -45,14 +45,16 @@
     withBrokers,
     withHighwater,
   });
-  // Paused, nobody looks: brokers report nothing, and what is shown can still be opened.
+  // Unsubscribe while paused, so that brokers stop reporting requests. The listed requests can still be opened.
   $effect(() => (cluster.paused ? undefined : feed.follow()));
   $effect(() => (cluster.paused || !withBrokers ? undefined : feed.followBrokers()));
 
   const isListed = (kind: RequestView['kind']): boolean => kind !== 'highwater' || withHighwater;
   const clients = $derived(feed.clients.filter(({ kind }) => isListed(kind)));
   const found = $derived(filterRequests(feed.requests, filter));
-  /** The newest request when the pointer came to the list, or when it was scrolled: rows must not run away from who looks. */
+  /**
+   * Id of the newest request when the list was hovered or scrolled. Newer requests are held back so that rows stay put.
+   */
   let heldAt = $state<number | null>(null);
   let isPointed = $state(false);
   let isAway = $state(false);
@@ -64,7 +66,9 @@
   }
   const listed = $derived(heldAt === null ? found : found.filter(({ id }) => id <= (heldAt ?? id)));
   const rows = $derived(listed.toReversed());
-  /** What can be filtered by: of thousands of requests, several times a second. */
+  /**
+   * Collect the filter options in a single pass, because this runs over thousands of requests several times per second.
+   */
   const [apis, errorNames] = $derived.by(() => {
     const [names, errors] = [new Set<string>(), new Set<string>()];
     for (const request of feed.requests) {
@@ -78,7 +82,7 @@
   const selected = $derived(feed.requests.find(({ id }) => id === chosenId) ?? null);
   const attempts = $derived(selected === null ? [] : attemptsOf(selected, feed.requests));
   const isNarrowed = $derived(Object.values(filter).some((value) => typeof value === 'string' && value !== ''));
-  /** The other client, while two are compared. */
+  /** Key of the second client in a comparison, or an empty string. */
   const comparedWith = $derived(router.query('with'));
   function compare(): void {
     const one = filter.client || (clients[0]?.key ?? '');
@@ -88,7 +92,9 @@
 
   let requestsHeight = $state(Math.round(innerHeight * 0.66));
   let detailsWidth = $state(Math.max(400, Math.round(innerWidth * 0.34)));
-  /** The bars' common scale follows what is in view, but while scrolling not in every frame: each bar would be drawn anew. */
+  /**
+   * The waterfall's time scale follows the visible rows. Throttle it while scrolling, since a change redraws every bar.
+   */
   const scaleEveryMs = 400;
   let inView = $state.raw<readonly RequestView[]>([]);
   let seen: readonly RequestView[] = [];
@@ -156,7 +162,7 @@
       tip: 'Full: at work. Outlined: waiting for replicas, records or members. Grey: behind earlier requests.',
     },
   ]);
-  /** Jumping to a request that the filters hide would lead nowhere. */
+  /** Selects a request, clearing the filters if they hide it. */
   function jump(id: number): void {
     const isShown = found.some((request) => request.id === id);
     if (heldAt !== null && id > heldAt) heldAt = null;

@@ -1,4 +1,4 @@
-<!-- Shows the screen that the address names. A view that has been loaded once appears at once. -->
+<!-- Renders the screen for the current route. Loaded views are cached, so they reappear immediately. -->
 <script lang="ts">
   import { type Component, onMount } from 'svelte';
   import { errorMessage } from '../../main/core/error-message.ts';
@@ -13,7 +13,7 @@
   let problem = $state<string | null>(null);
   const entry = $derived(screenOf(router.route.screen));
   const needsLocal = $derived(cluster.model?.facts.external ? entry.needsLocal : undefined);
-  // Derived, so that a view never sees an address that is another one's.
+  // Derive the view synchronously, so that it never sees the route of another screen.
   const View = $derived.by(() => {
     const known = loaded.get(entry.name);
     if (known) return known;
@@ -32,8 +32,8 @@
       (error: unknown) => (problem = errorMessage(error)),
     );
   });
-  // The other screens' code, and what never changes on them, is fetched when there is nothing else to do: then even the
-  // first visit is quick. What fails now is tried again, and explained, when someone goes there.
+  // Prefetch the other screens' code and constant data while idle, so that even a first visit is fast. Failures are
+  // ignored here; opening the screen retries the load and reports the error.
   onMount(() => {
     const fetchAll = (): void => {
       for (const { name, load, constants = [] } of screenViews) {
@@ -44,14 +44,14 @@
         for (const endpoint of constants) void cluster.answers.ask(endpoint, {}).catch(() => undefined);
       }
     };
-    // A machine under load may never be idle.
+    // A loaded machine may never be idle, hence the timeout.
     const asked = requestIdleCallback(fetchAll, { timeout: 2_000 });
     return () => cancelIdleCallback(asked);
   });
-  // In a window that is narrower than the frame: who looked at the right end of one screen begins the next at its left.
+  // In a window narrower than the app's minimum width, scroll back to the left when the screen changes.
   $effect(() => {
     void entry;
-    // Elsewhere there is nothing to scroll, and asking would lay out the half-made screen.
+    // Wider windows do not scroll, and calling scrollTo would force a layout of the partly built screen.
     if (matchMedia('(max-width: 959px)').matches) document.getElementById('app')?.scrollTo({ left: 0 });
   });
   $effect(() => {
@@ -107,7 +107,7 @@
   }
   .waiting {
     margin: auto;
-    /* Nearly always it is there before anybody could read this. */
+    /* Delay the message, because the screen almost always loads before it could be read. */
     animation: appear 0s 400ms both;
   }
   @keyframes appear {

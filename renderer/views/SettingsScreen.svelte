@@ -1,4 +1,4 @@
-<!-- The Settings screen: how the page looks, what this cluster is, and code to reach it. -->
+<!-- The Settings screen: appearance, cluster details and client code snippets. -->
 <script lang="ts">
   import type { SecuredView } from '../../main/contract/views.ts';
   import Snippets from '../features/settings/Snippets.svelte';
@@ -67,7 +67,7 @@
 
 <main>
   <PageHead title="Settings" />
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" tabindex="0" role="region" aria-label="Settings">
     <section aria-labelledby="settings-look">

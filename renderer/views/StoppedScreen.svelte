@@ -1,4 +1,4 @@
-<!-- A workspace whose cluster does not run: why, and the way on. -->
+<!-- Shown for a workspace whose cluster is not running, with the reason and a button to start it. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
   import { getPage } from '../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- Topics: the list, one topic, one of its partitions, as the address says. -->
+<!-- The Topics screen: the topic list, one topic or one partition, depending on the route. -->
 <script lang="ts">
   import PartitionPage from '../features/partition/PartitionPage.svelte';
   import TopicList from '../features/topics/TopicList.svelte';

@@ -1,4 +1,4 @@
-<!-- Before the first snapshot: the frame stands at once and says what it waits for. -->
+<!-- A skeleton screen with the connection status, shown until the first snapshot arrives. -->
 <script lang="ts">
   import { getPage } from '../state/context.ts';
 

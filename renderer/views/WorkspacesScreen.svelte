@@ -1,4 +1,4 @@
-<!-- All clusters of the app, and its connections to others. -->
+<!-- The Clusters screen: all local clusters and all connections to external clusters. -->
 <script lang="ts">
   import Cable from '@lucide/svelte/icons/cable';
   import Plus from '@lucide/svelte/icons/plus';

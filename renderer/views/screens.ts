@@ -5,7 +5,7 @@ import { screenFacts, type ScreenFacts, type ScreenName } from '../state/screen-
 import ClusterScreen from './ClusterScreen.svelte';
 
 type ScreenView = {
-  /** Answers that it needs first and that never change: asked for with its code. */
+  /** Endpoints with constant responses that the screen needs on opening. They are prefetched along with its code. */
   readonly constants?: readonly ('producers.presets' | 'drill.list')[];
   load(): Component | Promise<Component>;
 };
