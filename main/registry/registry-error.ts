@@ -1,4 +1,4 @@
-// Refusals of the registry, with the numbers that clients decide by. The first three digits are the HTTP status. Pure.
+// Registry errors with the numeric codes that clients rely on. The first three digits are the HTTP status. Pure.
 
 export const errorCodes = {
   badRequest: 400,

@@ -1,5 +1,5 @@
-// The endpoints of schemas for a cluster whose registry may not run: without it, and before it does, they refuse. Holds nothing
-// of the registry's own code, which is loaded for clusters that have one.
+// Forwards the `schemas.*` endpoints to a cluster's registry, and fails them while no registry is running. Imports no
+// registry code, which is loaded only for clusters that have one.
 
 import type { SchemaOutputs } from '../contract/endpoints/schemas.ts';
 import type { EndpointHandlers } from '../contract/host.ts';

@@ -1,12 +1,12 @@
-// Names of subjects: `:.staging:orders-value` is orders-value in the context .staging; the default context "." stays unsaid.
-// Pure.
+// Subject names with contexts: `:.staging:orders-value` is orders-value in the context .staging. The default context
+// "." has no prefix. Pure.
 
 import { RegistryError } from './registry-error.ts';
 
 export const defaultContext = '.';
-/** Settings under this context hold for all of them. */
+/** Settings in this context apply to all contexts. */
 export const globalContext = '.__GLOBAL';
-/** As a prefix: all contexts. */
+/** The subject prefix that matches all contexts. */
 export const everyContext = ':*:';
 
 const reservedSubjects = ['__GLOBAL', '__EMPTY'];
@@ -28,13 +28,13 @@ export function contextOf(name: string): string {
   return splitSubject(name).context;
 }
 
-/** One spelling for each subject: `:.:orders` is `orders`. */
+/** Returns the canonical spelling of a subject: `:.:orders` becomes `orders`. */
 export function normalSubject(name: string): string {
   const { context, subject } = splitSubject(name);
   return joinSubject(context, subject);
 }
 
-/** A reference names its subject as seen from the schema that has it. */
+/** Resolves a referenced subject. An unqualified name is in the context of the referring schema. */
 export function relativeTo(parent: string, subject: string): string {
   return subject.startsWith(':.') ? normalSubject(subject) : joinSubject(contextOf(parent), subject);
 }

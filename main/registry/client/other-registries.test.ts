@@ -1,4 +1,4 @@
-// Registries of other makers, as they answered: Karapace 6.2 and Apicurio 2.3.1.
+// Replays responses of other registry implementations, including Karapace 6.2 and Apicurio 2.3.1.
 
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -30,7 +30,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 const sent = { subject: 'orders', kind: 'AVRO' as const, text: avro(id, note), references: [] };
 
-test('Apicurio: no list of schemas, 0 for an error, and NONE where the default holds', async () => {
+test('Apicurio: handles the missing /schemas endpoint, error code 0, and NONE for an inherited level', async () => {
   const gone = { message: 'RESTEASY003210: Could not find resource for full path', error_code: 0 };
   const first = [200, { id: 1, subject: 'orders', version: 1, schema: avro(id), references: [] }] as const;
   const handlers = await answering(
@@ -58,7 +58,7 @@ test('Apicurio: no list of schemas, 0 for an error, and NONE where the default h
   await expect(handlers['schemas.setLevel']({ subject: 'orders', level: null })).rejects.toThrow(/can't do this/);
 });
 
-test('Apicurio gives a descriptor back in base64, as Python’s serializer registers it', async () => {
+test('Apicurio: shows a Base64 descriptor registered by Python’s serializer as .proto text', async () => {
   const schema =
     'EgRzaG9wIlUKBU9yZGVyEgoKAmlkGAEgASgDEgwKBG5vdGUYAiABKAkSHQoFbGluZXMYAyADMhAuc2hvcC5PcmRlci5MaW5lGhMKBExpbmUSCwoDc2t1GAEgASgJYgZwcm90bzM=';
   const handlers = await answering(
@@ -75,7 +75,7 @@ test('Apicurio gives a descriptor back in base64, as Python’s serializer regis
   expect(versions[0]?.text).toContain('message Order {\n  int64 id = 1;');
 });
 
-test('Karapace: one version at a time is judged, and its reasons are names of fields', async () => {
+test('Karapace: checks one version at a time and replaces its terse reasons', async () => {
   const version = (number: number, schema: string) =>
     [200, { subject: 'orders', id: number, version: number, schema }] as const;
   const handlers = await answering(
@@ -97,7 +97,7 @@ test('Karapace: one version at a time is judged, and its reasons are names of fi
   expect(conflict).toMatchObject({ version: 1, reasons: [expect.stringContaining('"note" has no default')] });
 });
 
-test('Confluent’s registry: of what it writes for tools the reasons are left', async () => {
+test('Confluent: extracts the readable reasons from a verbose compatibility response', async () => {
   const messages = [
     `{errorType:'NAME_MISMATCH', description:'The name of the schema has changed (path '/name')', additionalInfo:'expected: shop.Order'}`,
     '{oldSchemaVersion: 3}',
@@ -119,7 +119,7 @@ test('Confluent’s registry: of what it writes for tools the reasons are left',
   });
 });
 
-test('messages are read by schemas that Confluent’s registry would refuse', async () => {
+test('returns schemas for decoding even if Confluent’s registry would reject them', async () => {
   const edition = 'edition = "2023"; message Order { int64 id = 1; }';
   const handlers = await answering(
     {

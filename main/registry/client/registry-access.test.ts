@@ -1,4 +1,5 @@
-// The ways to a registry: several addresses, logins, TLS; and what the test of a connection says of each fault.
+// Connecting to a registry with several addresses, authentication and TLS, and how the connection test reports
+// failures.
 
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -38,13 +39,13 @@ async function stepsOf(access: RegistryAccess): Promise<readonly ConnectionStep[
   return steps;
 }
 
-/** The one that fails, in short. */
+/** Summarizes the failed steps of a connection test. */
 async function faultOf(access: RegistryAccess): Promise<string> {
   const failed = (await stepsOf(access)).filter(({ outcome }) => outcome === 'failed');
   return failed.map(({ stage, message, advice }) => `${stage}: ${message}. ${advice}`).join('; ');
 }
 
-test('the next address answers for one that is down, or whose proxy finds no registry', async () => {
+test('fails over to the next address when one is down or its proxy returns 503', async () => {
   const { url } = await startRegistry();
   const gone = await startRegistry();
   await gone.stop();
@@ -57,7 +58,7 @@ test('the next address answers for one that is down, or whose proxy finds no reg
   await expect(guessed['schemas.list']({})).rejects.toMatchObject({ code: 'REGISTRY_401' });
 });
 
-test('an OAuth server gives the token, and Confluent Cloud is told which registry is meant', async () => {
+test('fetches an OAuth token and sends Confluent Cloud’s cluster and identity pool headers', async () => {
   const tokens = await serve(({ headers, body }) => {
     const isApp = headers['authorization'] === `Basic ${Buffer.from('app:s3cret').toString('base64')}`;
     expect(body).toBe('grant_type=client_credentials&scope=schemas');
@@ -85,14 +86,14 @@ test('an OAuth server gives the token, and Confluent Cloud is told which registr
   expect(await faultOf(unnamed)).toMatch(/^registry-login: .* the logical cluster and the identity pool$/);
 });
 
-test('a registry with an authority of its own wants our certificate', async () => {
+test('connects with mutual TLS to a registry that has a private CA', async () => {
   const { authority, broker, client } = await testCertificates();
   const own = { key: broker.privateKey, cert: broker.certificate, ca: authority.certificate, requestCert: true };
   const { url } = await startRegistry({ tls: own });
   const tls = { authority: authority.certificate, certificate: client.certificate };
   const mutual = accessTo(url, { tls }, { registryKey: client.privateKey });
   expect(await faultOf(mutual)).toBe('');
-  // One after another over the same connection.
+  // Consecutive requests reuse the connection.
   const handlers = openRegistry(mutual);
   for (let count = 0; count < 3; count++) expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 
@@ -104,7 +105,7 @@ test('a registry with an authority of its own wants our certificate', async () =
   expect(await faultOf(accessTo(url.replace('https', 'http')))).toContain(`write ${url}`);
 });
 
-test('each fault names the setting that corrects it', async () => {
+test('the connection test names the setting to fix for each failure', async () => {
   const { url, stop } = await startRegistry();
   expect(await faultOf(accessTo(url.replace('http', 'https')))).toContain(`does not speak TLS. write ${url}`);
   expect(await faultOf(accessTo(url, { login: 'none' }))).toContain('requires a login. choose its login');

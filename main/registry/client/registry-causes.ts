@@ -1,4 +1,4 @@
-// What lies behind a failed step of a registry's test, and the setting that corrects it, in words.
+// Explains why a step of a registry connection test failed, and which setting fixes it.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { RegistrySettings } from '../../contract/registry-settings.ts';
@@ -36,7 +36,7 @@ export async function notReached(url: URL, tls: HttpTls, error: unknown): Promis
   }
 }
 
-/** Looks at the certificate that was refused; nothing is sent there. */
+/** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
 async function whoseCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<Cause> {
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');

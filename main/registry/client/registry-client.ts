@@ -1,5 +1,5 @@
-// Asks a schema registry that somebody else runs, over Confluent's REST API. Several addresses are one registry: the next is
-// asked when one does not answer.
+// An HTTP client for Confluent's schema registry REST API. Several addresses are treated as one registry, with failover
+// to the next when one does not respond.
 
 import { HttpConnections, sendHttp, type HttpResponse } from '../../runtime/node/node-http.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
@@ -10,10 +10,10 @@ import type { RegistryPlace } from './registry-place.ts';
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
-/** The registry's own refusal; `errorCode` as in its API, else the HTTP status. */
+/** An error response from the registry. `errorCode` is the API's error code, or else the HTTP status. */
 export class RemoteRefusal extends ClusterError {
   readonly errorCode: number;
-  /** It did not answer in JSON: a proxy, or something else than a registry. */
+  /** Whether the response was not JSON, which suggests a proxy or a server that is not a registry. */
   readonly isUnread: boolean;
   constructor(errorCode: number, message: string, advice: string | null = null, isUnread = false) {
     super(`REGISTRY_${errorCode}`, message, advice);
@@ -24,17 +24,17 @@ export class RemoteRefusal extends ClusterError {
 
 const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutMs = 10_000;
-/** Registries hold a change back while their topic has no leader. */
+/** Writes get more time, because a registry blocks them while its topic has no leader. */
 const changeTimeoutMs = 20_000;
-/** A page of a thousand schemas can be some megabytes. */
+/** A page of a thousand schemas can be several megabytes. */
 const answerBytesMax = 64 * 1024 * 1024;
-/** Of a proxy whose registry is down or starts: another address may lead to one that answers. */
+/** Statuses that a proxy returns while its registry is down or starting. Another address may work. */
 const notServed = [502, 503, 504];
 
 export class RegistryClient {
   readonly #place: RegistryPlace;
   readonly #connections: HttpConnections;
-  /** Answered last, so asked first. */
+  /** The index of the address that responded last, which is tried first. */
   #first = 0;
 
   constructor(place: RegistryPlace) {
@@ -42,7 +42,9 @@ export class RegistryClient {
     this.#connections = new HttpConnections(place.tls);
   }
 
-  /** `path` begins with a slash. Throws RemoteRefusal, or ClusterError when no address answers. */
+  /**
+   * `path` must start with a slash. Throws RemoteRefusal for an error response, or ClusterError if no address responds.
+   */
   async ask(method: Method, path: string, body?: Json): Promise<Json> {
     const { urls } = this.#place;
     const authorization = await this.#authorization();
@@ -59,7 +61,7 @@ export class RegistryClient {
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
         last = error;
-        // The answer may be lost, and the change made.
+        // Do not retry a write that timed out, because it may have been applied.
         if (method !== 'GET' && error.code === 'timeout') break;
       }
     }
@@ -103,7 +105,7 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
   try {
     value = JSON.parse(body === '' ? 'null' : body) as Json;
   } catch {
-    // Proxies refuse logins in HTML.
+    // Proxies often reject credentials with an HTML page.
     const isLogin = status === 401 || status === 403;
     const what = status === 200 ? 'something that is not JSON' : String(status);
     const advice = isLogin ? loginAdvice : 'check that this is the address of a schema registry';
@@ -111,7 +113,7 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
   }
   if (status >= 200 && status < 300) return value;
   const said = isObject(value) ? value : {};
-  // Apicurio answers 0 for paths that it does not have.
+  // Trust the error code only if it matches the status. Apicurio sends code 0 for unknown paths.
   const given = typeof said['error_code'] === 'number' ? said['error_code'] : status;
   const code = String(given).startsWith(String(status)) ? given : status;
   const own = typeof said['message'] === 'string' ? said['message'] : `${url.host} answers ${status}`;

@@ -1,4 +1,4 @@
-// Where a connection's schema registry is, and as whom it is asked.
+// Resolves a connection's schema registry settings to addresses, credentials and TLS options.
 
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
 import { registryUrls, type RegistrySettings } from '../../contract/registry-settings.ts';
@@ -10,7 +10,10 @@ import { tokenSource } from '../../cluster/external/login/token-endpoint.ts';
 
 export type RegistryPlace = {
   readonly urls: readonly URL[];
-  /** Value of the `Authorization` header, which throws LoginError when there is none to be had; null: nobody logs in. */
+  /**
+   * Returns the `Authorization` header value, or throws LoginError if no token can be obtained. Null without
+   * authentication.
+   */
   readonly authorization: (() => Promise<string>) | null;
   readonly headers: Readonly<Record<string, string>>;
   readonly tls: HttpTls;
@@ -19,12 +22,12 @@ export type RegistryPlace = {
 export type RegistryAccess = {
   readonly settings: RegistrySettings;
   readonly secrets: ConnectionSecrets;
-  /** Of the cluster's connection; null: it has no TLS. */
+  /** The TLS settings of the cluster connection, or null if it does not use TLS. */
   readonly clusterTls: HttpTls | null;
   readonly clock: Clock;
 };
 
-/** Throws ClusterError naming what can't be used. */
+/** Throws ClusterError if the settings are invalid. */
 export function placeOf(access: RegistryAccess): RegistryPlace {
   const { settings, secrets, clusterTls } = access;
   const urls = registryAddresses(settings.url);
@@ -77,7 +80,7 @@ function addressOf(text: string): URL {
     const advice = 'write http://host:port or https://host:port';
     throw new ClusterError('BAD_REGISTRY_ADDRESS', `"${text}" is not the address of a schema registry`, advice);
   }
-  // Addresses are shown and exported.
+  // Reject credentials in URLs, because URLs are displayed and exported.
   if (url.username !== '' || url.password !== '') {
     const message = `the address of the schema registry at ${url.host} holds a login`;
     throw new ClusterError('BAD_REGISTRY_ADDRESS', message, 'write user and password into their own fields');

@@ -1,4 +1,5 @@
-// A registry on loopback for tests: ours without its log, behind logins and TLS, with paths that it does not have.
+// A loopback registry for tests: the local server without its log, with authentication, optional TLS and disabled
+// paths.
 
 import type { ServerOptions } from 'node:https';
 import type { ConnectionSecrets } from '../../contract/connection-views.ts';
@@ -19,11 +20,11 @@ export async function stopRegistries(): Promise<void> {
 }
 
 type Options = {
-  /** Paths that it does not have, and that nobody may see. */
+  /** Paths that match `unknown` return 404, and paths that match `secret` return 403. */
   readonly unknown?: RegExp;
   readonly secret?: RegExp;
   readonly tls?: ServerOptions;
-  /** Values of `Authorization` that are taken. */
+  /** The accepted `Authorization` header values. */
   readonly logins?: readonly string[];
 };
 const basic = `Basic ${Buffer.from('eve:se:cret').toString('base64')}`;

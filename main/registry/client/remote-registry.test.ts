@@ -1,5 +1,5 @@
-// The client of registries elsewhere against a real one on loopback: ours without its log, behind a login, and one that is
-// older than what screens ask for.
+// Tests the remote registry client against the local server on loopback, including a variant that lacks newer
+// endpoints.
 
 import { afterEach, expect, test } from 'vitest';
 import { openRegistry } from './open-registry.ts';
@@ -12,7 +12,7 @@ const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 const sent = (subject: string, text: string) => ({ subject, kind: 'AVRO' as const, text, references: [] });
 
-test('schemas are registered, judged, listed and read, with their changes in words', async () => {
+test('registers, checks, lists, reads and deletes schemas, and describes their changes', async () => {
   const { url, asked } = await startRegistry();
   const handlers = openRegistry(accessTo(url));
   expect(await handlers['schemas.list']({})).toEqual({ level: 'BACKWARD', subjects: [] });
@@ -49,7 +49,7 @@ test('schemas are registered, judged, listed and read, with their changes in wor
   expect((await handlers['schemas.list']({})).subjects).toEqual([]);
 });
 
-test('a schema that refers to others is read with them in one text', async () => {
+test('returns a schema with its references inlined', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url, { login: 'bearer' }, { registryPassword: 'my-token' }));
   const money = JSON.stringify({ type: 'record', name: 'Money', fields: [{ name: 'cents', type: 'long' }] });
@@ -63,7 +63,7 @@ test('a schema that refers to others is read with them in one text', async () =>
   expect(versions[0]?.usedBy).toEqual(['orders-value v1']);
 });
 
-test('a registry that lacks newer paths is asked in the old way', async () => {
+test('falls back to older endpoints when a registry lacks the newer ones', async () => {
   const { url } = await startRegistry({
     unknown: /^\/schemas\?|\/ids\/\d+\/versions|referencedby|\/versions\?verbose/,
   });
@@ -78,7 +78,7 @@ test('a registry that lacks newer paths is asked in the old way', async () => {
   expect((await handlers['schemas.check'](sent('orders-value', avro(id, note)))).conflict?.version).toBe(1);
 });
 
-test('subjects of all contexts are listed', async () => {
+test('lists the subjects of all contexts', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url));
   for (const subject of ['orders-value', ':.other:orders-value'])
@@ -87,14 +87,14 @@ test('subjects of all contexts are listed', async () => {
   expect(subjects.map(({ subject }) => subject).toSorted()).toEqual([':.other:orders-value', 'orders-value']);
 });
 
-test('a level that is not there can be removed', async () => {
+test('removing a compatibility level that is not set succeeds', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
   expect(await handlers['schemas.setLevel']({ subject: 'orders-value', level: null })).toBeNull();
 });
 
-test('a level is taken back alone: other settings of the subject stay', async () => {
+test('removing a compatibility level keeps the subject’s other settings', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
@@ -107,14 +107,14 @@ test('a level is taken back alone: other settings of the subject stay', async ()
   await handlers['schemas.setLevel']({ subject: 'orders-value', level: null });
   const left = { compatibilityLevel: 'BACKWARD', normalize: true, defaultMetadata: { properties: { owner: 'shop' } } };
   expect(await ask('GET')).toEqual(left);
-  // The level for all does not hold for it then.
+  // A subject that has other settings does not inherit the global level.
   await handlers['schemas.setLevel']({ subject: null, level: 'FULL' });
   const [row] = await handlers['schemas.rows']({ subjects: ['orders-value'] });
   expect(row).toMatchObject({ level: null, builtInLevel: 'BACKWARD' });
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBe('BACKWARD');
 });
 
-test('levels that a login may not see are unknown, not the default', async () => {
+test('reports levels that the credentials cannot read as unknown, not as the default', async () => {
   const { url } = await startRegistry({ secret: /^\/config/ });
   const handlers = openRegistry(accessTo(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));
@@ -123,7 +123,7 @@ test('levels that a login may not see are unknown, not the default', async () =>
   expect((await handlers['schemas.subject']({ subject: 'orders-value' })).level).toBeNull();
 });
 
-test('the latest version of a subject comes with what is needed to write by it', async () => {
+test('returns the latest version of a subject with its GUID and fields for producing', async () => {
   const { url } = await startRegistry();
   const handlers = openRegistry(accessTo(url));
   await handlers['schemas.register'](sent('orders-value', avro(id)));

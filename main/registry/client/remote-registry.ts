@@ -1,5 +1,5 @@
-// The Schemas screen and readers of messages on a registry that Highwater does not run: Confluent's, Karapace, Redpanda's,
-// Apicurio's. What one of them does not know is asked for in another way, or left out.
+// Implements the `schemas.*` endpoints on an external registry: Confluent, Karapace, Redpanda or Apicurio. When a
+// registry lacks an endpoint, the data is requested another way or omitted.
 
 import type {
   LatestView,
@@ -21,13 +21,13 @@ import type { RegistryPlace } from './registry-place.ts';
 import { bodyOf, conflictWith, type Sent } from './remote-verdict.ts';
 import { listOf, remoteSchema, type RemoteSchema } from './remote-schema.ts';
 
-/** Registries answer no more at once. */
+/** The largest page that registries return. */
 const pageSize = 1000;
 const pagesMax = 100;
-/** The newest of a subject. */
+/** Only this many of a subject's newest versions are loaded. */
 const versionsMax = 100;
 const requestsAtOnce = 8;
-/** Schemas never change under their id, nor under their version. */
+/** The cache size. Entries never go stale, because the schema for an id or version is immutable. */
 const keptMax = 5000;
 
 export class RemoteRegistry {
@@ -79,14 +79,14 @@ export class RemoteRegistry {
     };
   }
 
-  /** Registries remove all settings of a subject together: where it has others, the level alone is taken back. */
+  /** DELETE removes all of a subject's settings, so clear only the level if it has others. */
   async #deleteLevel(path: string): Promise<void> {
     const config = await this.#client.ask('GET', path).catch(unlessGone);
     if (hasOthersThanLevel(config)) await this.#client.ask('PUT', path, { compatibility: null });
     else await this.#client.ask('DELETE', path).catch(unlessWithoutLevel);
   }
 
-  /** One question for a thousand, where the registry knows it. */
+  /** Lists subjects with their latest versions, a thousand per request, if the registry supports `/schemas`. */
   async #subjects(): Promise<readonly SubjectView[]> {
     const found = new Map<string, RemoteSchema>();
     const everywhere = (await this.#hasContexts()) ? `&subjectPrefix=${encodeURIComponent(everyContext)}` : '';
@@ -98,7 +98,7 @@ export class RemoteRegistry {
         for (const each of answer) {
           const schema = remoteSchema(each);
           const known = found.get(schema?.subject ?? '');
-          // Some tell all versions, and some the same page again and again.
+          // Some registries ignore `latestOnly`, and some ignore paging and repeat the same page.
           if (schema?.subject && (known?.version ?? 0) < (schema.version ?? 0)) found.set(schema.subject, schema);
         }
         if (answer.length < pageSize || found.size === before) break;
@@ -110,12 +110,12 @@ export class RemoteRegistry {
     } catch (error) {
       if (!(error instanceof RemoteRefusal) || ![404, 405, 501].includes(error.errorCode)) throw error;
     }
-    // Without it each of them would be a request: the page asks for those that are looked at.
+    // Fall back to names only. Details cost a request per subject, so the page loads them for visible rows.
     const names = listOf(await this.#client.ask('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
-  /** Only then is there a word for all of them: others would look for subjects that begin with it. */
+  /** The all-contexts prefix is safe only if the registry has contexts. Other registries would match it literally. */
   async #hasContexts(): Promise<boolean> {
     try {
       return listOf(await this.#client.ask('GET', '/contexts')).length > 1;
@@ -125,7 +125,7 @@ export class RemoteRegistry {
     }
   }
 
-  /** Null: it has gone. */
+  /** Returns null if the subject no longer exists. */
   async #row(subject: string): Promise<SubjectView | null> {
     const [latest, levels] = await Promise.all([
       this.#version(subject, 'latest').catch(unlessGone),
@@ -184,7 +184,7 @@ export class RemoteRegistry {
     return { problem: null, known: known?.version ?? null, conflict, changes };
   }
 
-  /** The registry judges; the reasons are in our words where we find them, too. */
+  /** The registry decides compatibility. If the local check also finds reasons, its wording is used. */
   async #conflict(sent: Sent, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
@@ -198,7 +198,7 @@ export class RemoteRegistry {
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
 
-  /** Oldest first. */
+  /** Returns version numbers in ascending order. */
   async #versions(subject: string): Promise<readonly number[]> {
     return listOf(await this.#client.ask('GET', `${pathOf(subject)}/versions`))
       .filter((each) => typeof each === 'number')
@@ -214,22 +214,23 @@ export class RemoteRegistry {
     return { id: typeof id === 'number' ? id : (found?.id ?? 0), version: found?.version ?? 0 };
   }
 
-  /** In force; null: the registry does not tell us. */
+  /** Returns the effective compatibility level, or null if the registry does not reveal it. */
   async #level(subject: string): Promise<string | null> {
     const { level, builtInLevel } = await this.#ownLevel(subject);
     return level === undefined ? null : (level ?? builtInLevel ?? this.#defaultLevel());
   }
 
-  /** Without a level: whoever may read schemas may still not see settings. */
+  /** Omits `level` if it is unknown. Credentials that can read schemas may not be allowed to read settings. */
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
     try {
       const config = await this.#client.ask('GET', path);
       const level = levelOf(config);
-      // Apicurio says so also of subjects that have none of their own, for which the default holds.
+      // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasOthersThanLevel(config)) return { level };
-      // Confluent's names the level for all where a subject has only other settings, and goes by another one.
+      // For a subject that has only other settings, Confluent's registry reports the global level but enforces the
+      // built-in one.
       const inForce = levelOf(await this.#client.ask('GET', `${path}?defaultToGlobal=true`));
       return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
     } catch (error) {
@@ -238,7 +239,7 @@ export class RemoteRegistry {
     }
   }
 
-  /** Those that have no modes don't tell a missing level from NONE. */
+  /** Registries without `/mode` do not distinguish an unset level from NONE. */
   #hasModes(): Promise<boolean> {
     this.#modes ??= this.#client.ask('GET', '/mode').then(
       () => true,
@@ -294,7 +295,7 @@ export class RemoteRegistry {
     return { ...place, kind: schema.kind, text: parsed.standalone(), fields: fieldsOf(parsed) };
   }
 
-  /** In the default context; null: the registry does not know it, or no GUIDs. */
+  /** Returns the id in the default context, or null if the GUID is unknown or GUIDs are not supported. */
   async #idOf(guid: string): Promise<number | null> {
     const places = await this.#client.ask('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
     const own = listOf(places ?? []).find((each) => isObject(each) && each['context'] === '.');
@@ -302,7 +303,7 @@ export class RemoteRegistry {
     return typeof id === 'number' ? id : null;
   }
 
-  /** Null: nobody knows it. */
+  /** Returns null if the id is unknown or its references cannot be resolved. */
   async #forReading(id: number): Promise<SchemaForReading | null> {
     const known = this.#byId.get(id);
     if (known !== undefined) return known;
@@ -310,7 +311,7 @@ export class RemoteRegistry {
     if (schema === null) return null;
     const [place = { subject: schema.subject ?? '', version: schema.version ?? 0 }] = await this.#placesOf(id);
     const parsed = await this.#parsed(place.subject, schema).catch(unlessInvalid);
-    // Readers of messages ask less of a schema than a registry does.
+    // Decoders are more lenient than the registry's parser, so fall back to the raw text if it has no references.
     const text = parsed?.standalone() ?? (schema.references.length === 0 ? schema.text : null);
     if (text === null) return null;
     const found = { id, kind: schema.kind, text, ...place };
@@ -325,7 +326,7 @@ export class RemoteRegistry {
     return parseSchema(schema.kind, schema.text, { references: [...references.values()], isNew: false });
   }
 
-  /** What a schema refers to needs its own references first. */
+  /** Collects references depth-first, so that each comes after its own dependencies. */
   async #collect(
     parent: string,
     references: RemoteSchema['references'],
@@ -343,7 +344,7 @@ export class RemoteRegistry {
 
 const pathOf = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;
 
-/** Python's serializer registers compiled descriptors in base64, and Apicurio gives them back as they came. */
+/** Python's serializer registers compiled descriptors in Base64, and Apicurio returns them unchanged. */
 function readable({ kind, text }: RemoteSchema, parsed: ParsedSchema | null): string {
   return kind === 'PROTOBUF' && !text.includes('{') ? (parsed?.canonical ?? text) : text;
 }
@@ -364,13 +365,15 @@ function levelOf(answer: Json): string | null {
 
 const isGone = (error: unknown): boolean => error instanceof RemoteRefusal && /^40[45]/.test(String(error.errorCode));
 
-/** Not there, or not known to this registry. */
+/** Turns a "not found" or "not supported" error into null, and rethrows any other. */
 function unlessGone(error: unknown): null {
   if (isGone(error)) return null;
   throw error;
 }
 
-/** The subject has no level of its own, which is what was wanted. Other registries can't remove one at all. */
+/**
+ * These errors mean that the subject already has no level. Others, such as an unsupported DELETE, are real failures.
+ */
 const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
 
 function unlessWithoutLevel(error: unknown): void {
@@ -388,7 +391,7 @@ function keep<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
   map.set(key, value);
 }
 
-/** Some at a time, so that a registry is not flooded; answers in the order of the questions. */
+/** Maps items with limited concurrency, so that the registry is not flooded. Results keep the input order. */
 async function inTurns<Item, Answer>(items: readonly Item[], ask: (item: Item) => Promise<Answer>): Promise<Answer[]> {
   const answers: Answer[] = [];
   for (let from = 0; from < items.length; from += requestsAtOnce) {

@@ -1,15 +1,15 @@
-// A schema as registries answer it. Older ones and other makers leave much out: Avro has no type then, and nobody says when
-// something was registered. Pure.
+// Parses a schema from a registry response. Older and third-party registries omit fields, such as the schema type for
+// Avro and the registration time. Pure.
 
 import type { SchemaKind, SchemaReferenceView } from '../../contract/endpoints/schemas.ts';
 import { isObject, type Json } from './registry-client.ts';
 
 export type RemoteSchema = {
-  /** Null where it was asked for by its id. */
+  /** Null if the response omits it, as in a lookup by id. */
   readonly subject: string | null;
   readonly version: number | null;
   readonly id: number | null;
-  /** Since 8.0. */
+  /** Available since Confluent Schema Registry 8.0. */
   readonly guid: string | null;
   readonly kind: SchemaKind;
   readonly text: string;
@@ -17,7 +17,7 @@ export type RemoteSchema = {
   readonly registeredMs: number | null;
 };
 
-/** Null: it is none. */
+/** Returns null if the value is not a schema response. */
 export function remoteSchema(value: Json): RemoteSchema | null {
   if (!isObject(value) || typeof value['schema'] !== 'string') return null;
   const { subject, version, id, guid, schema: text, schemaType, references, ts } = value;

@@ -1,4 +1,4 @@
-// What a registry says of a schema that is not registered yet: whether it fits with all versions that the level asks for.
+// Asks a remote registry whether a new schema is compatible with all versions that the compatibility level covers.
 
 import type { InputOf } from '../../contract/contract.ts';
 import { isObject, RemoteRefusal, type Json, type RegistryClient } from './registry-client.ts';
@@ -6,7 +6,7 @@ import { listOf } from './remote-schema.ts';
 
 export type Sent = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
 
-/** The newest version that it does not fit with, and why in the registry's own words; null: compatible. */
+/** The newest incompatible version, with the registry's reasons. */
 export type RemoteConflict = { readonly version: number | 'latest'; readonly reasons: readonly string[] };
 
 export async function conflictWith(
@@ -20,7 +20,7 @@ export async function conflictWith(
   } catch (error) {
     if (!(error instanceof RemoteRefusal) || ![404, 405].includes(error.errorCode)) throw error;
   }
-  // Karapace, Redpanda and Apicurio judge against one version at a time.
+  // Karapace, Redpanda and Apicurio check against only one version per request.
   for (const version of await concerned()) {
     const answer = await client.ask('POST', `${path}/${version}?verbose=true`, bodyOf(sent));
     const conflict = readConflict(answer, version);
@@ -29,7 +29,7 @@ export async function conflictWith(
   return null;
 }
 
-/** Older registries know Avro only, and no name for it. */
+/** Omits `schemaType` for Avro, because older registries support only Avro and do not know the field. */
 export function bodyOf({ kind, text, references }: Sent): Json {
   return {
     schema: text,
@@ -43,7 +43,7 @@ function readConflict(answer: Json, asked: number | 'latest'): RemoteConflict | 
   if (isCompatible === true) return null;
   const texts = listOf(messages).filter((each) => typeof each === 'string');
   const version = texts.map((each) => /^\{oldSchemaVersion: (\d+)\}$/.exec(each)?.[1]).find((each) => each);
-  // Confluent's registry writes more than people want to read: the whole old schema, its level, names of error types.
+  // Keep only the descriptions. Confluent's registry also returns the whole old schema, the level and error type names.
   const reasons = texts
     .filter((each) => !/^\{(?:oldSchema|validateFields|compatibility)/.test(each))
     .map((each) => /description:'([\s\S]*?)'(?:, additionalInfo:[\s\S]*)?\}$/.exec(each)?.[1] ?? each);

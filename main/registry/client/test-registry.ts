@@ -1,5 +1,5 @@
-// The last steps of a connection's test: its schema registry, at each of its addresses. A step that fails says which setting
-// corrects it.
+// The last steps of a connection test, which check each address of the schema registry. A failed step names the setting
+// to fix.
 
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -9,7 +9,7 @@ import { notAllowed, notReached, notRegistry, type Cause } from './registry-caus
 
 type Tell = (step: ConnectionStep) => void;
 
-/** Never throws for what a registry does. */
+/** Reports registry failures as steps instead of throwing. */
 export async function testRegistry(access: RegistryAccess, onStep: Tell): Promise<void> {
   const { settings, clock } = access;
   let startedMs = clock.monotonicMs();

@@ -2,7 +2,7 @@
 
 import type { Incompatibility, ParsedSchema } from './parsed-schema.ts';
 
-/** Why a level does not allow one schema after the other. */
+/** Returns the reasons why `level` does not allow `next` to follow `old`. */
 export function reasonsOf(
   next: ParsedSchema,
   old: ParsedSchema,

@@ -14,7 +14,7 @@ function changes(type: SchemaType, old: unknown, next: unknown): readonly string
   );
 }
 
-test('Avro: fields added, removed and changed, and changes that readers do not notice', () => {
+test('Avro: lists added, removed and changed fields, and warns about changed units', () => {
   const money = (scale: number) => ({ type: 'bytes', logicalType: 'decimal', precision: 9, scale });
   const record = (fields: object[]) => ({ type: 'record', name: 'Order', fields });
   const old = record([
@@ -52,7 +52,7 @@ test('Avro: fields added, removed and changed, and changes that readers do not n
   ]);
 });
 
-test('Protobuf: a field is known by its number', () => {
+test('Protobuf: matches fields by number', () => {
   const old = 'message Order { optional int32 id = 1; optional string note = 2; oneof how { bool cash = 3; } }';
   const next = 'message Order { optional int64 id = 1; optional string remark = 2; } enum State { NEW = 0; }';
   expect(changes('PROTOBUF', old, next)).toEqual([
@@ -63,7 +63,7 @@ test('Protobuf: a field is known by its number', () => {
   ]);
 });
 
-test('JSON Schema: properties with their limits', () => {
+test('JSON Schema: describes properties with their limits', () => {
   const old = { type: 'object', properties: { id: { type: 'integer' }, note: { type: 'string', maxLength: 5 } } };
   const next = {
     type: 'object',

@@ -1,18 +1,18 @@
-// What changed between two schemas, in words. Also names changes that pass every compatibility check and still give values
-// another meaning: the scale of a decimal, the unit of a time. Pure.
+// Describes the changes between two schemas. Also warns about changes that pass every compatibility check but alter the
+// meaning of values, such as a decimal's scale or a time unit. Pure.
 
-/** One place of a schema that holds values. */
+/** One field or type in a flattened schema. */
 export type OutlinePart = {
-  /** By which it is found in another version; a Protobuf field keeps its number when it is renamed. */
+  /** Identifies the part across versions. For a Protobuf field it uses the number, which survives a rename. */
   readonly key: string;
   readonly name: string;
-  /** Its type and what else matters. */
+  /** Describes the type and its constraints. */
   readonly text: string;
-  /** How numbers are to be read, where the type does not say it. */
+  /** The unit or scale of a number, if it has a logical type. */
   readonly unit: string | null;
 };
 
-/** For who writes a value of the schema. */
+/** Lists a schema's fields for display in the produce form. */
 export function fieldsOf(schema: {
   outline(): readonly OutlinePart[];
 }): readonly { readonly name: string; readonly text: string }[] {
@@ -22,7 +22,7 @@ export function fieldsOf(schema: {
 export type SchemaChange = {
   readonly kind: 'added' | 'removed' | 'changed';
   readonly text: string;
-  /** Readers are not stopped, and read other values. */
+  /** Set if the change is compatible but makes readers interpret values differently. */
   readonly warning: string | null;
 };
 

@@ -1,4 +1,4 @@
-// The one way from a text to a schema of any format. Pure.
+// Parses an Avro, Protobuf or JSON schema. Pure.
 
 import { JsonProblem } from '../../serde/json/json-tree.ts';
 import { parseAvro } from './avro/avro-schema.ts';

@@ -1,4 +1,4 @@
-// What the registry needs of a schema, whatever its format. Pure.
+// The format-independent interface of a parsed schema. Pure.
 
 import type { OutlinePart } from './outline.ts';
 
@@ -7,41 +7,44 @@ export { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 export const schemaTypes = ['JSON', 'PROTOBUF', 'AVRO'] as const;
 export type SchemaType = (typeof schemaTypes)[number];
 
-/** A schema that another one uses: by the name that stands in its text. */
+/** A reference to another registered schema. `name` is how the schema text refers to it. */
 export type SchemaReference = { readonly name: string; readonly subject: string; readonly version: number };
 
-/** A reference with the text it leads to, the ones that it needs itself first. */
+/** A reference with its schema text. In a list, dependencies come before the references that use them. */
 export type ResolvedReference = { readonly name: string; readonly schema: string };
 
-/** Why data of one schema can't be read with another. */
+/** A reason why data written with one schema cannot be read with another. */
 export type Incompatibility = {
-  /** As Confluent's registry names it. */
+  /** The error type, as Confluent's registry names it. */
   readonly type: string;
-  /** Where in the schema. */
+  /** The location in the schema. */
   readonly path: string | null;
   readonly message: string;
 };
 
 export type ParseOptions = {
   readonly references: readonly ResolvedReference[];
-  /** A schema that is registered now must keep all rules; older ones were perhaps registered under looser ones. */
+  /** Whether to enforce all rules. Stored schemas may have been registered under looser ones. */
   readonly isNew: boolean;
 };
 
 export type ParsedSchema = {
   readonly type: SchemaType;
-  /** The text that is kept, and by which schemas are the same or not. */
+  /** The text that is stored and that determines schema identity. */
   readonly canonical: string;
-  /** The same for every way of writing the schema. */
+  /** Returns the normalized text, which does not depend on insignificant ordering or naming. */
   normalized(): string;
-  /** For the `format` of a request; the canonical text for a format that it does not know. */
+  /** Returns the text for a request's `format` parameter, or the canonical text if the format is unknown. */
   formatted(format: string): string;
-  /** The same for schemas that Confluent's registry takes for one, though their canonical texts differ. */
+  /**
+   * Returns a key that is equal for schemas that Confluent's registry treats as the same, even if their canonical texts
+   * differ.
+   */
   meaning(): string;
-  /** A text that holds everything it refers to, for readers of messages. */
+  /** Returns a text that includes all references, for decoding and encoding messages. */
   standalone(): string;
-  /** Its fields, one after another. */
+  /** Returns a flat list of the schema's fields. */
   outline(): readonly OutlinePart[];
-  /** Why this schema can't read what `writer` wrote. Both have the same type. */
+  /** Returns the reasons why this schema cannot read data written with `writer`, which must have the same format. */
   incompatibilities(writer: ParsedSchema, isLenient: boolean): readonly Incompatibility[];
 };

@@ -7,7 +7,7 @@ import { LoggedRegistry } from './logged-registry.ts';
 import { RegistryError } from '../registry-error.ts';
 
 const options = { normalize: false, force: false };
-/** Named after its number, so that each is another schema. */
+/** Returns a distinct schema for each number. */
 const schemaOf = (number: number) => ({
   schema: `{"type":"fixed","name":"F${number}","size":${number}}`,
   schemaType: 'AVRO' as const,
@@ -33,7 +33,7 @@ async function openRegistry(cluster: SimulatedCluster): Promise<LoggedRegistry> 
 const register = (logged: LoggedRegistry, subject: string, number: number) =>
   logged.write(() => logged.registry.registration.register(subject, schemaOf(number), options));
 
-test.each([1, 2, 3])('seed %i: what was acknowledged is there, whoever died meanwhile', async (seed) => {
+test.each([1, 2, 3])('seed %i: keeps every acknowledged schema while brokers are killed', async (seed) => {
   const cluster = new SimulatedCluster(seed);
   const { world } = cluster;
   await cluster.startAll();
@@ -47,7 +47,7 @@ test.each([1, 2, 3])('seed %i: what was acknowledged is there, whoever died mean
       try {
         acknowledged.set(number, (await register(logged, `s${number}`, number)).id);
       } catch (error) {
-        // No majority for too long: it was told so, and may be written all the same.
+        // The write timed out without a majority. It is not acknowledged, but may still be applied.
         if (!(error instanceof RegistryError)) throw error;
       }
     }
@@ -67,13 +67,13 @@ test.each([1, 2, 3])('seed %i: what was acknowledged is there, whoever died mean
   for (const [number, id] of acknowledged) {
     expect(anew.registry.withId(id, '')[0]?.schema, `id ${id}`).toBe(schemaOf(number).schema);
   }
-  // Both came to the same state, one by writing and one by reading.
+  // The writer and a registry that replayed the log must have the same state.
   const all = (each: LoggedRegistry) =>
     each.registry.state.subjects('all').map((name) => each.registry.state.versions(name, 'all'));
   expect(all(anew)).toEqual(all(logged));
 });
 
-test('a topic that was deleted is made anew, and the registry is empty like it', async () => {
+test('recreates a deleted topic and drops the old state', async () => {
   const cluster = new SimulatedCluster(7);
   const { world } = cluster;
   await cluster.startAll();
@@ -84,7 +84,7 @@ test('a topic that was deleted is made anew, and the registry is empty like it',
   expect(logged.registry.state.subjects('all')).toEqual(['new']);
 });
 
-test('without a majority a change times out, reads go on, and what was given up does not happen later', async () => {
+test('without a majority, writes time out, reads succeed, and queued writes are dropped', async () => {
   const cluster = new SimulatedCluster(8);
   const { world } = cluster;
   await cluster.startAll();
@@ -100,6 +100,6 @@ test('without a majority a change times out, reads go on, and what was given up 
   expect(logged.registry.versionOf('a', 1, false).id).toBe(1);
   await cluster.start(2, 3);
   await world.settle(register(logged, 'd', 4), 30_000);
-  // The first was under way and is written; the second had not begun.
+  // The write of b was in flight and completes. The write of c had not started.
   expect(logged.registry.state.subjects('all')).toEqual(['a', 'b', 'd']);
 });

@@ -1,5 +1,5 @@
-// The registry over its log: decisions are made one after another, each on what the one before it wrote, and answered once
-// that is written.
+// Connects the registry to its log. Writes are serialized: each is decided on the state that the previous one produced,
+// and gets its response only after its records are written.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,7 +10,7 @@ import type { Decision } from './operations/settings.ts';
 import { readRecord, writeRecord } from './state/records.ts';
 import { RegistryState } from './state/registry-state.ts';
 
-/** A request is answered by then; what it asked for may still be written. */
+/** A write gets a response within this time. After a timeout, it may still be applied. */
 const answerWithinMs = 15_000;
 
 export class LoggedRegistry {
@@ -29,16 +29,16 @@ export class LoggedRegistry {
     });
   }
 
-  /** Resolves when everything that the topic holds is known. Throws ClusterError when the cluster can't hold the topic. */
+  /** Resolves once the topic has been replayed. Throws ClusterError if the topic cannot be created or used. */
   open(): Promise<void> {
     return this.#log.open();
   }
 
-  /** Throws RegistryError: what was decided against, or a cluster that did not confirm it in time. */
+  /** Throws RegistryError if the request is rejected or the cluster does not confirm the write in time. */
   write<Answer>(decide: () => Decision<Answer>): Promise<Answer> {
     let isLate = false;
     const written = this.#last.then(async () => {
-      // Whoever asked was told that it failed: it must not happen much later.
+      // The caller has already received a timeout, so do not start the write this late.
       if (isLate) return null;
       const { records, answer } = decide();
       if (records.length > 0) await this.#log.append(records.map(writeRecord));
@@ -55,7 +55,7 @@ export class LoggedRegistry {
     });
   }
 
-  /** Resolves when nothing is being written any more. */
+  /** Resolves once no write is in progress. */
   async close(): Promise<void> {
     this.#log.close();
     await this.#last;

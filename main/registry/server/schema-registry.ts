@@ -1,4 +1,5 @@
-// A schema registry for a cluster: Confluent's REST API over the topic `_schemas`. One process, the only writer of its topic.
+// A cluster's schema registry server: Confluent's REST API, backed by the `_schemas` topic. It runs in one process and
+// must be the topic's only writer.
 
 import type { ServerOptions } from 'node:https';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -16,21 +17,21 @@ export type SchemaRegistryOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly host: string;
-  /** 0 picks a free one; null: everybody comes to the secured address. */
+  /** The plain HTTP port. 0 selects a free port, and null serves only the secured address. */
   readonly port: number | null;
-  /** A second address, for clients that log in, come over TLS, or both. */
+  /** An additional listener with authentication, TLS or both. */
   readonly secured?: SecuredAddress | null;
 };
 
 export type SecuredAddress = {
   readonly port: number;
   readonly tls: ServerOptions | null;
-  /** Brokers that know who may log in; null: nobody has to. */
+  /** The brokers that verify credentials, or null for no authentication. */
   readonly logins: Pick<ClusterLoginsOptions, 'brokers' | 'tls'> | null;
 };
 
 export class SchemaRegistry {
-  /** What screens ask. */
+  /** The `schemas.*` endpoints that the page uses. */
   readonly handlers: SchemaHandlers;
   readonly #options: SchemaRegistryOptions;
   readonly #client: ClusterClient;
@@ -45,7 +46,7 @@ export class SchemaRegistry {
     this.handlers = schemaHandlers(this.#logged);
   }
 
-  /** Resolves when it answers. Throws ClusterError when the cluster can't hold its topic. */
+  /** Resolves once the server is listening. Throws ClusterError if its topic cannot be created or used. */
   async start(): Promise<void> {
     await this.#logged.open();
     const routes = registryRoutes(
@@ -62,7 +63,7 @@ export class SchemaRegistry {
     this.#servers.push(await serveHttp({ host, port: secured.port, tls: secured.tls, requireLogin }, answer));
   }
 
-  /** Also while it starts, which then ends with an error. */
+  /** Can be called during `start`, which then rejects. */
   async close(): Promise<void> {
     const closed = this.#logged.close();
     await Promise.all(this.#servers.map((server) => server.close()));

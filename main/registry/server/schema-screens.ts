@@ -1,4 +1,4 @@
-// Answers the Schemas screen, and whoever reads messages by the id of their schema.
+// Implements the `schemas.*` endpoints on the local registry, for the Schemas screen and for decoding messages.
 
 import type {
   SchemaChangeView,
@@ -123,7 +123,7 @@ function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SentSchem
   return { schema: text, schemaType: kind, references, metadata: null, id: null, version: 0 };
 }
 
-/** What the registry refuses, a page shows like any refusal of the cluster. */
+/** Converts RegistryError to ClusterError, so that the page shows it like any other cluster error. */
 function refusing(handlers: SchemaHandlers): SchemaHandlers {
   const entries = Object.entries(handlers).map(([name, handler]) => [
     name,

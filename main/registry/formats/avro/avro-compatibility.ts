@@ -1,5 +1,5 @@
-// Whether a reader's schema can read what was written with another: the specification's schema resolution, with the kinds and
-// places of errors that Java's library names. Pure.
+// Checks whether a reader schema can read data written with a writer schema. Follows Avro's schema resolution rules,
+// with the error types and paths of the Java library. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import {
@@ -16,7 +16,7 @@ import {
 type Path = readonly (string | number)[];
 type Type = ReturnType<typeof typeOf>;
 
-/** What a reader of the key's type also takes. */
+/** Maps each reader type to the writer types that can be promoted to it. */
 const promotions: Readonly<Partial<Record<Type['kind'], readonly Type['kind'][]>>> = {
   long: ['int'],
   float: ['int', 'long'],
@@ -30,7 +30,10 @@ export function avroIncompatibilities(reader: AvroType, writer: AvroType): reado
 }
 
 class Comparison {
-  /** Pairs that were begun or judged: a record may hold itself. */
+  /**
+   * Results by reader and writer type. A pair in progress counts as compatible, which ends the recursion for recursive
+   * records.
+   */
   readonly #seen = new Map<Type, Map<Type, readonly Incompatibility[]>>();
 
   compare(readerType: AvroType, writerType: AvroType, path: Path): readonly Incompatibility[] {
@@ -71,7 +74,7 @@ class Comparison {
     return [{ type: 'TYPE_MISMATCH', path: pathText(path), message }];
   }
 
-  /** A reader must take whatever branch was written. */
+  /** The reader must accept every branch of the writer's union. */
   #writtenUnion(reader: Type, branches: readonly AvroType[], path: Path): readonly Incompatibility[] {
     return branches.flatMap((branch, index) => {
       const found = this.compare(reader, branch, [...path, index]);
@@ -91,7 +94,7 @@ class Comparison {
   }
 }
 
-/** Of one that is there under its name and under an alias Java's library can't tell which to read. */
+/** Finds the writer fields that match by name or alias. The Java library treats several matches as ambiguous. */
 function writtenFields(writer: RecordType, field: Field): readonly Field[] {
   return [field.name, ...field.aliases].flatMap((name) => writer.fields.find((each) => each.name === name) ?? []);
 }
@@ -101,7 +104,7 @@ function severalFields({ name, aliases }: Field, path: Path): Incompatibility {
   return { type: 'NAME_MISMATCH', path: pathText(path), message };
 }
 
-/** Namespaces do not count: only the last part of a name does. */
+/** Names are compared without their namespaces. */
 function differentName(reader: Named, writer: Named, path: Path): readonly Incompatibility[] {
   if (reader.name.name === writer.name.name) return [];
   if (reader.aliases.some((alias) => fullName(alias) === fullName(writer.name))) return [];

@@ -1,4 +1,4 @@
-// The fields of an Avro schema as a list, for differences in words. Pure.
+// Flattens an Avro schema into a list of fields, for describing changes. Pure.
 
 import { JsonNumber, printJson } from '../../../serde/json/json-tree.ts';
 import type { OutlinePart } from '../outline.ts';
@@ -17,7 +17,7 @@ export function avroOutline(root: AvroType): readonly OutlinePart[] {
   return own.kind === 'record' ? parts : [part('the schema', own, null), ...parts];
 }
 
-/** `inside`: records around, which may hold themselves. */
+/** `inside` holds the enclosing records, to stop at recursive types. */
 function fieldsOf(type: AvroType, path: string, inside: ReadonlySet<Named>): readonly OutlinePart[] {
   const own = typeOf(type);
   switch (own.kind) {

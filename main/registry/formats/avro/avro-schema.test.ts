@@ -23,7 +23,7 @@ test('prints attributes, namespaces and numbers as Java does', () => {
   );
 });
 
-test('schemas that differ in the order of properties mean the same and are normalised alike', () => {
+test('schemas that differ only in property order are equivalent and normalize to the same text', () => {
   const [one, other] = [
     parse('{"type":"long","zone":"utc","logicalType":"timestamp-millis","a":1}'),
     parse('{"a":1,"logicalType":"timestamp-millis","type":"long","zone":"utc"}'),
@@ -56,23 +56,23 @@ test.each([
     'the default 2147483648 of A.x does not fit its type',
   ],
   ['{"type":', 'it is not valid JSON: line 1, column 9: a JSON value is missing'],
-])('%s is refused: %s', (text, message) => {
+])('rejects %s: %s', (text, message) => {
   expect(() => parse(text)).toThrow(new InvalidSchema(message));
 });
 
-test('a default that does not fit is taken from older schemas, which were registered under looser rules', () => {
+test('accepts an invalid default in a previously registered schema', () => {
   const text = '{"type":"record","name":"A","fields":[{"name":"x","type":"int","default":"text"}]}';
   expect(parse(text, false).canonical).toBe(text);
 });
 
-test('namespaces and letters that registries took once are read, other signs in names never were taken', () => {
+test('accepts legacy namespaces and Unicode letters in old schemas, but never other characters in names', () => {
   const text = '{"type":"record","name":"Größe","namespace":"com.my-shop","fields":[{"name":"größe","type":"int"}]}';
   expect(parse(text, false).canonical).toBe(text);
   expect(() => parse(text)).toThrow(InvalidSchema);
   expect(() => parse(text.replaceAll('größe', 'order-id'), false)).toThrow('a field of com.my-shop.Größe has the name');
 });
 
-test('a field whose alias is the name of another written field has no one place to be read from', () => {
+test('a field whose name and alias match different writer fields is incompatible', () => {
   const schema = (aliases: string[]) => {
     const fields = [
       { name: 'a', type: 'int' },

@@ -1,4 +1,4 @@
-// The door to Avro: a text and its references in, a schema that can be compared out. Pure.
+// Parses an Avro schema and its references into a ParsedSchema. Pure.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
 import { avroIncompatibilities } from './avro-compatibility.ts';
@@ -35,7 +35,7 @@ class AvroSchema implements ParsedSchema {
     return avroText(this.#root, { known: [], isNormalized: false });
   }
 
-  /** With its references put into it, and without regard to the order of properties. */
+  /** Inlines references and ignores the order of properties. */
   meaning(): string {
     return avroText(this.#root, { known: [], isNormalized: true });
   }

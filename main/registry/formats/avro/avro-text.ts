@@ -1,5 +1,5 @@
-// Avro schemas as text: the canonical one, which is what Java's library prints, and the normalised one, in which properties
-// and aliases are sorted first. Pure.
+// Prints Avro schemas in canonical form, as the Java library does, or in normalized form, with sorted properties and
+// aliases. Pure.
 
 import { JsonNumber, printJson, type Json, type Printable } from '../../../serde/json/json-tree.ts';
 import { asJavaDouble, javaDouble } from '../../../serde/schemas/java-numbers.ts';
@@ -14,7 +14,7 @@ import {
 } from '../../../serde/schemas/avro/avro-types.ts';
 
 export type TextOptions = {
-  /** Full names of types that are defined elsewhere, and only named here. */
+  /** The full names of types that are defined elsewhere and printed by name only. */
   readonly known: Iterable<string>;
   readonly isNormalized: boolean;
 };
@@ -124,13 +124,13 @@ class Printer {
   }
 }
 
-/** Without its namespace where that is the one around it. A type named like one of Avro's own must always say it. */
+/** Omits the namespace if it equals the enclosing one, unless the name collides with a built-in Avro type. */
 function shortName(name: AvroName, space: string): string {
   const isAvros = isPrimitiveName(name.name) || complexTypeNames.includes(name.name);
   return name.space === space && !isAvros ? name.name : fullName(name);
 }
 
-/** A default of a floating-point field is printed as one once it went through Java's types. */
+/** When Java normalizes a schema, it prints the default of a float or double field as a floating-point number. */
 function typedDefault(type: AvroType, value: Json): Json {
   const own = type.kind === 'union' ? type.branches[0] : type;
   const isFloating = own?.kind === 'double' || own?.kind === 'float';

@@ -1,6 +1,6 @@
-// Whether every value that an older JSON Schema allows is one of a newer: keyword by keyword, as Confluent's registry judges.
-// What surprises most is the content model: an object that allows other properties may already have held the one that a new
-// schema adds, with any value. Pure.
+// Checks that a reader's JSON Schema accepts every value that a writer's schema allows, keyword by keyword, as
+// Confluent's registry does. Note the content model: adding a property to an object that allowed additional properties
+// is incompatible, because old data may already have that property with any value. Pure.
 
 import { changedPattern, fewerValues, numbers, problem, tighter, type Found, type Path } from './keyword-changes.ts';
 import { matchCount } from './match-count.ts';
@@ -14,7 +14,9 @@ export function jsonIncompatibilities(reader: Subschema, writer: Subschema, isLe
   return isLenient ? found.filter(({ type }) => !lenient.has(type)) : found;
 }
 
-/** What the lenient policy allows: it takes objects as if they held only what is named. */
+/**
+ * The incompatibilities that the LENIENT policy ignores. It assumes that objects have only their declared properties.
+ */
 const lenient: ReadonlySet<string> = new Set([
   'ADDITIONAL_PROPERTIES_NARROWED',
   'ADDITIONAL_PROPERTIES_REMOVED',
@@ -28,13 +30,14 @@ const lenient: ReadonlySet<string> = new Set([
 type Pairs = Map<SchemaNode, Set<SchemaNode>>;
 
 /**
- * Which schemas fit which, for the choices inside a comparison. Schemas may refer to each other in circles, so each pair counts as
- * fitting until something speaks against it, and what built on that is judged again.
+ * Memoizes which pairs of subschemas are compatible. Schemas can reference each other in cycles, so this is a
+ * fixed-point computation: each pair is assumed compatible until shown otherwise, and the remaining pairs are then
+ * checked again.
  */
 class Verdicts {
   readonly #refused: Pairs = new Map();
   readonly #known: Pairs = new Map();
-  /** Those that may still turn out not to fit. */
+  /** Pairs that are still assumed to be compatible. */
   #open: (readonly [was: Subschema, is: Subschema])[] = [];
 
   fits(was: Subschema, is: Subschema): boolean {
@@ -43,7 +46,7 @@ class Verdicts {
     return this.#refused.get(old)?.has(next) !== true;
   }
 
-  /** Judges all pairs that were asked for; false when that brought nothing new. */
+  /** Checks all queried pairs until the results are stable. Returns false if nothing changed. */
   settle(): boolean {
     let hasChanged = false;
     for (let wasRefused = true; wasRefused; hasChanged ||= wasRefused) {
@@ -61,7 +64,7 @@ class Verdicts {
   }
 }
 
-/** False: it was noted before. */
+/** Adds a pair to the set. Returns false if it was already there. */
 function note(pairs: Pairs, old: SchemaNode, next: SchemaNode): boolean {
   const known = pairs.get(old) ?? new Set();
   if (known.has(next)) return false;
@@ -72,7 +75,10 @@ function note(pairs: Pairs, old: SchemaNode, next: SchemaNode): boolean {
 class Comparison {
   readonly #compared: Pairs = new Map();
   readonly #verdicts: Verdicts;
-  /** Who reports goes through everything once, who judges looks at one pair and takes the verdicts on its parts. */
+  /**
+   * 'reports' visits the whole schema once and collects errors. 'judges' checks one pair and uses the memoized verdicts
+   * for its subschemas.
+   */
   readonly #task: 'reports' | 'judges';
 
   constructor(verdicts: Verdicts, task: 'reports' | 'judges') {
@@ -80,7 +86,7 @@ class Comparison {
     this.#task = task;
   }
 
-  /** `was`: what values were written with. `is`: what reads them. */
+  /** `was` is the writer's schema and `is` the reader's. */
   compare(was: Subschema, is: Subschema, path: Path): Found {
     if (this.#task === 'judges' && this.#compared.size > 0) {
       return this.#fits(was, is) ? [] : [problem('DOES_NOT_FIT', path, 'a part does not fit')];
@@ -112,7 +118,7 @@ class Comparison {
         : [problem('ENUM_ARRAY_CHANGED', [...path, 'const'], 'the constant changed')];
     }
     if (old.kind === 'not' && next.kind === 'not') {
-      // What is forbidden now must have been forbidden before.
+      // Everything that the reader forbids must also have been forbidden by the writer.
       if (this.#fits(next.schema, old.schema)) return [];
       return [problem('NOT_TYPE_EXTENDED', [...path, 'not'], 'more is forbidden than before')];
     }
@@ -121,13 +127,13 @@ class Comparison {
       : [problem('TYPE_CHANGED', path, `the type was ${old.kind} and is ${next.kind}`)];
   }
 
-  /** One of several choices is still what was there before. */
+  /** A schema that became a choice is compatible if one alternative accepts the old values. */
   #becameCombined(old: SchemaNode, next: CombinedNode): boolean {
     const isChoice = next.criterion !== 'allOf' || next.parts.length === 1;
     return isChoice && next.parts.some((part) => this.#fits(wrapped(old), part));
   }
 
-  /** What had to fit several schemas still fits the one that remained. */
+  /** An `allOf` that became a single schema is compatible if one of its parts is. */
   #wasCombined(old: CombinedNode, next: SchemaNode): boolean {
     const wasSum = old.criterion === 'allOf' || old.parts.length === 1;
     return wasSum && old.parts.some((part) => this.#fits(part, wrapped(next)));
@@ -170,7 +176,7 @@ class Comparison {
     return is === undefined ? [] : this.#added(name, old, is, next.required.has(name), path);
   }
 
-  /** Where it was written, it is now one of the others. */
+  /** A removed property in old data is now validated as an additional property. */
   #removed(name: string, was: Subschema, next: ObjectNode, path: Path): Found {
     const others = othersOf(next, name);
     if (others === 'anything') return [];
@@ -185,7 +191,7 @@ class Comparison {
     return [...found, problem('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
   }
 
-  /** Before it was named, it could be there as one of the others. */
+  /** An added property may already appear in old data as an additional property. */
   #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: Path): Found {
     const others = othersOf(old, name);
     const missing = isRequired && !is.hasDefault;
@@ -263,7 +269,7 @@ class Comparison {
     return was === null ? [problem('SCHEMA_ADDED', path, 'items could be anything')] : this.compare(was, is, path);
   }
 
-  /** The same rules as for properties, by place instead of name. */
+  /** Applies the rules for properties to a tuple position. */
   #item(index: number, old: ArrayNode, next: ArrayNode, path: Path): Found {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
@@ -293,11 +299,11 @@ class Comparison {
   }
 }
 
-/** What a property may be that an object does not name. */
+/** Returns the constraint on a property that the object does not declare. */
 function othersOf({ patterns, rest }: ObjectNode, name: string): Rest {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
-  // With patterns an object is no longer open to everything; without a schema for the others nothing covers them.
+  // An object with patterns no longer counts as open, so an unmatched name needs an `additionalProperties` schema.
   return rest === 'anything' && patterns.length > 0 ? 'nothing' : rest;
 }
 
@@ -305,7 +311,7 @@ function matches(pattern: string, name: string): boolean {
   try {
     return new RegExp(pattern).test(name);
   } catch {
-    // A pattern that only other languages know matches nothing here.
+    // A pattern that JavaScript cannot compile matches nothing.
     return false;
   }
 }

@@ -1,20 +1,20 @@
-// Where a `$ref` leads: into the schema itself, or into one of its references. Nothing is fetched. Pure.
+// Resolves `$ref` within a schema and its registered references. Nothing is fetched from the network. Pure.
 
 import { isArray, isObject, parseJson, type Json } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ResolvedReference } from '../parsed-schema.ts';
 
-/** A place in a document: the base is what relative references there begin from. */
+/** A location in a document. Relative references resolve against `base`. */
 export type JsonPlace = { readonly json: Json; readonly document: Json; readonly base: string };
 
-/** For schemas without an `$id`. */
+/** The base URI for schemas without an `$id`. */
 const noBase = 'schema:///';
 const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d-\d\d)\//;
-/** Schemas that name themselves this deep are still found. */
+/** The maximum depth at which `$id` and anchors are indexed. */
 const depthMax = 100;
 
 export class JsonDocuments {
   readonly root: JsonPlace;
-  /** By address without its fragment, and with it for anchors. */
+  /** Keyed by URI, which includes a fragment only for anchors. */
   readonly #places = new Map<string, JsonPlace>();
 
   constructor(document: Json, references: readonly ResolvedReference[]) {
@@ -28,7 +28,7 @@ export class JsonDocuments {
     }
   }
 
-  /** Throws InvalidSchema when there is nothing. */
+  /** Throws InvalidSchema if the reference cannot be resolved. */
   find(reference: string, from: JsonPlace): JsonPlace {
     const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
@@ -45,7 +45,7 @@ export class JsonDocuments {
     throw new InvalidSchema(`"$ref": "${reference}" leads nowhere${hint}`);
   }
 
-  /** Notes every schema in a document that has an address of its own. */
+  /** Indexes every subschema of a document that has an `$id` or an anchor. */
   #add(document: Json, base: string): JsonPlace {
     const note = (json: Json, around: string, depth: number): string => {
       if (depth > depthMax || typeof json !== 'object' || json === null) return around;
@@ -86,14 +86,14 @@ function follow(from: JsonPlace, pointer: string): JsonPlace | null {
   return { ...from, json };
 }
 
-/** Either place is found under both names. */
+/** `definitions` and `$defs` are interchangeable in pointers. */
 const otherName: Readonly<Record<string, string>> = { definitions: '$defs', $defs: 'definitions' };
 
 function decoded(fragment: string): string {
   try {
     return decodeURIComponent(fragment);
   } catch {
-    // A lone % stands for itself.
+    // Treat a stray % literally.
     return fragment;
   }
 }

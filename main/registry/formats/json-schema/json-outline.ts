@@ -1,4 +1,4 @@
-// The properties of a JSON Schema as a list, for differences in words. Pure.
+// Flattens a JSON Schema into a list of properties, for describing changes. Pure.
 
 import type { OutlinePart } from '../outline.ts';
 import type { SchemaNode, Subschema } from './schema-node.ts';
@@ -9,7 +9,7 @@ export function jsonOutline(root: Subschema): readonly OutlinePart[] {
   return [itself, ...propertiesOf(node, '', new Set())];
 }
 
-/** `inside`: schemas around, which may hold themselves. */
+/** `inside` holds the enclosing schemas, to stop at recursive ones. */
 function propertiesOf(node: SchemaNode, path: string, inside: ReadonlySet<SchemaNode>): readonly OutlinePart[] {
   if (inside.has(node)) return [];
   const around = new Set([...inside, node]);
@@ -66,7 +66,7 @@ function nodeText(node: SchemaNode): string {
   }
 }
 
-/** A part of another text: one that holds itself would never end. */
+/** Describes a nested schema without descending into lists or combinations, which can be recursive. */
 function shortText(node: SchemaNode): string {
   return node.kind === 'combined' ? node.criterion : node.kind === 'array' ? 'lists' : nodeText(node);
 }

@@ -12,7 +12,7 @@ const parse = (schema: unknown, references: Record<string, unknown> = {}) =>
 const breaks = (next: ReturnType<typeof parse>, old: ReturnType<typeof parse>, isLenient = false) =>
   next.incompatibilities(old, isLenient).map(({ type, path }) => `${type} ${path}`);
 
-test('numbers and the order of keys stay; the normal form sorts them', () => {
+test('preserves numbers and key order, and sorts keys when normalizing', () => {
   const schema = parse('{ "type": "number", "multipleOf": 0.10, "maximum": 12345678901234567890 }');
   expect(schema.canonical).toBe('{"type":"number","multipleOf":0.10,"maximum":12345678901234567890}');
   expect(schema.normalized()).toBe('{"maximum":12345678901234567890,"multipleOf":0.10,"type":"number"}');
@@ -29,7 +29,7 @@ test.each([
     { $ref: '#/$defs/own' },
     { definitions: { own: { type: 'integer' } } },
   ],
-])('$ref leads %s', (_name, property, around) => {
+])('resolves $ref %s', (_name, property, around) => {
   const amount = { $anchor: 'amount', type: 'integer' };
   const references = {
     'money.json': { type: 'integer', definitions: { amount } },
@@ -40,14 +40,14 @@ test.each([
   expect(breaks(order, plain)).toEqual(['TYPE_CHANGED #/properties/price']);
 });
 
-test('a schema that holds itself is compared once', () => {
+test('compares a recursive schema only once', () => {
   const tree = (type: string) =>
     parse({ type: 'object', properties: { value: { type }, left: { $ref: '#' }, right: { $ref: '#' } } });
   expect(breaks(tree('number'), tree('integer'))).toEqual([]);
   expect(breaks(tree('integer'), tree('number'))).toEqual(['TYPE_NARROWED #/properties/value']);
 });
 
-test('choices that refer to each other are judged quickly, and rightly', () => {
+test('compares mutually recursive alternatives quickly and correctly', () => {
   const node = (index: number) => ({ $ref: `#/definitions/n${index % 20}` });
   const graph = (leaf: string) => {
     const definitions = Object.fromEntries(
@@ -62,7 +62,7 @@ test('choices that refer to each other are judged quickly, and rightly', () => {
   expect(breaks(graph('string'), graph('integer'))).not.toEqual([]);
 });
 
-test('choices with parts that are only true or false come to a verdict', () => {
+test('compares alternatives that contain boolean schemas', () => {
   const choice = (part: boolean) =>
     parse({ anyOf: [{ type: 'object', properties: { a: part }, additionalProperties: false }, { type: 'string' }] });
   expect(breaks(choice(true), choice(true))).toEqual([]);
@@ -70,7 +70,7 @@ test('choices with parts that are only true or false come to a verdict', () => {
   expect(breaks(choice(false), choice(true))).not.toEqual([]);
 });
 
-test('since draft 2019-09 what stands beside a $ref counts, too', () => {
+test('applies keywords next to $ref from draft 2019-09 onwards', () => {
   const withLimit = (minimum: number, $schema: string) =>
     parse({ $schema, $defs: { n: { type: 'integer' } }, $ref: '#/$defs/n', minimum });
   const [modern, old] = ['https://json-schema.org/draft/2020-12/schema', 'http://json-schema.org/draft-07/schema#'];
@@ -78,7 +78,7 @@ test('since draft 2019-09 what stands beside a $ref counts, too', () => {
   expect(breaks(withLimit(5, old), withLimit(1, old))).toEqual([]);
 });
 
-test('keywords of draft 2019-09 and later mean nothing in a schema that does not name such a draft', () => {
+test('ignores 2019-09 keywords unless the schema declares that draft or a later one', () => {
   const closed = (properties: object, around: object) =>
     parse({ ...around, type: 'object', properties, unevaluatedProperties: false });
   const added = (around: object) =>
@@ -88,7 +88,7 @@ test('keywords of draft 2019-09 and later mean nothing in a schema that does not
   expect(added({ $schema: 'http://json-schema.org/draft-07/schema#' })).toBe(1);
 });
 
-test('the lenient policy lets an open object have a new property', () => {
+test('the lenient policy allows adding a property to an open object', () => {
   const [old, next] = [
     parse({ type: 'object', properties: { a: { type: 'integer' } } }),
     parse({ type: 'object', properties: { a: { type: 'integer' }, b: { type: 'string' } } }),
@@ -99,13 +99,13 @@ test('the lenient policy lets an open object have a new property', () => {
 
 const since2019 = { $schema: 'https://json-schema.org/draft/2019-09/schema' };
 
-test('expressions that only Java knows are no mistakes, nor is what an earlier version kept', () => {
+test('accepts Java-only patterns, and skips keyword checks for stored schemas', () => {
   expect(() => parse({ pattern: '(?i)\\p{Alpha}++\\Q[\\E' })).not.toThrow();
   const kept = { references: [], isNew: false };
   expect(() => parseSchema('JSON', JSON.stringify({ ...since2019, title: 5 }), kept)).not.toThrow();
 });
 
-test('what says nothing in draft 2020-12 changes nothing', () => {
+test('keywords that have no effect in draft 2020-12 do not affect compatibility', () => {
   const of = (rest: object) => parse({ $schema: 'https://json-schema.org/draft/2020-12/schema', ...rest });
   expect(breaks(of({ properties: {} }), of({}))).toEqual([]);
   const numbers = { type: 'array', contains: { type: 'number' } };
@@ -132,7 +132,7 @@ test.each([
     { $ref: 'other.json' },
     '"$ref": "other.json" leads nowhere. Register that schema and name it in "references" with this very name',
   ],
-])('%j is refused: %s', (schema, message) => {
+])('rejects %j: %s', (schema, message) => {
   expect(() => parse(schema)).toThrow(InvalidSchema);
   expect(() => parse(schema)).toThrow(message);
 });
@@ -140,7 +140,7 @@ test.each([
 test.each([
   ['without an address', {}],
   ['with an address of its own', { $id: 'https://example.org/types/amount' }],
-])('a schema with its references in it checks values by them: one %s', (_name, around) => {
+])('a standalone schema validates values against an inlined reference %s', (_name, around) => {
   const order = { $id: 'https://example.org/shop/order.json', properties: { price: { $ref: 'money.json' } } };
   const money = { ...around, type: 'object', properties: { cents: { $ref: '#/definitions/cents' } } };
   const schema = parse(order, { 'money.json': { ...money, definitions: { cents: { type: 'integer' } } } });

@@ -1,4 +1,4 @@
-// The door to JSON Schema: a text and its references in, a schema that can be compared out. Pure.
+// Parses a JSON Schema and its references into a ParsedSchema. Pure.
 
 import { isArray, isObject, JsonNumber, parseJson, printJson, type Json } from '../../../serde/json/json-tree.ts';
 import { asBigDecimal } from '../../../serde/schemas/java-numbers.ts';
@@ -51,12 +51,15 @@ class JsonSchema implements ParsedSchema {
   }
 }
 
-/** Throws InvalidSchema, and JsonProblem for a text that is not JSON. */
+/** Throws InvalidSchema, or JsonProblem if the text is not JSON. */
 export function parseJsonSchema(text: string, options: ParseOptions): ParsedSchema {
   return new JsonSchema(text, options);
 }
 
-/** Under the name by which `$ref` calls it. One with an address of its own is found under both. */
+/**
+ * Gives a reference the `$id` that `$ref` uses for it. A schema with a different `$id` is wrapped, so that both
+ * resolve.
+ */
 function withAddress({ name, schema }: ResolvedReference): readonly [string, Json] {
   const json = parseJson(schema);
   const own = isObject(json) ? (json.get('$id') ?? json.get('id')) : undefined;

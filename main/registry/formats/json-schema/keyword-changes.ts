@@ -1,4 +1,4 @@
-// Keywords that say something by themselves: what became stricter. Pure.
+// Detects stricter constraints in keywords that have no subschemas. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import type { Limits, NumberNode } from './schema-node.ts';
@@ -9,7 +9,7 @@ export type Found = readonly Incompatibility[];
 export function tighter(old: Limits, next: Limits, path: Path): Found {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
-    // maxLength: MAX_LENGTH.
+    // For example, maxLength becomes MAX_LENGTH.
     const name = keyword.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
     const at = [...path, keyword];
     if (was === undefined) return [problem(`${name}_ADDED`, at, `${keyword} ${is} was added`)];
@@ -41,7 +41,7 @@ function multiples(was: string | null, is: string | null, path: Path): Found {
   return [problem(type, path, `numbers were multiples of ${was} and must be multiples of ${is}`)];
 }
 
-/** Exact for decimals: 0.3 is a multiple of 0.1. */
+/** Scales to integers to avoid rounding errors, so that 0.3 is a multiple of 0.1. */
 function isMultiple(number: string, of: string): boolean {
   const digits = Math.max(...[number, of].map((each) => each.split('.')[1]?.length ?? 0));
   const whole = (text: string) => Math.round(Number(text) * 10 ** digits);

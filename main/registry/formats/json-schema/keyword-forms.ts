@@ -1,10 +1,10 @@
-// What each keyword of a JSON Schema may hold, by draft, as Confluent's registry takes it. What it passes over in a draft is not
-// looked at here either. Pure.
+// The value types that each JSON Schema keyword allows, by draft. Keywords that Confluent's registry ignores in a draft
+// are not checked here either. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema } from '../parsed-schema.ts';
 
-/** 6 is judged as 7, and 2019-09 as 2020-12. */
+/** Draft 6 is treated as 7, and 2019-09 as 2020-12. */
 export type Draft = 4 | 7 | 2020;
 
 type Form = readonly [what: string, fits: (value: Json) => boolean];
@@ -71,7 +71,7 @@ const forms: Readonly<Record<Draft, Readonly<Record<string, Form>>>> = {
   },
 };
 
-/** Schemas that say nothing for comparisons, but must be schemas. */
+/** Keywords whose subschemas do not affect compatibility but must still be valid. */
 const further: Readonly<Record<Draft, readonly string[]>> = {
   4: [],
   7: ['contains', 'propertyNames', 'if', 'then', 'else'],
@@ -85,7 +85,10 @@ export function draftOf(schema: Json): Draft {
   return /draft-04\//.test(named) ? 4 : 7;
 }
 
-/** Throws InvalidSchema. Returns the schemas in it that no comparison looks at. */
+/**
+ * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks do not visit, so that
+ * they can be validated too.
+ */
 export function checkForms(json: JsonObject, draft: Draft): readonly Json[] {
   for (const [keyword, value] of json) {
     const form = Object.hasOwn(forms[draft], keyword) ? forms[draft][keyword] : undefined;
@@ -98,7 +101,10 @@ export function checkForms(json: JsonObject, draft: Draft): readonly Json[] {
   ];
 }
 
-/** Java has expressions that JavaScript does not know. Without their end both refuse them, but where Java quotes. */
+/**
+ * Java supports patterns that JavaScript does not, so reject only unterminated groups and classes. Even those can be
+ * valid in Java with \Q quoting or the x flag.
+ */
 function isUnterminated(expression: string): boolean {
   try {
     return new RegExp(expression) === null;

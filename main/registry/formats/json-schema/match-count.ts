@@ -1,6 +1,6 @@
-// Pairing the choices of two schemas. Pure.
+// Pairs the alternatives of two schemas. Pure.
 
-/** How many can be paired at once (Kuhn's algorithm). */
+/** Returns the size of a maximum bipartite matching (Kuhn's algorithm). */
 export function matchCount<Item>(
   was: readonly Item[],
   is: readonly Item[],

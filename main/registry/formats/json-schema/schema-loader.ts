@@ -1,5 +1,5 @@
-// From JSON to nodes: checks that keywords hold what they must, and takes apart what several of them say together. Drafts 4 to
-// 2020-12. Pure.
+// Converts a JSON Schema (drafts 4 to 2020-12) to nodes. Validates keyword values and splits a schema with several
+// kinds of constraints into parts. Pure.
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
@@ -19,7 +19,7 @@ import {
 const types = ['string', 'number', 'integer', 'boolean', 'null', 'object', 'array'] as const;
 type TypeName = (typeof types)[number];
 
-/** Without a `type`, these tell what a schema is about. */
+/** Keywords that imply a type when `type` is absent. */
 const keywordsOf: readonly (readonly [type: TypeName, keywords: readonly string[]])[] = [
   ['string', ['minLength', 'maxLength', 'pattern']],
   ['array', ['items', 'prefixItems', 'additionalItems', 'minItems', 'maxItems', 'uniqueItems', 'contains']],
@@ -32,15 +32,15 @@ const keywordsOf: readonly (readonly [type: TypeName, keywords: readonly string[
   ],
   ['number', ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']],
 ];
-/** Without a meaning before draft 2019-09: Confluent's registry, too, passes over them there. */
+/** Ignored before draft 2019-09, as in Confluent's registry. */
 const modernKeywords: ReadonlySet<string> = new Set([
   ...['prefixItems', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties', 'unevaluatedItems'],
 ]);
-/** Their meaning went to others in draft 2019-09. */
+/** Replaced by other keywords in draft 2019-09 and later. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
 const criteria: readonly Criterion[] = ['allOf', 'anyOf', 'oneOf'];
 
-/** One for all places: comparing ends when it meets only pairs of nodes that it knows. */
+/** Shared instances, because a comparison terminates only when it meets pairs of nodes that it has seen. */
 const anything: SchemaNode = { kind: 'any' };
 const nothing: SchemaNode = { kind: 'never' };
 
@@ -48,9 +48,9 @@ export class SchemaLoader {
   readonly #documents: JsonDocuments;
   readonly #draft: Draft;
   readonly #isNew: boolean;
-  /** Parts that no comparison looks at. */
+  /** Subschemas that comparisons skip but that still need validating. */
   readonly #further: Subschema[] = [];
-  /** By what stands there: a schema that holds itself comes back to the same node. */
+  /** Keyed by the source JSON, so that a recursive schema resolves to the same node. */
   readonly #nodes = new Map<Json, SchemaNode>();
   readonly #making = new Set<Json>();
 
@@ -64,7 +64,7 @@ export class SchemaLoader {
     return this.#draft === 2020;
   }
 
-  /** Throws InvalidSchema when any part of the schema is none. */
+  /** Throws InvalidSchema if any part of the schema is invalid. */
   load(): Subschema {
     const root = this.#subschema(this.#documents.root);
     const checked = new Set<SchemaNode>();
@@ -73,7 +73,7 @@ export class SchemaLoader {
     return root;
   }
 
-  /** Makes all nodes once, so that faults come out when the schema is registered and not when it is compared. */
+  /** Builds every node eagerly, so that errors surface at registration and not during a later comparison. */
   #check(schema: Subschema, checked: Set<SchemaNode>): void {
     const node = schema.node();
     if (checked.has(node)) return;
@@ -98,7 +98,7 @@ export class SchemaLoader {
   #node(place: JsonPlace): SchemaNode {
     const known = this.#nodes.get(place.json);
     if (known !== undefined) return known;
-    // Parts are made later: only references to references come back here.
+    // Subschemas are built lazily, so only a cycle of `$ref`s can reenter here.
     if (this.#making.has(place.json)) throw new InvalidSchema('a "$ref" leads back to itself');
     if (typeof place.json === 'object') this.#making.add(place.json);
     const node = this.#made(place);
@@ -111,7 +111,7 @@ export class SchemaLoader {
     if (json === true) return anything;
     if (json === false) return nothing;
     if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
-    // What was kept before must go on being read.
+    // Validate only new schemas, so that stored ones remain readable.
     const further = this.#isNew ? checkForms(json, this.#draft) : [];
     this.#further.push(...further.map((each) => this.#subschema({ ...place, json: each })));
     const reference = json.get('$ref');
@@ -128,7 +128,7 @@ export class SchemaLoader {
     return parts.length === 1 ? only : { kind: 'combined', criterion: 'allOf', parts: parts.map(asSubschema) };
   }
 
-  /** What each group of keywords says for itself. */
+  /** Builds one node for each independent group of keywords. */
   #parts(given: JsonPlace & { readonly json: JsonObject }): SchemaNode[] {
     const json = this.#isModern ? modern(given.json) : withoutKeys(given.json, modernKeywords);
     const place = { ...given, json };
@@ -218,7 +218,7 @@ export class SchemaLoader {
     const tuple = prefix ?? (isArray(items) ? items : null);
     if (tuple !== null && !isArray(tuple)) throw new InvalidSchema('"prefixItems" must be a list of schemas');
     const isForAll = items !== undefined && tuple === null;
-    // Since 2020-12 `items` is for those behind the first ones.
+    // In 2020-12, `items` applies to the items after `prefixItems`.
     const restKeyword = prefix === undefined ? 'additionalItems' : 'items';
     return {
       kind: 'array',
@@ -237,7 +237,9 @@ export class SchemaLoader {
   }
 }
 
-/** Since draft 2019-09 names without a schema say nothing, and `contains` wants one item unless told otherwise. */
+/**
+ * Normalizes a schema of draft 2019-09 or later: drops keywords that have no effect, and defaults `minContains` to 1.
+ */
 function modern(json: JsonObject): JsonObject {
   const isEmpty = (keyword: string): boolean => {
     const value = json.get(keyword);
@@ -277,7 +279,7 @@ function partsOf(node: SchemaNode): readonly Subschema[] {
   }
 }
 
-/** A part of a schema that has no text of its own. */
+/** Wraps a node that has no source text of its own. */
 function asSubschema(node: SchemaNode, index: number): Subschema {
   return { node: () => node, text: `part ${index}`, hasDefault: false, isConnectBytes: false };
 }
@@ -287,7 +289,7 @@ function limitsOf(json: JsonObject, keywords: readonly string[]): Limits {
   for (const keyword of keywords) {
     const value = json.get(keyword);
     if (value instanceof JsonNumber) limits.set(keyword, Number(value.text));
-    // Draft 4 has `"exclusiveMaximum": true` beside "maximum".
+    // Draft 4 uses a boolean `exclusiveMaximum` together with `maximum`.
     else if (value !== undefined && typeof value !== 'boolean')
       throw new InvalidSchema(`"${keyword}" must be a number`);
   }
@@ -306,7 +308,7 @@ function textsOf(value: Json, keyword: string): readonly string[] {
   throw new InvalidSchema(`"${keyword}" must be a list of names`);
 }
 
-/** Draft 3 had a boolean there, which says nothing of an object's properties. */
+/** Ignores draft 3's boolean `required`, which does not refer to the object's properties. */
 function requiredOf(json: JsonObject): readonly string[] {
   const required = json.get('required') ?? false;
   return typeof required === 'boolean' ? [] : textsOf(required, 'required');
@@ -319,7 +321,7 @@ function textOf(json: JsonObject, keyword: string): string | null {
   return value;
 }
 
-/** Equal for values that are equal, whatever the order of their keys. */
+/** Prints a value with sorted keys, so that equal values have equal text. */
 function sortedText(value: Json): string {
   const sorted = (each: Json): Json => {
     if (isArray(each)) return each.map(sorted);

@@ -1,4 +1,5 @@
-// A JSON Schema as data for comparisons: one kind of value a node. What several keywords say at once is a combination. Pure.
+// The form of a JSON Schema that is used for comparisons. Each node constrains one kind of value, and several
+// constraints form a combined node. Pure.
 
 export type SchemaNode =
   | { readonly kind: 'any' }
@@ -13,17 +14,17 @@ export type SchemaNode =
   | { readonly kind: 'not'; readonly schema: Subschema }
   | CombinedNode;
 
-/** A schema below another one, made when it is asked for: it may hold itself. */
+/** A nested schema. Its node is built lazily, because schemas can be recursive. */
 export type Subschema = {
   readonly node: () => SchemaNode;
-  /** What stands there: equal texts are equal schemas. */
+  /** The source text, which is used to detect duplicate alternatives. */
   readonly text: string;
   readonly hasDefault: boolean;
-  /** Kafka Connect writes bytes and decimals as other types than it did once. */
+  /** Whether the schema is Kafka Connect's bytes type, whose JSON type has changed between Connect versions. */
   readonly isConnectBytes: boolean;
 };
 
-/** By keyword. */
+/** Numeric limits by keyword. */
 export type Limits = ReadonlyMap<string, number>;
 
 export type StringNode = { readonly kind: 'string'; readonly limits: Limits; readonly pattern: string | null };
@@ -33,7 +34,7 @@ export type NumberNode = {
   readonly limits: Limits;
   readonly multipleOf: string | null;
 };
-/** What may be there beside what is named: anything, nothing, or what fits a schema. */
+/** The constraint on additional properties or items: anything, nothing, or a schema. */
 export type Rest = 'anything' | 'nothing' | Subschema;
 
 export type ObjectNode = {
@@ -42,7 +43,7 @@ export type ObjectNode = {
   readonly patterns: readonly (readonly [pattern: string, schema: Subschema])[];
   readonly required: ReadonlySet<string>;
   readonly rest: Rest;
-  /** By property: others that must be there with it, or a schema for the whole. */
+  /** For each property, the other properties that it requires, or a schema that the whole object must then match. */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
   readonly limits: Limits;
 };

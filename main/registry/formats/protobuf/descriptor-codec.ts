@@ -1,12 +1,12 @@
-// Compiled descriptors (FileDescriptorProto) as bytes: the few messages of descriptor.proto, as a table. A library would bring
-// all of Protobuf for them, and every start would wait for it. Pure.
+// Encodes and decodes compiled descriptors (FileDescriptorProto), using a table of the few descriptor.proto messages
+// that are needed. A full Protobuf library would slow down every start. Pure.
 
 import { base128 } from '../../../core/base-128.ts';
 import { ByteReader } from '../../../serde/schemas/byte-reader.ts';
 
 /**
- * Per field its number and its kind: `text`, `number`, `flag` or another message; with `[]` a list, with `?` one whose absence
- * means something. Others that are absent are read as '', 0 or false.
+ * Each field has a number and a kind: `text`, `number`, `flag` or another message. `[]` marks a list, and `?` a field
+ * that is undefined when absent. Other absent fields default to '', 0 or false.
  */
 const shapes = {
   file: {
@@ -66,7 +66,7 @@ const shapes = {
     isInputStream: [5, 'flag?'],
     isOutputStream: [6, 'flag?'],
   },
-  // Options have the names that .proto files have for them, and their order.
+  // Options use their .proto names and are listed in the order in which they are printed.
   fileOptions: {
     java_package: [1, 'text?'],
     java_outer_classname: [8, 'text?'],
@@ -145,7 +145,7 @@ export type OptionsName = Extract<ShapeName, `${string}Options`>;
 type KindOf<Field> = Field extends readonly [number, infer Kind] ? Kind : never;
 type Scalars = { readonly text: string; readonly number: number; readonly flag: boolean };
 
-/** As it is read: lists are there, if empty. */
+/** A decoded descriptor. Lists are always present, even if empty. */
 export type Descriptor<Name extends ShapeName> = {
   readonly [Field in keyof Shapes[Name]]: Read<KindOf<Shapes[Name][Field]>>;
 };
@@ -156,7 +156,7 @@ type Read<Kind> = Kind extends `${infer Each}[]`
     : ReadOne<Kind>;
 type ReadOne<Kind> = Kind extends keyof Scalars ? Scalars[Kind] : Kind extends ShapeName ? Descriptor<Kind> : never;
 
-/** As it is written: what is left out is not set. */
+/** A descriptor to encode. Omitted fields are not written. */
 export type NewDescriptor<Name extends ShapeName> = {
   readonly [Field in keyof Shapes[Name]]?: Written<KindOf<Shapes[Name][Field]>> | undefined;
 };
@@ -203,7 +203,7 @@ type Values = Readonly<Record<string, unknown>>;
 const lengthDelimited = 2;
 const deepest = 100;
 
-/** Throws SchemaProblem for bytes that are none. */
+/** Throws SchemaProblem if the bytes are not a descriptor. */
 export function readDescriptorBytes(bytes: Uint8Array): Descriptor<'file'> {
   return read('file', bytes, 0) as Descriptor<'file'>;
 }
@@ -236,7 +236,9 @@ function readValue(reader: ByteReader, wireType: number): bigint | Uint8Array {
   return reader.take(Number(reader.varint('a length')), 'a value');
 }
 
-/** Nothing: it is not what the field holds, and means as little as an unknown field. Numbers may be packed into one value. */
+/**
+ * Decodes a field's values, including packed numbers. A value of the wrong wire type is ignored like an unknown field.
+ */
 function understood({ type, many }: Field, value: bigint | Uint8Array, depth: number): readonly unknown[] {
   if (type === 'flag') return typeof value === 'bigint' ? [value !== 0n] : [];
   if (type === 'number') {

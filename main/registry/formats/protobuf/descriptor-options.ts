@@ -1,13 +1,13 @@
-// Options as descriptors hold them. Those that programs define for themselves are left out: a descriptor has their numbers and
+// Converts options to and from descriptors. Custom options are dropped, because a descriptor has only their numbers and
 // not their names. Pure.
 
 import { optionsOf, type NewDescriptor, type OptionsName } from './descriptor-codec.ts';
 import { optionText, type OptionValue, type ProtoOption } from '../../../serde/schemas/protobuf/proto-file.ts';
 
-/** Of no meaning for who reads messages, and left out by Confluent's registry, too. */
+/** These options do not affect consumers, and Confluent's registry drops them too. */
 const passedOver: readonly string[] = ['message_set_wire_format', 'lazy', 'unverified_lazy', 'weak'];
 
-/** Options that are one of some words. */
+/** The values of enum-typed options. */
 const words: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   optimize_for: { SPEED: 1, CODE_SIZE: 2, LITE_RUNTIME: 3 },
   ctype: { STRING: 0, CORD: 1, STRING_PIECE: 2 },
@@ -32,7 +32,7 @@ function readValue(name: string, value: string | number | boolean): OptionValue 
   return word === undefined ? null : { kind: 'word', word };
 }
 
-/** undefined: none of the options is one that descriptors know. */
+/** Returns undefined if none of the options is a standard one. */
 export function writeOptions<Name extends OptionsName>(
   kind: Name,
   options: readonly ProtoOption[],

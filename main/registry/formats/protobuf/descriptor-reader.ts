@@ -1,4 +1,4 @@
-// A compiled descriptor (FileDescriptorProto) as the .proto file that it stands for: clients in Python register those. Pure.
+// Converts a compiled descriptor (FileDescriptorProto), which Python clients register, to a .proto syntax tree. Pure.
 
 import { SchemaProblem } from '../../../serde/schemas/byte-reader.ts';
 import { fieldTypes, labels, readDescriptorBytes, type Descriptor } from './descriptor-codec.ts';
@@ -16,7 +16,7 @@ import type {
 
 const fieldTypeNames = new Map<number, string>(Object.entries(fieldTypes).map(([name, type]) => [type, name]));
 
-/** null: these bytes are not a descriptor. */
+/** Returns null if the bytes are not a descriptor. */
 export function readDescriptor(bytes: Uint8Array): ProtoFile | null {
   const file = descriptorOf(bytes);
   if (file === null) return null;
@@ -71,7 +71,7 @@ function messageOf(message: Descriptor<'message'>, isProto3: boolean): Message {
   };
 }
 
-/** An `optional` field of proto3 is alone in a oneof that nobody wrote. */
+/** Ignores the synthetic oneof that wraps a proto3 `optional` field. */
 function oneofOf(field: Descriptor<'field'>): number | null {
   return field.isProto3Optional ? null : (field.oneof ?? null);
 }

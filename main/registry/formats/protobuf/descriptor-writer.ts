@@ -1,4 +1,4 @@
-// A .proto file as a compiled descriptor (FileDescriptorProto), so that a client needs no parser. Pure.
+// Compiles a .proto file to a descriptor (FileDescriptorProto), so that clients need no parser. Pure.
 
 import { fieldTypes, labels, writeDescriptorBytes, type NewDescriptor } from './descriptor-codec.ts';
 import { writeOptions } from './descriptor-options.ts';
@@ -14,7 +14,7 @@ import {
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { inner, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-/** What Confluent's registry calls a file that nobody named. */
+/** The name that Confluent's registry gives to an unnamed file. */
 const fileName = 'default';
 
 export function writeDescriptor(file: ProtoFile, names: ProtoNames): Uint8Array {
@@ -118,7 +118,7 @@ class DescriptorWriter {
     return { type: isEnum ? fieldTypes.enum : fieldTypes.message, typeName: type };
   }
 
-  /** A map is a list of messages that hold a key and a value. */
+  /** Descriptors represent a map as a repeated message with a key and a value. */
   #mapEntry(field: Field, scope: string): NewMessage[] {
     const map = mapTypeOf(field.type);
     if (map === null) return [];
@@ -147,7 +147,7 @@ function newEnum(type: ProtoEnum): NewDescriptor<'enum'> {
   };
 }
 
-/** `beyond`: 1 where a range's end is the first number that it does not hold. */
+/** `beyond` is 1 if range ends are exclusive, and 0 if they are inclusive. */
 function rangesOf(numbers: Numbers, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {
     if (typeof each === 'string') return [];
@@ -160,7 +160,7 @@ function namesOf(numbers: Numbers): string[] {
   return numbers.filter((each) => typeof each === 'string');
 }
 
-/** As protoc names it: `last_seen` has LastSeenEntry. */
+/** Names a map entry as protoc does: `last_seen` becomes LastSeenEntry. */
 function entryName(field: string): string {
   return `${field.replace(/(?:^|_)([a-z\d])/gi, (_all, letter: string) => letter.toUpperCase())}Entry`;
 }

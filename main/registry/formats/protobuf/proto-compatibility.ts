@@ -1,4 +1,5 @@
-// Whether data of one .proto file can be read with another: fields are known by their numbers, messages by their names. Pure.
+// Checks whether data written with one .proto file can be read with another. Fields are matched by number and messages
+// by name. Pure.
 
 import type { Incompatibility } from '../parsed-schema.ts';
 import {
@@ -13,7 +14,7 @@ import { inner, isMapEntry, type NamedType, type ProtoNames } from '../../../ser
 export type ProtoSide = { readonly file: ProtoFile; readonly names: ProtoNames };
 type Place = { readonly path: string; readonly reader: string; readonly writer: string };
 
-/** Types whose bytes can stand for each other. */
+/** Groups of wire-compatible types. */
 const wireGroups: readonly (readonly string[])[] = [
   ['int32', 'int64', 'uint32', 'uint64', 'bool', 'enum'],
   ['sint32', 'sint64'],
@@ -34,7 +35,7 @@ export function protoIncompatibilities(reader: ProtoSide, writer: ProtoSide): re
 class Comparison {
   readonly #reader: ProtoNames;
   readonly #writer: ProtoNames;
-  /** Messages of other files that were compared, or are being: they may hold themselves. */
+  /** Imported message pairs that were already visited, to stop at recursive types. */
   readonly #seen = new Set<string>();
 
   constructor(reader: ProtoNames, writer: ProtoNames) {
@@ -74,7 +75,7 @@ class Comparison {
     if (was.field.label === 'required') {
       return [problem('REQUIRED_FIELD_REMOVED', at(was), `the required field "${was.field.name}" was removed`)];
     }
-    // A oneof that is gone as a whole is no loss that its readers could see.
+    // Removing a whole oneof is compatible. Removing only some of its fields is not.
     const isPartOf = [...writer.values()].some((each) => each.oneof === was.oneof && reader.has(each.field.number));
     const remains = was.oneof !== null && (isPartOf || [...reader.values()].some(({ oneof }) => oneof === was.oneof));
     if (!remains) return [];
@@ -118,7 +119,7 @@ class Comparison {
     return inside.length === 0 ? [] : [...inside, changed];
   }
 
-  /** Messages of this file are compared where they are defined. */
+  /** Compares imported messages. Messages of this file are compared at their definition. */
   #referred(reader: NamedType, writer: NamedType): readonly Incompatibility[] {
     const pair = `${reader.fullName} ${writer.fullName}`;
     if (!(reader.isForeign || writer.isForeign) || this.#seen.has(pair)) return [];
@@ -140,7 +141,7 @@ function fieldsByNumber({ fields, oneofs }: Message): FieldsByNumber {
   return new Map(placed.map((each) => [each.field.number, each]));
 }
 
-/** Fields that could be set together, and now push each other out. */
+/** Finds fields that could be set together but are now in the same oneof. */
 function newlyExclusive(reader: Message, writer: FieldsByNumber, { path }: Place): readonly Incompatibility[] {
   return reader.oneofs.flatMap(({ name, fields }) => {
     const known = fields.flatMap(({ number }) => writer.get(number) ?? []);
@@ -155,7 +156,7 @@ function newlyExclusive(reader: Message, writer: FieldsByNumber, { path }: Place
   });
 }
 
-/** null: a message. */
+/** Returns the type's wire-compatible group, or null for a message. */
 function groupOf(type: string, named: NamedType | null): readonly string[] | null {
   const name = named?.kind === 'enum' ? 'enum' : type;
   return wireGroups.find((group) => group.includes(name)) ?? null;

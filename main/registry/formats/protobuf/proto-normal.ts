@@ -1,5 +1,5 @@
-// A .proto file in its normal form: fields by number, imports by name, full names of types. The order of messages stays, as it
-// is part of every message that is written. Also finds names that lead nowhere. Pure.
+// Normalizes a .proto file: sorts fields by number and imports by name, and fully qualifies type names. Message order
+// is kept, because message indexes in payloads depend on it. Also detects unresolved types. Pure.
 
 import {
   scalarTypes,
@@ -14,7 +14,7 @@ import {
 } from '../../../serde/schemas/protobuf/proto-file.ts';
 import { inner, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
 
-/** Throws InvalidSchema when a type is used that is not there. */
+/** Throws InvalidSchema if a type cannot be resolved. */
 export function normalProto(file: ProtoFile, names: ProtoNames): ProtoFile {
   const scope = names.packageName;
   return {
@@ -88,7 +88,7 @@ function normalField(field: Field, names: ProtoNames, scope: string): Field {
   return { ...field, label: null, type: `map<${map.key}, ${value}>`, options };
 }
 
-/** One for each message that is extended. */
+/** Merges the `extend` blocks of each extended message. */
 function normalExtensions(extensions: readonly Extend[], names: ProtoNames, scope: string): readonly Extend[] {
   const byName = new Map<string, Field[]>();
   for (const { name, fields } of extensions) {
@@ -103,7 +103,7 @@ function normalNumbers(reserved: readonly Numbers[]): readonly Numbers[number][]
   return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
 }
 
-/** Names come last. */
+/** Reserved names sort after numbers. */
 function startOf(each: Numbers[number]): number {
   return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
 }

@@ -1,4 +1,4 @@
-// The fields of a .proto file as a list, for differences in words. Pure.
+// Flattens a .proto file into a list of types and fields, for describing changes. Pure.
 
 import type { OutlinePart } from '../outline.ts';
 import type { Field, ProtoFile, ProtoType } from '../../../serde/schemas/protobuf/proto-file.ts';

@@ -1,4 +1,4 @@
-// Prints a .proto file the way Confluent's registry does: the text that is kept, hashed and compared. Pure.
+// Prints a .proto file as Confluent's registry does. This is the text that is stored, hashed and compared. Pure.
 
 import {
   fieldNumberMax,
@@ -36,7 +36,7 @@ export function protoText(file: ProtoFile): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Messages come first: their places in the file are part of every message that is written. */
+/** Prints messages before enums. Messages keep their order, because message indexes in payloads depend on it. */
 function typeLines(types: readonly ProtoType[]): Lines {
   return [
     ...types.flatMap((type) => (type.kind === 'message' ? messageLines(type) : [])),
@@ -92,7 +92,7 @@ function serviceLines({ name, options, methods }: Service): Lines {
   return block(`service ${name}`, [optionLines(options), methodLines]);
 }
 
-/** A blank line between sections. */
+/** Prints a block with a blank line between its sections. */
 function block(head: string, sections: readonly Lines[]): Lines {
   const filled = sections.filter((section) => section.length > 0);
   if (filled.length === 0) return [`${head} {}`];
@@ -126,7 +126,7 @@ function optionLines(options: readonly ProtoOption[]): Lines {
   return options.flatMap((option) => linesOf(`option ${optionText(option)};`));
 }
 
-/** Those of a field stand in brackets behind it. */
+/** Prints options in brackets, as they follow a field. */
 function listedOptions(options: readonly ProtoOption[]): string {
   return options.length === 0 ? '' : ` ${bracketed(options.map(optionText))}`;
 }

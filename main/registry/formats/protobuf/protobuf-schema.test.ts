@@ -78,12 +78,12 @@ service Shop {
 }
 `;
 
-test('everything but comments is kept, in a fixed order', () => {
+test('the canonical text keeps everything except comments, in a fixed order', () => {
   expect(parse(written).canonical).toBe(canonical);
   expect(parse(canonical).canonical).toBe(canonical);
 });
 
-test('the normal form has fields by number and full names', () => {
+test('the normalized text sorts fields by number and qualifies type names', () => {
   expect(parse(written).normalized()).toContain(`message Order {
   reserved 7;
   reserved 9 to 11;
@@ -95,7 +95,7 @@ test('the normal form has fields by number and full names', () => {
   repeated .shop.Order.Line lines = 3 [`);
 });
 
-test('a compiled descriptor is the same schema, with full names and maps as messages', () => {
+test('round-trips through a compiled descriptor, with maps as entry messages', () => {
   const compiled = parse(parse(written).formatted('serialized'));
   expect(compiled.canonical).toContain('  repeated PartsEntry parts = 2;\n');
   expect(compiled.canonical).toContain('    option map_entry = true;\n');
@@ -103,7 +103,7 @@ test('a compiled descriptor is the same schema, with full names and maps as mess
   expect(parse(written).incompatibilities(compiled, false)).toEqual([]);
 });
 
-test('a message of another file counts, too', () => {
+test('checks the compatibility of imported messages', () => {
   const using = (units: string) =>
     parseSchema('PROTOBUF', 'syntax = "proto3"; import "m.proto"; message A { M m = 1; }', {
       references: [{ name: 'm.proto', schema: `syntax = "proto3"; message M { ${units} units = 1; }` }],
@@ -124,6 +124,6 @@ test.each([
   ['message A { Nope a = 1; }', 'there is no type "Nope" in this schema or its references'],
   ['hello', 'line 1: "hello" does not begin anything that a file may hold'],
   ['message A { § }', 'line 1: "§" is not expected here'],
-])('%j is refused: %s', (text, message) => {
+])('rejects %j: %s', (text, message) => {
   expect(() => parse(text)).toThrow(new InvalidSchema(message));
 });

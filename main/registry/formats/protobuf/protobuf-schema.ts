@@ -1,5 +1,4 @@
-// The door to Protobuf: a .proto text, or a compiled descriptor in base64, and its references in, a schema that can be compared
-// out. Pure.
+// Parses a .proto text or a Base64 descriptor, and its references, into a ParsedSchema. Pure.
 
 import { InvalidSchema, type ParsedSchema, type ParseOptions } from '../parsed-schema.ts';
 import { readDescriptor } from './descriptor-reader.ts';
@@ -23,7 +22,7 @@ class ProtobufSchema implements ParsedSchema {
     this.#file = fileOf(text);
     this.#references = references.map(({ schema }) => fileOf(schema));
     this.#names = new ProtoNames(this.#file, this.#references);
-    // Finds types that are not there.
+    // Normalizing throws if a type cannot be resolved.
     if (isNew) normalProto(this.#file, this.#names);
     this.canonical = protoText(this.#file);
   }
@@ -37,7 +36,7 @@ class ProtobufSchema implements ParsedSchema {
     return Buffer.from(writeDescriptor(this.#file, this.#names)).toString('base64');
   }
 
-  /** Its own file comes first: places of messages count from there. */
+  /** The main file comes first, because message indexes refer to it. */
   standalone(): string {
     return [this.#file, ...this.#references].map(protoText).join('\n');
   }

@@ -1,4 +1,4 @@
-// One request as the routes see it, with its parameters read and checked. Pure.
+// An HTTP request as routes see it, with parsed and validated parameters. Pure.
 
 import {
   isArray,
@@ -28,12 +28,12 @@ export class Call {
     this.#body = body;
   }
 
-  /** A part of the path; '' where the route has none. */
+  /** Returns a path parameter, or '' if the route does not have it. */
   parameter(name: string): string {
     return this.#parameters.get(name) ?? '';
   }
 
-  /** A version of the path: a number from 1, `latest` or −1. */
+  /** The version in the path: a positive number, or −1 for `latest`. */
   get version(): number {
     const given = this.parameter('version');
     if (given === 'latest' || given === '-1') return -1;
@@ -64,7 +64,7 @@ export class Call {
     return this.isSet('deletedOnly') ? 'deleted' : this.isSet('deleted') ? 'all' : 'live';
   }
 
-  /** The part of a list that `offset` and `limit` ask for. */
+  /** Applies the `offset` and `limit` query parameters. */
   page<Item>(items: readonly Item[], limitMax = Infinity): readonly Item[] {
     const offset = this.#count('offset') ?? 0;
     return items.slice(offset, offset + Math.min(limitMax, this.#count('limit') ?? limitMax));
@@ -72,7 +72,7 @@ export class Call {
 
   #count(name: string): number | null {
     const given = this.text(name);
-    // A negative limit means none, as in Confluent's registry.
+    // A negative limit means no limit, as in Confluent's registry.
     if (given === '' || /^-\d+$/.test(given)) return null;
     if (/^\d+$/.test(given)) return Number(given);
     throw new RegistryError('notFound', `${name} must be a whole number, not "${given}"`);

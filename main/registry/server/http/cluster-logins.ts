@@ -1,5 +1,5 @@
-// Who may use the registry where clients of the cluster log in: whoever can log in to a broker. It is asked over the wire, so
-// that users who came later, and changed passwords, count, too.
+// Authenticates registry clients by logging in to a broker with their credentials. Asking a broker means that new users
+// and changed passwords are picked up.
 
 import { createHash } from 'node:crypto';
 import { NetworkError, type Runtime } from '../../../runtime/runtime.ts';
@@ -11,17 +11,20 @@ import { RegistryError } from '../../registry-error.ts';
 
 export type ClusterLoginsOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
-  /** Listeners that ask for a login. */
+  /** Listeners that require SASL authentication. */
   readonly brokers: readonly NodeEndpoint[];
   readonly tls: ClientTlsContext | null;
 };
 
-/** Serializers send the password with each request, and a login takes a broker some milliseconds. */
+/**
+ * Successful logins are cached, because serializers send the password with every request and a broker login takes
+ * milliseconds.
+ */
 const rememberedMs = 60_000;
 const rememberedMax = 1000;
 const connectTimeoutMs = 2000;
 const requestTimeoutMs = 5000;
-/** PLAIN knows the users of the command line only, and they can use the others, too. */
+/** PLAIN comes last: it knows only the users from the command line, who can also use SCRAM. */
 const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN'] as const;
 
 export class ClusterLogins {
@@ -32,7 +35,7 @@ export class ClusterLogins {
     this.#options = options;
   }
 
-  /** `header`: Authorization of HTTP. Throws RegistryError for whoever can't log in. */
+  /** `header` is the HTTP Authorization header. Throws RegistryError if authentication fails. */
   async require(header: string | undefined): Promise<void> {
     const [, encoded = ''] = /^basic\s+(\S+)\s*$/i.exec(header ?? '') ?? [];
     const [, user = '', password = ''] = /^([^:]*):(.*)$/s.exec(Buffer.from(encoded, 'base64').toString('utf8')) ?? [];

@@ -13,7 +13,7 @@ afterEach(() => server.close());
 
 type Answer = { readonly status: number | undefined; readonly type: string | undefined; readonly body: unknown };
 
-/** Not `fetch`, which sets headers by itself. */
+/** Uses node:http, because `fetch` adds headers of its own. */
 function ask(headers: Record<string, string>, body = '', method = 'POST'): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const sent = request({ port: server.port, host: '127.0.0.1', path: '/subjects', method, headers }, (response) => {
@@ -35,7 +35,7 @@ test.each([
   [{ accept: 'application/json' }, 'application/json'],
   [{ accept: 'text/html, application/vnd.schemaregistry+json;q=0.5' }, 'application/vnd.schemaregistry+json'],
   [{ accept: 'application/json;q=0.5, application/vnd.schemaregistry.v1+json' }, ours],
-])('%j is answered with %s', async (headers, type) => {
+])('responds to %j with content type %s', async (headers, type) => {
   expect(await ask(headers)).toMatchObject({ status: 200, type });
 });
 
@@ -44,12 +44,12 @@ test.each([
   ['a body that is not JSON', { 'content-type': 'text/plain' }, 415],
   ['a script of a web page', { origin: 'https://example.org' }, 403],
   ['a page that gave this machine a name of its own', { host: 'evil.example.org:8081' }, 403],
-])('%s is refused', async (_name, headers, status) => {
+])('rejects %s', async (_name, headers, status) => {
   expect(await ask(headers, '{}')).toMatchObject({ status, type: ours, body: { error_code: status } });
 });
 
 test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:8081', 'registry:8081'])(
-  'clients may call this machine %s',
+  'accepts the Host header %s',
   async (host) => {
     expect(await ask({ host }, '{}')).toMatchObject({
       status: 200,
@@ -58,6 +58,6 @@ test.each(['localhost', '127.0.0.1:8081', '[::1]:8081', 'host.docker.internal:80
   },
 );
 
-test('a body beyond any schema is refused', async () => {
+test('rejects an oversized body', async () => {
   expect(await ask({}, ' '.repeat(5_000_000))).toMatchObject({ status: 413 });
 });

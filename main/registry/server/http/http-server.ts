@@ -1,4 +1,5 @@
-// The registry's HTTP: content types, bodies, errors. On this machine only, and not for scripts of web pages.
+// The registry's HTTP server: content negotiation, request bodies and error responses. It rejects requests from web
+// pages and for non-local host names.
 
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { ServerOptions } from 'node:https';
@@ -13,11 +14,11 @@ export type HttpServer = { readonly port: number; close(): Promise<void> };
 
 export type HttpPlace = {
   readonly host: string;
-  /** 0 picks a free one. */
+  /** 0 selects a free port. */
   readonly port: number;
-  /** Present: it is HTTPS. */
+  /** If set, the server uses HTTPS. */
   readonly tls?: ServerOptions | null;
-  /** Present: asked before each request, with its Authorization. */
+  /** If set, called with the Authorization header before each request. */
   readonly requireLogin?: ((header: string | undefined) => Promise<void>) | null;
 };
 
@@ -27,9 +28,9 @@ const served = [
   'application/json',
 ] as const;
 const taken: readonly string[] = [...served, 'application/octet-stream'];
-/** Larger than any message of Kafka's default size, which a schema must fit into. */
+/** Larger than Kafka's default maximum message size, which already limits a schema. */
 const bodyBytesMax = 4 * 1024 * 1024;
-/** Names that no public domain has: a page from elsewhere can't point one of them at this machine. */
+/** Host names that cannot be public domains, so that a remote page cannot use them for DNS rebinding. */
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function serveHttp(
@@ -91,7 +92,7 @@ function refusalOf(error: unknown): { readonly status: number; readonly code: nu
   return { status: 500, code: errorCodes.failed, message };
 }
 
-/** The first type that the client takes and we have. */
+/** Picks the supported content type that the client prefers. */
 function acceptedType(accept = '*/*'): string {
   const wanted = accept.split(',').map((each) => {
     const [type = '', ...parameters] = each.split(';').map((part) => part.trim().toLowerCase());
@@ -106,8 +107,8 @@ function acceptedType(accept = '*/*'): string {
 }
 
 /**
- * A page in a browser must not change schemas behind the back of who looks at it: its scripts send an Origin, or reach this
- * machine under a name of their own.
+ * Stops web pages from changing schemas without the user's knowledge. Their requests either carry an Origin header or,
+ * with DNS rebinding, a foreign Host.
  */
 function requireLocal({ headers }: IncomingMessage): void {
   const host = (headers.host ?? 'localhost').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');

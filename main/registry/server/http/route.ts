@@ -1,22 +1,22 @@
-// What a route is, and how a path finds its own. Pure.
+// Route definitions and path matching. Pure.
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import type { Decision } from '../operations/settings.ts';
 import type { Call } from './call.ts';
 
-/** Decides once everything before is written, and answers once the decision is. */
+/** Runs `decide` after all earlier writes have finished, and resolves once its records are written. */
 export type Write = <Answer>(decide: () => Decision<Answer>) => Promise<Answer>;
 
 export type Answer = Printable | BareText;
 
 export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
-  /** `{name}` stands for one part of a path. */
+  /** `{name}` matches one path segment. */
   readonly path: string;
   readonly answer: (call: Call) => Answer | Promise<Answer>;
 };
 
-/** An answer that is a schema's text itself, not JSON that holds it. */
+/** A response body that is sent as is, without JSON encoding. */
 export class BareText {
   readonly text: string;
   constructor(text: string) {
@@ -24,7 +24,7 @@ export class BareText {
   }
 }
 
-/** The parts of a path that a route names; null: it is another path. */
+/** Returns the path parameters, or null if the route does not match. */
 export function parametersOf(route: Route, parts: readonly string[]): Map<string, string> | null {
   const expected = partsOf(route.path);
   if (expected.length !== parts.length) return null;

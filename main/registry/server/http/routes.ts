@@ -1,4 +1,4 @@
-// Confluent's REST API: all routes, and how a request finds its own.
+// The routes of Confluent's REST API, and request dispatch.
 
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
@@ -9,7 +9,7 @@ import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
 import { settingRoutes } from './setting-routes.ts';
 import { subjectRoutes } from './subject-routes.ts';
 
-/** Of the API that is served: some clients choose by it what they ask for. */
+/** The reported API version. Some clients use it to decide which endpoints to call. */
 const apiVersion = '8.5.0-0';
 
 export function registryRoutes(registry: Registry, write: Write, clusterId: () => string): readonly Route[] {
@@ -37,7 +37,7 @@ export type RegistryRequest = { readonly method: string; readonly url: string; r
 export async function answerTo(routes: readonly Route[], { method, url, body }: RegistryRequest): Promise<Answer> {
   const { pathname, searchParams } = new URL(url, 'http://localhost');
   const all = partsOf(pathname).map(decoded);
-  // /contexts/.NAME/subjects is /subjects of that context.
+  // /contexts/.NAME/subjects means /subjects within that context.
   const context = all[0] === 'contexts' && all.length > 2 ? (all[1] ?? null) : null;
   const parts = context === null ? all : all.slice(2);
   const matching = routes.flatMap((route) => {

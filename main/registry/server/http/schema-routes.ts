@@ -1,4 +1,4 @@
-// Schemas by their ids and GUIDs, and all of them; whether one would be compatible.
+// Routes that list schemas, look them up by id or GUID, and check compatibility.
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import { errorCodes, RegistryError } from '../../registry-error.ts';
@@ -11,7 +11,7 @@ import { BareText, type Route } from './route.ts';
 import { isUnder } from './subject-prefix.ts';
 import { versionView } from './views.ts';
 
-/** As many as Confluent's registry gives at once. */
+/** The page size limit of Confluent's registry. */
 const schemasMax = 1000;
 
 export function schemaRoutes(registry: Registry): readonly Route[] {
@@ -34,7 +34,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       method: 'GET',
       path: '/schemas',
       answer: (call) => {
-        // Unlike the list of subjects, it has those of the default context unless others are asked for.
+        // Unlike /subjects, this lists only the default context unless a prefix is given.
         const subjects = state.subjects(call.filter).filter(isUnder(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);

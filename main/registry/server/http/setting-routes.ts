@@ -1,4 +1,4 @@
-// Compatibility levels, modes and contexts.
+// Routes for compatibility levels, modes and contexts.
 
 import { RegistryError } from '../../registry-error.ts';
 import { deleteContext } from '../operations/deletion.ts';
@@ -96,7 +96,7 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
   ];
 }
 
-/** Whose setting is meant: the default context's is everybody's. */
+/** Returns the subject or context that a setting applies to, or null for the global setting. */
 function settingOf(call: Call): string | null {
   const subject = normalSubject(call.parameter('subject'));
   return subject === '' ? null : subject;

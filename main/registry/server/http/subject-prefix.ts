@@ -1,8 +1,8 @@
-// Which subjects a list shows. Pure.
+// Filters subjects by the `subjectPrefix` parameter. Pure.
 
 import { contextOf, everyContext, splitSubject } from '../../subjects.ts';
 
-/** `:.:` are those of the default context alone, nothing or `:*:` those of all. */
+/** `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts. */
 export function isUnder(prefix: string): (subject: string) => boolean {
   if (prefix.startsWith(everyContext)) {
     const inContext = prefix.slice(everyContext.length);

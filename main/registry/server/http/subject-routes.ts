@@ -1,4 +1,4 @@
-// Subjects and their versions: list, register, find, delete.
+// Routes that list, register, find and delete subjects and versions.
 
 import { RegistryError } from '../../registry-error.ts';
 import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
@@ -27,7 +27,7 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
       path: '/subjects/{subject}/versions',
       answer: (call) => {
         const subject = subjectOf(call);
-        // Whether the subject is there is one question, which of its versions are wanted another.
+        // Throws if the subject does not exist. An existing subject may still have no versions that match the filter.
         registry.versionsOf(subject, call.filter === 'live' ? 'live' : 'all');
         const isNegative = call.isSet('deletedAsNegative');
         const versions = state.versions(subject, isNegative ? 'all' : call.filter);
@@ -66,7 +66,7 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/referencedby',
       answer: (call) => {
-        // Of a deleted version, too: it is why it can't be deleted for good.
+        // Include soft-deleted versions, since their references explain why a permanent delete fails.
         const { subject, version } = registry.versionOf(subjectOf(call), call.version, true);
         const ids = state.referringTo(subject, version, call.filter).map(({ id }) => id);
         return call.page([...new Set(ids)].sort((a, b) => a - b));

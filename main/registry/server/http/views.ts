@@ -1,4 +1,4 @@
-// Schemas and settings as answers hold them: the same parts in the same order as Confluent's registry. Pure.
+// Response bodies for schemas and settings, with the same fields in the same order as Confluent's registry. Pure.
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import type { Registered } from '../operations/registration.ts';
@@ -19,7 +19,7 @@ export function schemaParts({ guid, schemaType, references, metadata, schema }: 
 
 type Changes = { readonly [key: string]: Printable };
 
-/** Everything of a stored version. `changes`: undefined leaves a part out. */
+/** The full response for a stored version. `changes` overrides fields, and undefined omits one. */
 export function versionView(version: SchemaVersion, { maxId, ...changes }: Changes = {}): Printable {
   const { subject, version: number, id, ruleSet, writtenMs, deleted } = version;
   const { schema, ...parts } = schemaParts(version);
@@ -37,7 +37,7 @@ export function versionView(version: SchemaVersion, { maxId, ...changes }: Chang
   };
 }
 
-/** A change is answered in the words of the request. */
+/** The response to a config update uses the request's field name, `compatibility`. */
 export function changedConfig({ compatibilityLevel, ...config }: StoredConfig): Printable {
   const entries = Object.entries(configValue({ ...config, compatibilityLevel: compatibilityLevel ?? '' }));
   return new Map(

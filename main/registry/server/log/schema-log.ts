@@ -1,6 +1,9 @@
-// Reads and writes the topic of schemas over the wire, as its only writer. A batch that got no clear answer is sent again until
-// it gets one, under the same producer id and sequence: a broker that has it already does not append it twice, and nothing that
-// comes later can overtake it. So what is decided next always builds on what the log holds.
+// Reads and writes the `_schemas` topic over the Kafka protocol, as its only writer.
+//
+// A batch whose outcome is unknown is retried with the same producer id and sequence until the outcome is known. A
+// broker that already has the batch does not append it twice, and no later batch can overtake it. Every decision is
+// therefore based on what the log really contains. Otherwise, a delayed write could give one id or version to two
+// schemas.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../../cluster/cluster-error.ts';
@@ -22,11 +25,11 @@ import { schemasTopic } from '../../../core/internal-topics.ts';
 
 export type LoggedRecord = RecordText & { readonly timestamp: number };
 
-/** Who keeps what the records add up to. */
+/** The state machine that the records are applied to. */
 export type Replay = {
-  /** In the order of the log. */
+  /** Receives records in log order. */
   apply(records: readonly LoggedRecord[]): void;
-  /** The log is not what it was: everything comes anew. */
+  /** Discards all state, because the log is about to be replayed from the start. */
   reset(): void;
 };
 
@@ -35,7 +38,7 @@ const requestTimeoutMs = 5000;
 const retryMs = 50;
 const fetchBytesMax = 4 * 1024 * 1024;
 
-/** The broker forgot the producer, or the log behind it: the batch was not appended. */
+/** Errors that mean the broker has lost the producer's state or its records. The batch was not appended. */
 const producerLost: readonly number[] = [
   ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
   ErrorCode.UNKNOWN_PRODUCER_ID,
@@ -51,7 +54,7 @@ export class SchemaLog {
   readonly #client: ClusterClient;
   readonly #clock: Clock;
   readonly #replay: Replay;
-  /** Records before it are applied. */
+  /** All records before this offset have been applied. */
   #endOffset = 0;
   #producer: Producer | null = null;
   #isClosed = false;
@@ -62,7 +65,10 @@ export class SchemaLog {
     this.#replay = replay;
   }
 
-  /** Makes the topic where it is missing, and replays what it holds. Throws ClusterError; RegistryError when it was closed. */
+  /**
+   * Creates the topic if it is missing and replays its records. Throws ClusterError, or RegistryError if the log was
+   * closed.
+   */
   async open(): Promise<void> {
     await provideSchemasTopic(this.#client, this.#clock);
     await this.#reload();
@@ -73,8 +79,8 @@ export class SchemaLog {
   }
 
   /**
-   * All of the records or none. Resolves when every in-sync replica has them and they are applied. Call it again only then.
-   * Throws RegistryError when they can't be written, and then they are not.
+   * Appends the records atomically. Resolves once all in-sync replicas have them and they are applied. Calls must not
+   * overlap. Throws RegistryError on a non-retriable error or when the log is closed.
    */
   async append(texts: readonly RecordText[]): Promise<void> {
     const timestamp = Math.floor(this.#clock.wallMs());
@@ -88,7 +94,7 @@ export class SchemaLog {
       this.#replay.apply(texts.map((text) => ({ ...text, timestamp })));
       this.#endOffset += records.length;
     } else {
-      // Somebody else wrote, or the end of the log was lost with all brokers at once.
+      // Another writer appended records, or the log's tail was lost when all brokers failed at once. Rebuild the state.
       await this.#reload();
     }
   }
@@ -113,7 +119,7 @@ export class SchemaLog {
     }
   }
 
-  /** Whatever prevents an answer is one that can be tried again. */
+  /** Sends the batch once. Any failure to get a response is reported as a retriable error. */
   async #attempt(records: Parameters<typeof buildBatch>[1]) {
     const unanswered = { errorCode: ErrorCode.NETWORK_EXCEPTION as number, baseOffset: -1, message: '' };
     const leader = this.#client.leaderOf(schemasTopic, 0);
@@ -143,7 +149,7 @@ export class SchemaLog {
     return { producerId, producerEpoch, sequence: 0 };
   }
 
-  /** Everything that the log holds, in one step at the end. */
+  /** Reads the whole log and then replaces the state in one step, so that readers never see a partial state. */
   async #reload(): Promise<void> {
     const records: LoggedRecord[] = [];
     let offset = 0;
@@ -164,7 +170,7 @@ export class SchemaLog {
     this.#endOffset = offset;
   }
 
-  /** null: no answer, ask again. */
+  /** Returns null if the fetch failed and should be retried. */
   async #fetch(fetchOffset: number) {
     const leader = this.#client.leaderOf(schemasTopic, 0);
     if (leader < 0) return null;
@@ -181,7 +187,7 @@ export class SchemaLog {
     const bytes = Array.isArray(found.records)
       ? Buffer.concat(found.records as Buffer[])
       : (found.records as Buffer | null);
-    // Loading one takes longer than all the rest of a start, and registries don't compress.
+    // Load a codec only on demand: that takes longer than the rest of startup, and registries do not compress.
     const codec = bytes === null ? null : requiredCodec(bytes);
     if (codec !== null) await prepareCompression(codec);
     const records: LoggedRecord[] = [];
@@ -195,7 +201,7 @@ export class SchemaLog {
       }
       nextOffset = batch.nextOffset;
     }
-    // Compaction may have left nothing between here and the end.
+    // Compaction may have removed all records up to the high watermark.
     return {
       records,
       nextOffset: nextOffset === fetchOffset ? found.highWatermark : nextOffset,

@@ -1,4 +1,5 @@
-// The topic that holds a registry's state: one partition, compacted. Made when it is missing; one that is there is taken over.
+// The compacted, single-partition topic that stores a registry's state. It is created if missing, and an existing one
+// is reused.
 
 import { resourceType } from '../../../cluster/admin/config-views.ts';
 import { pollUntil } from '../../../cluster/client/poll-until.ts';
@@ -15,7 +16,7 @@ const timeoutMs = 10_000;
 const replicasMax = 3;
 const cleanupPolicy = 'cleanup.policy';
 
-/** Resolves when the topic has a leader. Throws ClusterError when it can't hold schemas. */
+/** Resolves once the topic has a leader. Throws ClusterError if the topic cannot be used for schemas. */
 export async function provideSchemasTopic(client: ClusterClient, clock: Clock): Promise<void> {
   await client.refresh([schemasTopic]);
   if (client.topic(schemasTopic) === null) await create(client);
@@ -46,7 +47,7 @@ async function create(client: ClusterClient): Promise<void> {
   if (errorCode !== ErrorCode.TOPIC_ALREADY_EXISTS) requireOk(errorCode, errorMessage);
 }
 
-/** Any other policy would delete schemas after a week. */
+/** Sets `cleanup.policy=compact`. Any other policy would delete schemas when retention expires. */
 async function requireCompaction(client: ClusterClient): Promise<void> {
   const resource = { resourceType: resourceType.topic, resourceName: schemasTopic };
   const asked = { resources: [{ ...resource, configurationKeys: [cleanupPolicy] }] };

@@ -1,4 +1,4 @@
-// What a compatibility level asks of a new schema, and the reasons when it is not met. Pure.
+// Checks a new schema against earlier versions according to a compatibility level. Pure.
 
 import { reasonsOf } from '../../formats/incompatibilities.ts';
 import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.ts';
@@ -7,14 +7,14 @@ import type { SchemaVersion } from '../state/registry-state.ts';
 import type { SchemaReader } from './schema-reader.ts';
 import { defaultLevel } from './settings.ts';
 
-/** The newest version that a schema does not fit with, and why. */
+/** The newest version that a schema is incompatible with, and the reasons. */
 export type Conflict = {
   readonly with: SchemaVersion;
   readonly level: string;
   readonly reasons: readonly Incompatibility[];
 };
 
-/** null: compatible with all that the level asks for. */
+/** Returns null if the schema is compatible with every version that the level covers. */
 export function conflictOf(
   next: { readonly parsed: ParsedSchema; readonly metadata: Metadata | null },
   previous: readonly SchemaVersion[],
@@ -38,7 +38,7 @@ export function conflictOf(
   return null;
 }
 
-/** As answers hold them: tools look for `errorType`, people read the rest. */
+/** Formats a conflict for a response. Tools parse `errorType`, and the rest is for people. */
 export function conflictTexts({ with: old, level, reasons }: Conflict): readonly string[] {
   const texts = reasons.map(({ type, path, message }) => {
     const where = path === null ? '' : ` at path '${path}'`;

@@ -1,5 +1,5 @@
-// Deleting in two steps, as Confluent's registry does: a soft delete hides a schema, and its id still answers; only what was
-// hidden can be deleted for good. Pure.
+// Two-step deletion, as in Confluent's registry. A soft delete hides a schema but keeps its id resolvable. Only
+// soft-deleted schemas can be deleted permanently. Pure.
 
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord } from '../state/records.ts';
@@ -7,7 +7,7 @@ import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
 import { defaultContext, joinSubject } from '../../subjects.ts';
 import { requireWritable, type Decision } from './settings.ts';
 
-/** Answers the number of the version. */
+/** The response is the deleted version number. */
 export function deleteVersion(state: RegistryState, version: SchemaVersion, isPermanent: boolean): Decision<number> {
   const { subject, version: number } = version;
   if (!isPermanent && version.deleted) {
@@ -37,7 +37,7 @@ export function deleteVersion(state: RegistryState, version: SchemaVersion, isPe
   };
 }
 
-/** Answers the numbers of the versions. */
+/** The response is the list of deleted version numbers. */
 export function deleteSubject(
   state: RegistryState,
   subject: string,
@@ -61,7 +61,7 @@ export function deleteSubject(
       `subject "${subject}" must be deleted first without ?permanent=true`,
     );
   }
-  // The newest first: it may refer to older ones.
+  // Delete the newest version first, because it may reference older ones.
   const records = answer
     .toReversed()
     .map((version): RegistryRecord => ({ type: 'schema', subject, version, value: null }));
@@ -83,7 +83,7 @@ function withoutSettings(state: RegistryState, subject: string): readonly Regist
   ];
 }
 
-/** `except`: a subject that is deleted as a whole may refer to itself. */
+/** References from the subject `except` are ignored, since it is being deleted as a whole. */
 function requireUnreferenced(
   state: RegistryState,
   subject: string,

@@ -1,4 +1,4 @@
-// Finding and registering schemas: which are the same, which id and version a new one gets. Pure.
+// Finds and registers schemas: detects duplicates and assigns ids and versions. Pure.
 
 import type { ParsedSchema, SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';
@@ -19,14 +19,14 @@ import { configInScope, isImport, modeInScope, requireWritable, type Decision } 
 
 /** A schema as a client sends it. */
 export type SentSchema = {
-  /** Empty: that of the latest version. */
+  /** If empty, the latest version's schema is reused. */
   readonly schema: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: Metadata | null;
-  /** Given on import only. */
+  /** Allowed only in IMPORT mode. */
   readonly id: number | null;
-  /** 0: not said. */
+  /** 0 if the client did not specify a version. */
   readonly version: number;
 };
 
@@ -37,7 +37,7 @@ type Prepared = {
   readonly stored: Pick<StoredSchema, 'schemaType' | 'references' | 'metadata' | 'schema'>;
 };
 
-/** Names the version in a schema's metadata, once a client has asked for one by its number. */
+/** The metadata property that records a schema's version, once a client has specified a version explicitly. */
 const versionProperty = 'confluent:version';
 
 export class Registration {
@@ -49,7 +49,7 @@ export class Registration {
     this.#reader = reader;
   }
 
-  /** The version of a subject that is this schema. */
+  /** Returns the subject's version that matches this schema, or null. */
   find(subject: string, sent: SentSchema, options: { normalize: boolean; deleted: boolean }): SchemaVersion | null {
     if (sent.schema.trim() === '') return null;
     const config = configInScope(this.#state, subject);
@@ -59,7 +59,7 @@ export class Registration {
       options.deleted,
     );
     if (found !== null) return found;
-    // A version may have taken over the metadata of the one before it.
+    // Retry with the latest version's metadata, because versions inherit metadata from their predecessor.
     const latest = this.#state.latest(subject);
     if (sent.metadata !== null || latest === null || latest.metadata === null) return null;
     const withMetadata = { ...sent, metadata: mergedMetadata(config, latest.metadata) };
@@ -70,11 +70,11 @@ export class Registration {
     );
   }
 
-  /** Throws RegistryError when the schema is not valid, not compatible or not permitted. */
+  /** Throws RegistryError if the schema is invalid or incompatible, or the mode forbids registration. */
   register(subject: string, sent: SentSchema, options: { normalize: boolean; force: boolean }): Decision<Registered> {
     requireUsable(subject);
     const config = configInScope(this.#state, subject);
-    // What is there already is answered whatever the mode.
+    // An already registered schema is returned in any mode, including READONLY.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
       const found = this.find(subject, sent, { normalize: options.normalize, deleted: false });
       if (found !== null && (sent.id === null || sent.id === found.id)) return { records: [], answer: found };
@@ -99,7 +99,7 @@ export class Registration {
     return this.#added(subject, prepared, { id: sent.id, version: sent.version > 0 ? sent.version : next });
   }
 
-  /** Against given versions; null: compatible. */
+  /** Checks a schema against the given versions. Returns null if it is compatible. */
   conflictWith(
     subject: string,
     sent: SentSchema,
@@ -126,7 +126,7 @@ export class Registration {
     const guid = guidOf(stored);
     const same = candidates.find((version) => version.guid === guid);
     if (same !== undefined) return same;
-    // Written in another way, or with its references put into it.
+    // Look for an equivalent schema that is written differently or has its references inlined.
     const references = printJson(stored.references);
     const metadata = withoutVersion(stored.metadata);
     return (
@@ -181,7 +181,7 @@ export class Registration {
     return { records, answer: { ...value, guid } };
   }
 
-  /** Deleted versions with the same id make room, unless another schema still refers to them. */
+  /** Removes soft-deleted versions that have the same id, unless another schema still references them. */
   #replaced({ subject, version, id }: StoredSchema): readonly RegistryRecord[] {
     return this.#state
       .versions(subject, 'deleted')
@@ -191,7 +191,7 @@ export class Registration {
   }
 }
 
-/** What a client leaves out is taken over from the latest version and from the config. */
+/** Fills in what the client omitted from the latest version and the config. */
 function completed(sent: SentSchema, latest: SchemaVersion | null, config: StoredConfig, next: number): SentSchema {
   const { schema, schemaType, references } = sent.schema.trim() === '' && latest !== null ? latest : sent;
   const metadata = mergedMetadata(config, sent.metadata ?? latest?.metadata ?? null);

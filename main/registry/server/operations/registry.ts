@@ -1,5 +1,5 @@
-// The registry without its log and its server: what a client asks, decided over the state. Pure: a decision names the records
-// that must be written before it is answered.
+// The registry's logic without its log or HTTP server. Pure: a write returns a Decision, whose records must be stored
+// before its response is sent.
 
 import { schemaTypes, type ParsedSchema } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
@@ -23,14 +23,14 @@ export class Registry {
     return schemaTypes;
   }
 
-  /** Throws when the subject has no version that the filter lets through. */
+  /** Throws if the subject has no version that matches the filter. */
   versionsOf(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
     const versions = this.state.versions(subject, filter);
     if (versions.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
     return versions;
   }
 
-  /** `number`: −1 is the latest. */
+  /** A `number` of −1 selects the latest version. */
   versionOf(subject: string, number: number, withDeleted: boolean): SchemaVersion {
     const versions = this.versionsOf(subject, withDeleted ? 'all' : 'live');
     const live = versions.filter(({ deleted }) => !deleted);
@@ -40,8 +40,8 @@ export class Registry {
   }
 
   /**
-   * All versions with an id. An id means something in one context: that of `subject`, else the default one. A subject
-   * without a context is looked for in all of them.
+   * Returns all versions that have this id. Ids are scoped to a context: that of `subject`, or else the default one. An
+   * unqualified subject is searched for in all contexts.
    */
   withId(id: number, subject: string): readonly SchemaVersion[] {
     const name = splitSubject(subject);
@@ -68,12 +68,12 @@ export class Registry {
     return this.state.maxId(contextOf(version.subject));
   }
 
-  /** A stored version, or a schema that was sent. Throws RegistryError. */
+  /** Parses a stored version or a submitted schema. Throws RegistryError. */
   parsed(schema: SchemaVersion | SchemaText): ParsedSchema {
     return 'guid' in schema ? this.#reader.parseVersion(schema) : this.#reader.parse(schema, false);
   }
 
-  /** The text of a version, in a format if one is asked for. */
+  /** Returns a version's text, converted to `format` unless that is empty. */
   textOf(version: SchemaVersion, format: string): string {
     return format === '' ? version.schema : this.#reader.parseVersion(version).formatted(format);
   }

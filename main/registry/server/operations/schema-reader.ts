@@ -1,4 +1,4 @@
-// From a stored or a sent schema to a parsed one: finds the schemas that it refers to, and theirs. Pure.
+// Parses stored and submitted schemas, resolving their references transitively. Pure.
 
 import {
   InvalidSchema,
@@ -19,7 +19,7 @@ export type SchemaText = {
   readonly schema: string;
 };
 
-/** Parsed schemas of versions that were asked for last: one check may ask for the same ones again. */
+/** The size of the LRU cache of parsed versions. Compatibility checks parse the same versions repeatedly. */
 const parsedMax = 100;
 
 export class SchemaReader {
@@ -30,7 +30,7 @@ export class SchemaReader {
     this.#state = state;
   }
 
-  /** Throws RegistryError when the text is not a schema or refers to something that is not there. */
+  /** Throws RegistryError if the schema is invalid or a reference is missing. */
   parse(text: SchemaText, isNew: boolean): ParsedSchema {
     const references = new Map<string, ResolvedReference>();
     this.#collect(text.subject, text.references, references);
@@ -48,7 +48,7 @@ export class SchemaReader {
 
   parseVersion(version: SchemaVersion): ParsedSchema {
     const parsed = this.#parsed.get(version) ?? this.parse(version, false);
-    // The least recently used one is the first.
+    // Reinsert the entry, so that the least recently used one stays first.
     this.#parsed.delete(version);
     this.#parsed.set(version, parsed);
     const [oldest] = this.#parsed.keys();
@@ -56,14 +56,14 @@ export class SchemaReader {
     return parsed;
   }
 
-  /** With the number of the latest version in place of −1. */
+  /** Replaces version −1 in references with the latest version number. */
   numbered(subject: string, references: readonly SchemaReference[]): readonly SchemaReference[] {
     return references.map((reference) =>
       reference.version === -1 ? { ...reference, version: this.#referred(subject, reference).version } : reference,
     );
   }
 
-  /** What a schema refers to needs its own references first. */
+  /** Collects references depth-first, so that each comes after its own dependencies. */
   #collect(subject: string, references: readonly SchemaReference[], found: Map<string, ResolvedReference>): void {
     for (const reference of references) {
       if (found.has(reference.name)) continue;

@@ -1,4 +1,4 @@
-// Compatibility levels and modes: what holds for a subject, and how the settings change. Pure.
+// Resolves and updates compatibility settings and modes. Pure.
 
 import { RegistryError } from '../../registry-error.ts';
 import type { RegistryRecord, StoredConfig } from '../state/records.ts';
@@ -21,16 +21,21 @@ const modes = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'
 export const defaultLevel = 'BACKWARD';
 const defaultMode = 'READWRITE';
 
-/** What a decision changes, and what the client is told once that is written. */
+/** The records that a request writes, and the response to send once they are stored. */
 export type Decision<Answer> = { readonly records: readonly RegistryRecord[]; readonly answer: Answer };
 
-/** Where a setting is looked for: the subject, its context, all contexts. The default context's is the global one. */
+/**
+ * The lookup order for a setting: the subject, its context, then all contexts. Null is the default context's setting.
+ */
 function scopesOf(subject: string | null): readonly (string | null)[] {
   const context = subject === null ? defaultContext : contextOf(subject);
   return [subject, context === defaultContext ? null : joinSubject(context, ''), joinSubject(globalContext, '')];
 }
 
-/** The config that applies; the level is always set. What a subject leaves open comes from the global one. */
+/**
+ * Returns the effective config, which always has a level. A subject's own config inherits most unset fields from the
+ * global one, but an unset level falls back to BACKWARD.
+ */
 export function configInScope(
   state: RegistryState,
   subject: string | null,
@@ -68,14 +73,14 @@ export function isImport(mode: string): boolean {
   return mode === 'IMPORT' || mode === 'FORWARD';
 }
 
-/** Throws when nothing may change there. */
+/** Throws if the subject or registry is read-only. */
 export function requireWritable(state: RegistryState, subject: string | null): void {
   const mode = modeInScope(state, subject);
   if (!mode.startsWith('READONLY')) return;
   throw new RegistryError('notPermitted', `${subject ?? 'the registry'} is read-only: its mode is ${mode}`);
 }
 
-/** `changes` has only what was said; null takes a setting back. */
+/** `changes` holds the settings to set, and `cleared` the names of those to remove. */
 export function updateConfig(
   state: RegistryState,
   subject: string | null,
@@ -103,14 +108,14 @@ export function updateConfig(
   return { records: [{ type: 'config', subject, value: config }], answer: config };
 }
 
-/** Takes back a level alone: what else was set stays. */
+/** Removes the compatibility level and keeps other settings. */
 export function deleteLevel(state: RegistryState, subject: string | null): Decision<StoredConfig> {
   const others = Object.keys(state.config(subject) ?? {}).filter((key) => key !== 'compatibilityLevel');
   if (others.length === 0) return deleteConfig(state, subject);
   return updateConfig(state, subject, { changes: {}, cleared: ['compatibilityLevel'] });
 }
 
-/** Answers what the config was. */
+/** The response is the previous config. */
 export function deleteConfig(state: RegistryState, subject: string | null): Decision<StoredConfig> {
   const config = state.config(subject);
   if (config === null && subject !== null) {
@@ -135,7 +140,7 @@ export function updateMode(
   }
   const records: RegistryRecord[] = [];
   if (mode === 'IMPORT' && modeInScope(state, subject) !== 'IMPORT' && !force) {
-    // Ids and versions that are brought along must not meet any that are there.
+    // Imported ids and versions must not collide with existing ones.
     const subjects = state.subjectsUnder(subject);
     if (subjects.some((each) => state.latest(each) !== null)) {
       const message = `${subject ?? 'the registry'} has schemas. Delete them first, or add ?force=true to import beside them`;
@@ -152,7 +157,7 @@ export function updateMode(
   return { records: [...records, { type: 'mode', subject, value: mode }], answer: mode };
 }
 
-/** `recursive`: also those of the subjects in a context. */
+/** `recursive` also removes the modes of all subjects in the context. */
 export function deleteMode(state: RegistryState, subject: string | null, recursive: boolean): Decision<string> {
   const mode = state.mode(subject);
   if (mode === null && subject !== null) {

@@ -1,4 +1,4 @@
-// The GUID of a schema: a hash of everything that makes it what it is, so that it is the same in every registry.
+// Computes a schema's GUID: a hash of its text, references, metadata and rules, which is the same in every registry.
 
 import { createHash, type Hash } from 'node:crypto';
 import { isArray, isObject, type Json } from '../../../serde/json/json-tree.ts';
@@ -8,7 +8,7 @@ type Hashed = Pick<StoredSchema, 'schema' | 'references' | 'metadata'> & { reado
 
 const partsOfRule = ['name', 'doc', 'kind', 'mode', 'type', 'tags', 'params', 'expr', 'onSuccess', 'onFailure'];
 const listsOfRules = ['migrationRules', 'domainRules', 'encodingRules'];
-/** Tells what is there from what is not, even if it is empty. */
+/** A marker byte that distinguishes an empty part from an absent one. */
 const isThere = Buffer.of(1);
 
 export function guidOf({ schema, references, metadata, ruleSet = null }: Hashed): string {

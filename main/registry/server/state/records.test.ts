@@ -1,10 +1,10 @@
-// Records that other registries wrote.
+// Records written by other registry implementations.
 
 import { expect, test } from 'vitest';
 import { readRecord } from './records.ts';
 import { RegistryState } from './registry-state.ts';
 
-test('Karapace’s records are taken over: what it deleted, and settings of all subjects', () => {
+test('reads Karapace’s records, including its deletions and global settings', () => {
   const records = [
     ['{"keytype":"CONFIG","subject":"orders","magic":0}', '{"compatibilityLevel":"FULL_TRANSITIVE"}'],
     ['{"keytype":"CONFIG","subject":"orders","magic":0}', ''],
@@ -24,7 +24,7 @@ test('Karapace’s records are taken over: what it deleted, and settings of all 
   expect(state.versions('orders', 'live')).toMatchObject([{ id: 7, schemaType: 'AVRO', schema: '"long"' }]);
 });
 
-test('a record that nobody can read costs only itself', () => {
+test('skips unreadable records', () => {
   expect(readRecord({ key: 'hello', value: 'world' })).toBeNull();
   expect(readRecord({ key: '{"keytype":"SCHEMA","subject":"a","version":1,"magic":1}', value: '{"id":' })).toBeNull();
   expect(readRecord({ key: '', value: null })).toBeNull();

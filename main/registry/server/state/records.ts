@@ -1,5 +1,5 @@
-// Records of the `_schemas` topic, byte for byte as Confluent's registry writes them: compaction compares the bytes of keys, and
-// either registry can take over the other's topic. Pure.
+// Encodes and decodes the records of the `_schemas` topic, byte for byte as Confluent's registry writes them. This
+// matters because compaction compares key bytes, and either registry must be able to take over the other's topic. Pure.
 
 import {
   isArray,
@@ -13,7 +13,10 @@ import {
 } from '../../../serde/json/json-tree.ts';
 import type { SchemaReference, SchemaType } from '../../formats/parsed-schema.ts';
 
-/** Free properties of a schema. Maps are sorted by key and lists have no repeats, as Java's sorted collections print them. */
+/**
+ * User-defined schema metadata. Maps are sorted by key and lists have no duplicates, matching Java's sorted
+ * collections.
+ */
 export type Metadata = {
   readonly tags?: ReadonlyMap<string, readonly string[]>;
   readonly properties?: ReadonlyMap<string, string>;
@@ -24,18 +27,18 @@ export type StoredSchema = {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
-  /** Some versions of Confluent's registry keep it here. */
+  /** Written by some versions of Confluent's registry. */
   readonly md5?: string;
   readonly schemaType: SchemaType;
   readonly references: readonly SchemaReference[];
   readonly metadata: Metadata | null;
-  /** Kept as it is: rules are carried out by serializers. */
+  /** Stored without interpretation, since serializers execute the rules. */
   readonly ruleSet: Json;
   readonly schema: string;
   readonly deleted: boolean;
 };
 
-/** `undefined` and null: not said. Keys in the order in which they are written. */
+/** Unset fields are absent. The fields are listed in the order in which they are written. */
 export type StoredConfig = {
   readonly alias?: string;
   readonly normalize?: boolean;
@@ -49,7 +52,7 @@ export type StoredConfig = {
   readonly overrideMetadata?: Metadata;
 };
 
-/** `subject` null: the setting of all. A null value removes what the key names. */
+/** A null `subject` means the global setting. A null `value` is a tombstone. */
 export type RegistryRecord =
   | { readonly type: 'schema'; readonly subject: string; readonly version: number; readonly value: StoredSchema | null }
   | { readonly type: 'config'; readonly subject: string | null; readonly value: StoredConfig | null }
@@ -120,7 +123,7 @@ function schemaValue(value: StoredSchema): Printed {
   };
 }
 
-/** In the order of Confluent's registry. */
+/** Orders the fields as Confluent's registry does. */
 export function configValue(config: StoredConfig): { readonly [key: string]: Printed } {
   return {
     alias: config.alias,
@@ -136,10 +139,10 @@ export function configValue(config: StoredConfig): { readonly [key: string]: Pri
   };
 }
 
-/** null: unreadable, or of a kind that this registry does not know; it is passed over, as Confluent's does. */
+/** Returns null for a malformed record or an unknown type. Such records are skipped, as in Confluent's registry. */
 export function readRecord({ key, value }: RecordText): RegistryRecord | null {
   try {
-    // Karapace deletes with an empty value.
+    // Karapace writes an empty value instead of a tombstone.
     return recordOf(parseJson(key), value === null || value === '' ? null : parseJson(value));
   } catch (error) {
     if (error instanceof JsonProblem) return null;
@@ -182,7 +185,7 @@ function storedSchema(value: JsonObject, subject: string, version: number): Stor
     version,
     id: numberOf(value, 'id') ?? 0,
     ...(md5 === undefined ? {} : { md5 }),
-    // Records of before 8.0 do not say it for Avro.
+    // Records from before Confluent Schema Registry 8.0 omit the type for Avro.
     schemaType: type === 'JSON' || type === 'PROTOBUF' ? type : 'AVRO',
     references: readReferences(value.get('references')),
     metadata: readMetadata(value.get('metadata')),
@@ -211,7 +214,7 @@ export function readMetadata(value: Json | undefined): Metadata | null {
   });
 }
 
-/** What is empty is left out; null when nothing remains. */
+/** Drops empty parts, and returns null if all are empty. */
 export function metadataOf({ tags, properties, sensitive }: Required<Metadata>): Metadata | null {
   const metadata: Metadata = {
     ...(tags.size === 0 ? {} : { tags: sorted([...tags]) }),

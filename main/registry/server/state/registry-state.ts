@@ -1,24 +1,24 @@
-// What the records of the topic add up to: subjects with their versions, ids, settings. Only `apply` changes it, record after
-// record in the order of the log, so that a registry that starts anew comes to the same state. Pure.
+// The registry's state: subjects, versions, ids and settings. It changes only by applying records in log order, so a
+// restarted registry reaches the same state by replaying the topic. Pure.
 
 import { contextOf, defaultContext, relativeTo, splitSubject } from '../../subjects.ts';
 import { guidOf } from './guid.ts';
 import type { RegistryRecord, StoredConfig, StoredSchema } from './records.ts';
 
-/** A stored schema with what its record says of it. */
+/** A stored schema with its GUID and the timestamp of its record. */
 export type SchemaVersion = StoredSchema & { readonly guid: string; readonly writtenMs: number };
 
 export type VersionFilter = 'live' | 'deleted' | 'all';
 
 type ContextIds = {
-  /** The next id follows the highest that was ever seen, also after it was deleted for good. */
+  /** The highest id seen, including permanently deleted ones. The next id is one higher. */
   maxId: number;
-  /** All versions with an id, of whichever subjects. */
+  /** The versions that use each id, across subjects. */
   readonly byId: Map<number, Set<SchemaVersion>>;
   readonly byGuid: Map<string, Set<SchemaVersion>>;
 };
 
-/** What Confluent's registry calls the setting of all subjects of the default context. */
+/** The map key for the settings of the default context, as in Confluent's registry. */
 const ofAll = '';
 
 export class RegistryState {
@@ -54,12 +54,12 @@ export class RegistryState {
     }
   }
 
-  /** As it was before the first record. */
+  /** Resets to the empty state. */
   clear(): void {
     for (const each of [this.#subjects, this.#ids, this.#configs, this.#modes, this.#contexts]) each.clear();
   }
 
-  /** In order. Empty when there is no such subject. */
+  /** Returns versions in ascending order, or an empty list if the subject does not exist. */
   versions(subject: string, filter: VersionFilter): readonly SchemaVersion[] {
     const all = [...(this.#subjects.get(subject)?.values() ?? [])];
     const chosen = all.filter(({ deleted }) => filter === 'all' || deleted === (filter === 'deleted'));
@@ -74,7 +74,7 @@ export class RegistryState {
     return this.versions(subject, 'live').at(-1) ?? null;
   }
 
-  /** Names, sorted. 'deleted': those with deleted versions only. */
+  /** Returns sorted subject names. 'deleted' selects subjects whose versions are all soft-deleted. */
   subjects(filter: VersionFilter): readonly string[] {
     const names = [...this.#subjects].filter(([, versions]) => {
       const isLive = [...versions.values()].some(({ deleted }) => !deleted);
@@ -83,14 +83,20 @@ export class RegistryState {
     return names.map(([name]) => name).sort();
   }
 
-  /** The subject itself, or all of a context when only that is named; null: the default context. */
+  /**
+   * Returns the subject itself, or all subjects of a context if `name` is only a context. Null means the default
+   * context.
+   */
   subjectsUnder(name: string | null): readonly string[] {
     const { context, subject } = splitSubject(name ?? '');
     if (subject !== '') return this.#subjects.has(name ?? '') ? [name ?? ''] : [];
     return this.subjects('all').filter((each) => contextOf(each) === context);
   }
 
-  /** All versions with this id, by subject; deleted ones too, as messages written with them are still about. */
+  /**
+   * Returns all versions with this id, sorted by subject. Includes soft-deleted ones, because messages may still use
+   * them.
+   */
   withId(context: string, id: number): readonly SchemaVersion[] {
     return sortedBySubject(this.#ids.get(context)?.byId.get(id));
   }
@@ -103,7 +109,7 @@ export class RegistryState {
     return this.#ids.get(context)?.maxId ?? 0;
   }
 
-  /** Schemas that refer to this version. */
+  /** Returns the versions that reference this version. */
   referringTo(subject: string, version: number, filter: VersionFilter): readonly SchemaVersion[] {
     return this.subjects(filter).flatMap((each) =>
       this.versions(each, filter).filter(({ references }) =>
@@ -120,14 +126,14 @@ export class RegistryState {
     return this.#modes.get(subject ?? ofAll) ?? null;
   }
 
-  /** Subjects below a context that have a mode of their own. */
+  /** Returns the subjects in a context that have their own mode. */
   subjectsWithMode(context: string): readonly string[] {
     return [...this.#modes.keys()].filter(
       (subject) => splitSubject(subject).subject !== '' && contextOf(subject) === context,
     );
   }
 
-  /** The default one first. */
+  /** The default context comes first. */
   contexts(): readonly string[] {
     return [defaultContext, ...[...this.#contexts].filter((context) => context !== defaultContext).sort()];
   }
