@@ -1,4 +1,4 @@
-// Answers over which kafkajs would end the whole program end the connection.
+// Responses that would make kafkajs crash the process close the connection instead.
 
 import { createServer, type Server } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
@@ -8,7 +8,7 @@ let server: Server | null = null;
 
 afterEach(() => server?.close());
 
-/** What a client sees of these bytes. */
+/** Serves `bytes` from a mock server and returns the data and the error that the socket emits. */
 async function received(bytes: Buffer): Promise<{ data: string; error: string | null }> {
   const mock = createServer((socket) => socket.on('error', () => undefined).end(bytes));
   server = mock;
@@ -28,18 +28,18 @@ test.each([
   ['without a whole id', '000000020000', 'an answer of 2 bytes'],
   ['of a negative length', 'ffffffff00000000', /-1/],
   ['that would never end', '7fffffff00000000', /2147483647/],
-])('an answer %s ends the connection and is not handed on', async (_, hex, message) => {
+])('closes the connection without emitting a response %s', async (_, hex, message) => {
   const { data, error } = await received(Buffer.from(hex, 'hex'));
   expect(data).toBe('');
   expect(error).toMatch(message);
 });
 
-test('half an answer is not handed on: kafkajs would read the next connection from its middle', async () => {
+test('withholds a partial response, which kafkajs would prepend to the data of its next connection', async () => {
   const whole = '00000006000000070001';
   expect(await received(Buffer.from(`${whole}0000000800000008`, 'hex'))).toEqual({ data: whole, error: null });
 });
 
-test('other answers are handed on as they are', async () => {
+test('emits valid responses unchanged', async () => {
   const hex = '0000000600000007000100000004000000080000000400000009';
   expect(await received(Buffer.from(hex, 'hex'))).toEqual({ data: hex, error: null });
 });

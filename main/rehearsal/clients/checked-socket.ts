@@ -1,12 +1,12 @@
-// A socket for kafkajs that hands on whole answers only, and ends over one that is none. kafkajs reads the length and the id
-// of an answer outside of any request, and keeps half an answer for the next connection: what it throws there nobody
-// catches, and Node.js would end the whole program.
+// A socket for kafkajs that emits only complete responses and closes on a malformed one. kafkajs parses a response's
+// length and correlation id outside of any request, and keeps a partial response across reconnects. An exception thrown
+// there is uncaught and would terminate the process.
 
 import { Socket } from 'node:net';
 import { FrameSplitter } from '../../wire/protocol/framing.ts';
 import { NetworkError } from '../../runtime/runtime.ts';
 
-/** The demo's own topics have small records. */
+/** Large enough for the demo topics, whose records are small. */
 const answerBytesMax = 64 * 1024 * 1024;
 const correlationIdBytes = 4;
 
@@ -15,7 +15,7 @@ export class CheckedSocket extends Socket {
 
   constructor() {
     super();
-    // What kafkajs writes to a broker that does not accept yet waits with a listener each: no leak to warn of.
+    // kafkajs adds a listener for every write that waits for the connection to open. This is not a leak.
     this.setMaxListeners(0);
   }
 
@@ -26,7 +26,7 @@ export class CheckedSocket extends Socket {
     return true;
   }
 
-  /** With their lengths in front. */
+  /** Returns the responses that `chunk` completes, each with its length prefix. */
   #answersIn(chunk: Buffer): readonly Buffer[] {
     if (this.destroyed) return [];
     const answers: Buffer[] = [];

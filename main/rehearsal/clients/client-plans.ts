@@ -28,19 +28,19 @@ export type GroupPlan = {
   readonly name: string;
   readonly topic: string;
   readonly members: number;
-  /** `consumer`: KIP-848, where the coordinator assigns. */
+  /** `consumer` is the KIP-848 protocol, in which the coordinator computes the assignment. */
   readonly protocol: 'classic' | 'consumer';
   readonly assignor: 'range' | 'cooperative-sticky';
   readonly sessionTimeoutMs: number;
   readonly workPerRecordMs: number;
   readonly isolation: 'read_uncommitted' | 'read_committed';
-  /** auto.offset.reset: where it begins without a committed offset. */
+  /** auto.offset.reset: where to start when there is no committed offset. */
   readonly offsetReset: 'earliest' | 'latest';
-  /** Another thread does the work: poll and auto-commit go on meanwhile. */
+  /** Processes records as if on another thread, while polling and auto-commit continue. */
   readonly worksInBackground: boolean;
-  /** max.poll.interval.ms; null: its application may take as long as it likes. */
+  /** max.poll.interval.ms, or null for no limit. */
   readonly maxPollIntervalMs: number | null;
-  /** The topic for records that its programs can't handle. */
+  /** The dead letter topic for records that the consumers cannot process. */
   readonly deadLetters: string | null;
 };
 
@@ -50,7 +50,7 @@ export type CopierPlan = {
   readonly from: string;
   readonly to: string;
   readonly mode: 'at-most-once' | 'at-least-once' | 'exactly-once';
-  /** Records a turn. */
+  /** Maximum number of records per read-process-write cycle. */
   readonly batch: number;
   readonly transactionTimeoutMs: number;
   readonly atStart: boolean;
@@ -60,6 +60,6 @@ export type CopierPlan = {
 export type RegistrarPlan = {
   readonly name: string;
   readonly subject: string;
-  /** Versions a second. */
+  /** Schema versions registered per second. */
   readonly rate: number;
 };

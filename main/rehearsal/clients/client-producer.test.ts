@@ -6,7 +6,7 @@ import { ClientProducer, type SendOutcome } from './client-producer.ts';
 import { presetNamed, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker, type Script } from './scripted-broker.test-kit.ts';
 
-/** A broker on node 1 whose answers are scripted, and a producer on node 2 of a simulated world. */
+/** Starts a simulated world with a scripted broker on node 1 and a producer on node 2. */
 async function start(settings: Partial<ProducerSettings>, script?: Script, leaderId = 1) {
   const world = new SimulatedWorld({ seed: 5 });
   const { arrived, log } = await startScriptedBroker(world, {
@@ -32,13 +32,13 @@ async function start(settings: Partial<ProducerSettings>, script?: Script, leade
 }
 
 describe('batches', () => {
-  it('records within linger.ms leave together, and each learns its own offset', async () => {
+  it('batches records sent within linger.ms and reports the offset of each', async () => {
     const { world, producer, log, outcomes, send } = await start({ lingerMs: 20 });
     for (const value of ['a', 'b', 'c']) send(value);
     const sentMs = world.nowMs;
     await world.settle(producer.flush());
     expect(log).toMatchObject([{ values: ['a', 'b', 'c'], sequence: 0 }]);
-    // A flush does not linger.
+    // A flush does not wait for linger.ms.
     expect((log[0]?.atMs ?? 0) - sentMs).toBeLessThan(20);
     expect(outcomes.map((outcome) => outcome.type === 'acknowledged' && outcome.offset)).toEqual([100, 101, 102]);
     send('d');
@@ -49,14 +49,14 @@ describe('batches', () => {
     expect(log[1]).toMatchObject({ values: ['d'], sequence: 3 });
   });
 
-  it('a full batch does not wait', async () => {
+  it('sends a full batch without waiting for linger.ms', async () => {
     const { world, log, send } = await start({ lingerMs: 10_000, batchSize: 300 });
     for (let index = 0; index < 10; index++) send('x'.repeat(100));
     await world.run(world.nowMs + 50);
     expect(log.length).toBeGreaterThanOrEqual(4);
   });
 
-  it('a key goes where every Kafka client sends it', async () => {
+  it("partitions keyed records with Kafka's murmur2 partitioner", async () => {
     const { world, producer, log } = await start({});
     for (const key of ['alpha', 'beta', 'gamma', 'delta']) {
       producer.send({ topic: 'orders', key: Buffer.from(key), value: Buffer.from(key) });
@@ -82,18 +82,18 @@ describe('topics', () => {
     return producer.partitionCount('orders');
   };
 
-  it('one that was just made, and that the broker asked does not know yet, is waited for', async () => {
+  it('waits for a new topic that the broker does not know yet', async () => {
     expect(await startAt(400)).toBe(3);
   });
 
-  it('one that nobody makes is an error', async () => {
+  it('fails to start when the topic never appears', async () => {
     await expect(startAt(Infinity)).rejects.toThrow('topic orders does not exist');
   });
 });
 
 describe('errors', () => {
   it('an idempotent producer keeps the order when the first of several batches fails', async () => {
-    // The leader refuses the first batch once, and what follows it as out of order, as Kafka does.
+    // The leader rejects the first batch once, and the following batches as out of order, as Kafka does.
     let expected = 0;
     const { world, producer, log, outcomes, send } = await start({ batchSize: 1, lingerMs: 0 }, (number, batch) => {
       if (number === 0) return ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -109,7 +109,7 @@ describe('errors', () => {
     expect(producer.counters.retries).toBeGreaterThan(0);
   });
 
-  it('a batch that is given up leaves a gap: what follows goes on under a new epoch from sequence 0', async () => {
+  it('continues with a new epoch at sequence 0 after a batch fails permanently', async () => {
     const { world, producer, log, outcomes, send } = await start({ batchSize: 1, lingerMs: 0 }, (_number, batch) =>
       batch.values[0] === 'bad' ? ErrorCode.MESSAGE_TOO_LARGE : null,
     );
@@ -124,7 +124,7 @@ describe('errors', () => {
     expect(outcomes[1]).toMatchObject({ type: 'failed', error: 'MESSAGE_TOO_LARGE', mayBeWritten: false });
   });
 
-  it('without retries the first error is final, and says whether the record may stand in the log', async () => {
+  it('without retries, fails on the first error and reports whether the record may have been written', async () => {
     const settings = { retries: 0, enableIdempotence: false, lingerMs: 0 };
     for (const [code, mayBeWritten] of [
       [ErrorCode.NOT_ENOUGH_REPLICAS, false],
@@ -138,7 +138,7 @@ describe('errors', () => {
     }
   });
 
-  it('without a leader a record waits for delivery.timeout.ms, then fails', async () => {
+  it('fails a record after delivery.timeout.ms when the partition has no leader', async () => {
     const { world, producer, arrived, outcomes, send } = await start({ deliveryTimeoutMs: 5000 }, () => null, -1);
     send('a');
     const sentMs = world.nowMs;
@@ -148,7 +148,7 @@ describe('errors', () => {
     expect(outcomes).toMatchObject([{ type: 'failed', error: 'REQUEST_TIMED_OUT', mayBeWritten: false }]);
   });
 
-  it('acks=0 counts a record as sent when it is handed to the socket, whatever becomes of it', async () => {
+  it('with acks=0, acknowledges a record once it is written to the socket, even if the broker rejects it', async () => {
     const settings = { acks: 0 as const, enableIdempotence: false, retries: 0, lingerMs: 0 };
     const { world, producer, log, outcomes, send } = await start(settings, () => ErrorCode.NOT_LEADER_OR_FOLLOWER);
     send('a');
@@ -159,7 +159,7 @@ describe('errors', () => {
   });
 });
 
-it('send takes nothing while buffer.memory is full, and says when there is room', async () => {
+it('send returns false while buffer.memory is full, and room() resolves when space is free', async () => {
   const { world, producer, send } = await start({ bufferMemory: 400, lingerMs: 50 });
   let taken = 0;
   while (send('x'.repeat(100))) taken += 1;

@@ -1,6 +1,6 @@
-// A producer with Kafka's semantics, for presets, drills and measurements: batches per partition, linger, sticky and
-// murmur2 partitioning, acks 0, 1 and all, retries, idempotence. kafkajs has no linger and no batches across sends,
-// so it can not do a preset truthfully. Not here: transactions.
+// A producer with Kafka's semantics, used for presets, drills and measurements: per-partition batches, linger, sticky
+// and murmur2 partitioning, acks 0, 1 and all, retries and idempotence. It does not support transactions. kafkajs
+// cannot reproduce the presets, because it has no linger and does not batch across sends.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pollUntil } from '../../cluster/client/poll-until.ts';
@@ -20,12 +20,12 @@ export type { ProducerEvent } from './producer/sender.ts';
 
 export type ProducerRecord = {
   readonly topic: string;
-  /** Chosen by key, or sticky, when left out. */
+  /** If omitted, the partition is chosen by key, or by the sticky partitioner when there is no key. */
   readonly partition?: number;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
   readonly headers?: readonly NewRecordHeader[];
-  /** Wall clock when left out. */
+  /** Defaults to the current wall-clock time. */
   readonly timestamp?: number;
 };
 
@@ -62,10 +62,10 @@ export class ClientProducer {
     return { ...this.#sender.counters, sent: this.#sentCount };
   }
 
-  /** Learns the topics; throws ClusterError when no broker answers or a topic does not exist. */
+  /** Fetches the metadata of the topics. Throws if no broker responds or a topic does not exist. */
   async start(topics: readonly string[]): Promise<void> {
     await prepareCompression(this.#options.settings.compressionType);
-    // One that was just made is not known to every broker at once.
+    // A new topic takes a moment to reach every broker.
     await pollUntil(this.#options.runtime.clock, async () => {
       await this.#client.refresh(topics);
       return topics.every((topic) => this.#client.topic(topic) !== null);
@@ -77,14 +77,14 @@ export class ClientProducer {
     this.#sender.start();
   }
 
-  /** Partitions of a topic that `start` was given. */
+  /** Returns the partition count of a topic that was passed to `start`. */
   partitionCount(topic: string): number {
     return this.#client.topic(topic)?.partitions.length ?? 0;
   }
 
   /**
-   * Takes a record; `settled` is called exactly once, with its offset or its error. False, and nothing taken, while
-   * buffer.memory is full (await `room`) or after `close`.
+   * Queues a record and later calls `settled` exactly once, with the offset or the error. Returns false without queuing
+   * the record while buffer.memory is full (await `room`) or after `close`.
    */
   send(record: ProducerRecord, settled: Settled | null = null): boolean {
     if (this.#sender.isClosed || !this.#accumulator.hasRoom) return false;
@@ -113,14 +113,14 @@ export class ClientProducer {
     return this.#accumulator.room();
   }
 
-  /** Sends what waits without lingering; resolves when everything is settled. */
+  /** Sends all queued records without lingering, and resolves when each is acknowledged or has failed. */
   async flush(): Promise<void> {
     const flushed = this.#accumulator.flush();
     this.#sender.wakeAt(this.#options.runtime.clock.monotonicMs());
     await flushed;
   }
 
-  /** Flushes, at most for `timeoutMs`; what is unsettled then fails. */
+  /** Flushes for at most `timeoutMs`, then fails all remaining records. */
   async close(timeoutMs = 30_000): Promise<void> {
     if (this.#sender.isClosed) return;
     const { clock } = this.#options.runtime;

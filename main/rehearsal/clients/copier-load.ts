@@ -1,5 +1,5 @@
-// A read-process-write program of a drill with all its processes, one after another or, by mistake, two at once; and the
-// count at the end: of each record of the input, how many copies does a reader of committed records find?
+// A drill's read-process-write program with all its processes, which run in sequence or, as zombies, at the same time.
+// After the run, it counts the copies of each input record that a read_committed consumer sees.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { MessageReader } from '../../cluster/messages/message-reader.ts';
@@ -10,7 +10,7 @@ import { Copier, originOf, type CopierOptions } from './copier.ts';
 
 export type CopyCount = { readonly copies: number; readonly lost: number; readonly duplicated: number };
 
-/** A record of the input, and where its copies stand in the output. */
+/** An input record and the offsets of its copies in the output. */
 export type CopyFate = { readonly partition: number; readonly offset: number; readonly copies: readonly number[] };
 
 const readLimit = 1000;
@@ -23,12 +23,12 @@ export class CopierLoad {
   #number = 0;
   #copied = 0;
   #fenced = 0;
-  /** Records whose work outside Kafka is done, by partition and offset. */
+  /** Partition and offset of each record whose side effect outside Kafka has been performed. */
   readonly #worked = new Set<string>();
   #workedAgain = 0;
-  /** null until it was counted. */
+  /** Null until `countCopies` has run. */
   count: CopyCount | null = null;
-  /** Of every record of the input, once they were counted. */
+  /** One entry per input record, filled by `countCopies`. */
   fates: readonly CopyFate[] = [];
 
   constructor(options: Omit<CopierOptions, 'name' | 'copied' | 'fenced' | 'worked'>) {
@@ -39,7 +39,7 @@ export class CopierLoad {
     return this.#options.plan;
   }
 
-  /** Records that its processes believe to have copied. */
+  /** The number of records that the processes report as copied. */
   get copied(): number {
     return this.#copied;
   }
@@ -48,7 +48,7 @@ export class CopierLoad {
     return this.#fenced;
   }
 
-  /** How often work outside Kafka was done for a record that had it already. */
+  /** The number of repeated side effects outside Kafka. */
   get workedAgain(): number {
     return this.#workedAgain;
   }
@@ -74,7 +74,7 @@ export class CopierLoad {
     return name;
   }
 
-  /** The one that was started last and works; null without one. */
+  /** The newest process that is neither ended nor frozen, or null. */
   get working(): Copier | null {
     return this.#processes.findLast((each) => !each.isEnded && !each.isFrozen) ?? null;
   }
@@ -83,7 +83,7 @@ export class CopierLoad {
     return this.#processes.find((each) => each.isFrozen) ?? null;
   }
 
-  /** Before the last count somebody must be there to copy what is left. */
+  /** Ensures that a process is running to copy the remaining records before the final count. */
   beginDrain(): void {
     for (const process of this.#processes) process.thaw();
     if (this.working === null) this.startProcess();

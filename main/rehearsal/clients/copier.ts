@@ -25,15 +25,15 @@ export type CopierOptions = {
   readonly random: Random;
   readonly bootstrap: readonly NodeEndpoint[];
   readonly plan: CopierPlan;
-  /** Group and transactional id: the same for every process of the program. */
+  /** The group id and transactional id, shared by all processes of the program. */
   readonly identity: string;
   readonly from: string;
   readonly to: string;
-  /** `ledger-1`: its lane. */
+  /** The process name, such as `ledger-1`, which also labels its timeline lane. */
   readonly name: string;
   tell(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
   copied(count: number): void;
-  /** What the program does outside Kafka for each record: a charged card, a mail, a row in a database. */
+  /** Reports the side effect outside Kafka for each record, such as charging a card or inserting a database row. */
   worked(partition: number, offsets: readonly number[]): void;
   fenced(): void;
 };
@@ -43,7 +43,7 @@ const retryMs = 50;
 const idleMs = 20;
 const partitionMaxBytes = 65_536;
 
-/** Another process has the program's transactional id: this one may not write any more. */
+/** Another process has taken over the transactional id, so this one can no longer write. */
 class Fenced extends Error {
   override readonly name = 'Fenced';
 }
@@ -63,7 +63,7 @@ type Turn = { readonly partition: number; readonly offsets: readonly number[]; r
 export class Copier {
   readonly #options: CopierOptions;
   readonly #client: ClusterClient;
-  /** By partition of the input. */
+  /** The next offset to read in each input partition. */
   readonly #positions = new Map<number, number>();
   readonly #transactions: TransactionalProducer;
   #state: 'running' | 'stopping' | 'ended' = 'running';
@@ -72,7 +72,7 @@ export class Copier {
   #thaw: (() => void) | null = null;
   #isFrozen = false;
   #done: Promise<void> = Promise.resolve();
-  /** Partitions that were read to their end since they were asked about. */
+  /** Partitions that were read to the end since `beginDrain`. */
   #seenEmpty = new Set<number>();
 
   constructor(options: CopierOptions) {
@@ -120,13 +120,13 @@ export class Copier {
     this.#done = this.#run();
   }
 
-  /** Dies between its two writes, the next time it is there. Resolves when it is gone. */
+  /** Crashes the process the next time it is between its two writes. Resolves when it has ended. */
   async crash(): Promise<void> {
     this.#dieBetween = true;
     await this.#done;
   }
 
-  /** Stands still between its two writes, the next time it is there, as in a long pause of its garbage collector. */
+  /** Freezes the process the next time it is between its two writes, like a long garbage collection pause. */
   async freeze(): Promise<void> {
     this.#freezeBetween = true;
     while (!this.#isFrozen && this.#state === 'running') await pause(this.#options.runtime.clock, idleMs);
@@ -136,14 +136,14 @@ export class Copier {
     this.#thaw?.();
   }
 
-  /** Ends after the turn at hand. */
+  /** Stops after the current cycle. */
   async stop(): Promise<void> {
     if (this.#state === 'running') this.#state = 'stopping';
     this.thaw();
     await this.#done;
   }
 
-  /** Whether it has copied all that is there, judged from now on. */
+  /** Resets `isDrained`, so that only partitions found empty from now on count. */
   beginDrain(): void {
     this.#seenEmpty = new Set();
   }
@@ -174,7 +174,7 @@ export class Copier {
     this.#client.close();
   }
 
-  /** Its producer id, and where the program got to. */
+  /** Initializes the producer id, if transactional, and fetches the committed offsets. */
   async #begin(): Promise<void> {
     const { from, to, plan } = this.#options;
     await this.#client.refresh([from, to]);
@@ -201,7 +201,7 @@ export class Copier {
     return ErrorCode.NONE;
   }
 
-  /** False when there was nothing to copy. */
+  /** Copies one batch from each partition. Returns false if there was nothing to copy. */
   async #turn(): Promise<boolean> {
     let any = false;
     for (const partition of [...this.#positions.keys()]) {
@@ -249,7 +249,7 @@ export class Copier {
         await this.#commit(turn);
         await this.#between();
         this.#work(turn);
-        // Once: what is not answered is given up, since a second try might make a second copy.
+        // Do not retry, because a second attempt could write a duplicate.
         await this.#produceOnce(turn).catch((error: unknown) => this.#tell('error', String(error)));
         return;
       case 'at-least-once':
@@ -267,12 +267,12 @@ export class Copier {
     }
   }
 
-  /** No transaction takes it back. */
+  /** Performs the side effect, which an aborted transaction does not undo. */
   #work({ partition, offsets }: Turn): void {
     this.#options.worked(partition, offsets);
   }
 
-  /** Where it dies or freezes when asked to. */
+  /** The point between the two writes at which a requested crash or freeze happens. */
   async #between(): Promise<void> {
     if (this.#dieBetween) {
       this.#tell('crashed', 'crashed between its two writes');
@@ -305,7 +305,7 @@ export class Copier {
     return produceErrorOf(await this.#client.send(this.#client.leaderOf(to, index), produceApi, request));
   }
 
-  /** Without a membership, as a program that assigns its partitions itself. */
+  /** Commits without group membership, like a consumer that assigns its partitions manually. */
   async #commit(turn: Turn): Promise<void> {
     const { from, identity } = this.#options;
     await this.#retried('OffsetCommit', async () => {
@@ -336,7 +336,10 @@ export class Copier {
     return found.nodeId;
   }
 
-  /** Again until it is done; throws when it can't be any more. */
+  /**
+   * Retries until the attempt succeeds. Throws if the process is fenced or has ended, or on an exception in
+   * at-most-once mode.
+   */
   async #retried(what: string, attempt: () => Promise<number | null>): Promise<void> {
     while (this.#state !== 'ended') {
       let said: string;
@@ -365,7 +368,7 @@ export class Copier {
   }
 }
 
-/** What a copy says of the record that it is of; no producer of a drill writes such values. */
+/** The value of a copy, which identifies its source record. No drill producer writes values of this form. */
 function copyName(topic: string, partition: number, offset: number): Buffer {
   return Buffer.from(`copy of ${topic} ${partition} ${offset}`);
 }

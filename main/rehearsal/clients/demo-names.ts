@@ -1,5 +1,5 @@
-// The topic and the group of the demo workload. People call theirs `orders` and `billing`, too: made-up records must not get into
-// such a topic, nor a demo consumer into such a group and past records that nobody has read.
+// Chooses the topic and group names of the demo workload. Users may have their own `orders` topic or `billing` group.
+// The demo must not write to such a topic, or advance such a group past unread records.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { waitForTopicPropagation } from '../../cluster/client/topic-propagation.ts';
@@ -13,13 +13,13 @@ export type DemoNames = { readonly topic: string; readonly groupId: string };
 export const usualNames: DemoNames = { topic: 'orders', groupId: 'billing' };
 const otherNames: DemoNames = { topic: 'demo-orders', groupId: 'demo-billing' };
 
-/** Of an order, as they stand in its JSON. */
+/** The fields of an order, in the order of its JSON. */
 const members = ['order', 'customer', 'items', 'totalCents', 'placedMs'] as const;
 export type DemoOrder = Readonly<Record<(typeof members)[number], number | string>>;
 
 type Group = Pick<GroupView, 'groupId' | 'partitions'>;
 
-/** The usual ones, where nobody has them yet or an earlier demo does. `groups`: those of the cluster. */
+/** Returns the default names if they are unused or belong to an earlier demo. `groups` lists the cluster's groups. */
 export async function chooseDemoNames(
   runtime: Pick<Runtime, 'clock' | 'random' | 'network'>,
   bootstrap: readonly NodeEndpoint[],
@@ -52,12 +52,12 @@ async function isFreeOrOwn(client: ClusterClient, clock: Clock): Promise<boolean
   const { topic } = usualNames;
   await client.refresh([topic]);
   if (client.topic(topic) === null) return true;
-  // Where nobody can tell, it counts as somebody's.
+  // If the topic cannot be read, assume that it belongs to the user.
   const messages = await firstMessages(client, clock, topic).catch(() => []);
   return messages.length > 0 && messages.every(({ value }) => isDemoValue(value));
 }
 
-/** In Base64. */
+/** `value` is Base64-encoded. */
 function isDemoValue(value: string | null): boolean {
   try {
     const order = JSON.parse(Buffer.from(value ?? '', 'base64').toString()) as object | null;

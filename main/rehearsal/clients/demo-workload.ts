@@ -16,9 +16,9 @@ export type DemoWorkloadOptions = {
   readonly bootstrap: string;
   readonly placeOf: PlaceOf;
   readonly replicationFactor: number;
-  /** Asked for at the first start; absent: the usual names. */
+  /** Called on the first start. If omitted, the default names are used. */
   readonly names?: () => Promise<DemoNames>;
-  /** Resolves when every broker knows the topic: kafkajs gives up on one that does not. */
+  /** Resolves when every broker knows the topic. kafkajs fails if it reaches a broker that does not. */
   readonly untilKnown?: (topic: string) => Promise<void>;
   onChange(view: WorkloadView): void;
   record(entry: JournalEntry): void;
@@ -27,7 +27,7 @@ export type DemoWorkloadOptions = {
 const partitions = 6;
 const batchesPerSecond = 20;
 const viewIntervalMs = 250;
-/** What a batch holds at most, after nobody answered for a while. */
+/** After a stall, one batch catches up on at most this much time. */
 const backlogMsMax = 1000;
 const keys = 500;
 const disconnectMsMax = 2000;
@@ -48,14 +48,17 @@ export class DemoWorkload {
   #timers: Timer[] = [];
   #names: DemoNames | null = null;
   #running = false;
-  /** Counts stops, so that a start notices one that came while it waited. */
+  /** Counts calls to `stop`, so that `start` can detect a stop that happened while it was waiting. */
   #stops = 0;
   #perSecond = 0;
   #sent = 0;
   #acknowledged = 0;
   #failed = 0;
   #consumed = 0;
-  /** One batch at a time: kafkajs numbers those under way wrongly when a leader moves. */
+  /**
+   * Only one batch is in flight at a time, because kafkajs assigns wrong sequence numbers to concurrent batches when a
+   * leader moves.
+   */
   #isSending = false;
   #lastBatchMs = 0;
   #unansweredSinceMs: number | null = null;
@@ -117,7 +120,7 @@ export class DemoWorkload {
     this.#producer = null;
     this.#consumer = null;
     if (closing.length === 0) return;
-    // kafkajs goes on retrying what is under way, for ever if no broker answers: leave it behind then.
+    // kafkajs retries in-flight requests forever if no broker responds, so stop waiting after a deadline.
     const { clock } = this.#options;
     let timer: Timer | null = null;
     const deadline = new Promise<void>((resolve) => {
@@ -128,7 +131,7 @@ export class DemoWorkload {
   }
 
   async #connectProducer({ kafka, defaultPartitioner }: LoadedKafka): Promise<void> {
-    // kafkajs calls "durable" idempotent: acks=all, sequence numbers, retries until the deadline.
+    // The "durable" preset in kafkajs terms: acks=all, sequence numbers and unlimited retries.
     const producer = kafka.producer({
       idempotent: true,
       maxInFlightRequests: 1,
@@ -192,8 +195,9 @@ export class DemoWorkload {
   }
 
   /**
-   * kafkajs takes the numbers of a failed request back, also of what was written and only its answer lost. From then on it
-   * is refused for ever: it needs a new producer id, as the Java client takes a new epoch.
+   * kafkajs rolls back the sequence numbers of a failed request, even if the batch was written and only the response
+   * was lost. All later batches are then rejected, so the producer is replaced to get a new producer id, much as the
+   * Java client bumps its epoch.
    *
    * When kafkajs retries a send, it skips the brokers that have already responded, even if one of them has since become
    * the leader of a failed partition. It then reports success, so messages without a result are sent again here.
@@ -210,7 +214,7 @@ export class DemoWorkload {
         if (!this.#running || !isOutOfOrder(error)) throw error;
         this.#fail('producer', error);
         await this.#connectProducer(client);
-        // What it still holds has no use: nobody waits for it.
+        // The old producer has nothing useful left to send, so do not wait for it.
         producer?.disconnect().catch(() => undefined);
       }
     }
@@ -275,7 +279,7 @@ function isOutOfOrder(error: unknown): boolean {
   return error instanceof Error && 'type' in error && error.type === 'OUT_OF_ORDER_SEQUENCE_NUMBER';
 }
 
-/** A send unanswered for longer than this counts as unavailability that a person would notice. */
+/** A send that takes at least this long is reported as unavailability. */
 const unavailableFromMs = 250;
 
 async function createTopic(kafka: Kafka, topic: string, replicationFactor: number): Promise<void> {

@@ -1,4 +1,4 @@
-// A consumer group of a drill: its members, who owned which partition when, what was read and how far behind it is.
+// A drill's consumer group: manages its members and tracks partition ownership, consumed records and lag.
 
 import type { Gap, GroupSample } from '../../contract/drill-views.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -12,17 +12,17 @@ export type GroupLoadOptions = Omit<
   GroupMemberOptions,
   'name' | 'owns' | 'read' | 'workPerRecordMs' | 'firstUnhandled' | 'deadLetterTopic' | 'died'
 > & {
-  /** Where records go that its programs can't handle, once it is told to; null: nowhere. */
+  /** The dead letter topic, used once `sendDeadLetters` has been called. Null if there is none. */
   readonly deadLetters: string | null;
 };
 
-/** How far a partition was worked through, and whose it is. */
+/** A partition's processing position and current owner. */
 export type Reading = { readonly partition: number; readonly nextOffset: number; readonly owner: string | null };
 
 type PartitionProgress = {
   nextOffset: number;
   highWatermark: number;
-  /** Since when records wait that nobody has read; null while it is up to date. */
+  /** The time since which unread records have been waiting, or null while the group is caught up. */
   behindSinceMs: number | null;
   lastReadMs: number;
   owner: string | null;
@@ -30,7 +30,7 @@ type PartitionProgress = {
   lastOwner: string | null;
 };
 
-/** Until whoever watches over the programs has started another one. */
+/** The delay before a crashed consumer is replaced. */
 const restartMs = 500;
 /** Records that wait for longer than this while nothing is read count as unavailability. */
 const unavailableFromMs = 500;
@@ -43,13 +43,13 @@ export class GroupLoad {
   readonly gaps: Gap[] = [];
   #number = 0;
   #workPerRecordMs: number;
-  /** A record that its programs can't handle: the next one that they get, then this one. */
+  /** The poison record: 'next' until a member receives a record, then that record's position. */
   #poison: 'next' | { readonly partition: number; readonly offset: number } | null = null;
   #sendsDeadLetters = false;
   #crashes = 0;
   #isStopped = false;
   #replacements: Promise<void> = Promise.resolve();
-  /** What was worked through, by partition. */
+  /** The processed offsets of each partition. */
   readonly #done = new Map<number, OffsetSet>();
   #consumed = 0;
   #deliveredAgain = 0;
@@ -57,7 +57,7 @@ export class GroupLoad {
   #unownedMs = 0;
   #sampledMs = 0;
   #sampledCount = 0;
-  /** Several offsets a partition were read more than once: which, is in the history. */
+  /** Per partition, the offset after the highest one read. A read below it is a redelivery. */
   readonly #firstUnread = new Map<number, number>();
 
   constructor(options: GroupLoadOptions) {
@@ -70,11 +70,11 @@ export class GroupLoad {
     return this.#options.plan;
   }
 
-  /** Of all partitions together, how long nobody owned them. */
+  /** The time without an owner, summed over all partitions. */
   unownedTotalMs = 0;
-  /** Partitions that were ever taken from somebody without another one having them at once. */
+  /** Partitions that had no owner at some point. */
   readonly #unowned = new Set<number>();
-  /** Generations at which the group came together; null: it still does. */
+  /** The number of generations that the group took to form, or null while it is still forming. */
   #formed: number | null = null;
 
   get partitionsUnowned(): number {
@@ -97,14 +97,14 @@ export class GroupLoad {
     return this.#unownedMs;
   }
 
-  /** Rebalances after the group came together. */
+  /** The number of rebalances since the group formed. */
   get rebalances(): number {
     return Math.max(0, this.#generations.size - (this.#formed ?? 1));
   }
 
   /**
-   * Something is done to the group or its cluster. While a group comes together everything moves: rebalances and what they
-   * cost count from the first call on.
+   * Starts counting rebalances and their cost, which excludes the initial formation of the group. Called before a step
+   * affects the group or the cluster. Only the first call has an effect.
    */
   countFromNow(): void {
     if (this.#formed !== null) return;
@@ -123,7 +123,7 @@ export class GroupLoad {
     return [...this.#partitions].map(([partition, { nextOffset, owner }]) => ({ partition, nextOffset, owner }));
   }
 
-  /** The members look at the topic again, as they would when their metadata has grown old. */
+  /** Makes the members refresh the topic's metadata, as they would when it expires. */
   refreshTopic(): void {
     for (const member of this.#members) member.refreshTopic();
   }
@@ -150,27 +150,27 @@ export class GroupLoad {
     this.#workPerRecordMs = perRecordMs;
   }
 
-  /** The next record that a member gets is one that its program can't handle. */
+  /** Makes the next record that a member receives unprocessable. */
   poison(): void {
     this.#poison = 'next';
   }
 
-  /** Its programs no longer die of such records. */
+  /** Makes the members send unprocessable records to the dead letter topic instead of crashing. */
   sendDeadLetters(): void {
     this.#sendsDeadLetters = true;
   }
 
-  /** Its programs can handle every record again. */
+  /** Makes every record processable again. */
   mend(): void {
     this.#poison = null;
   }
 
-  /** How often a program died of a record. */
+  /** The number of crashes caused by a poison record. */
   get crashes(): number {
     return this.#crashes;
   }
 
-  /** Records that the group has passed and nobody worked on. */
+  /** Counts the records below the group's position that were never processed. */
   skippedIn({ partition, records }: FinalLog): number {
     const done = this.#done.get(partition);
     const { nextOffset = 0 } = this.#partitions.get(partition) ?? {};
@@ -185,7 +185,7 @@ export class GroupLoad {
     return this.#poison.partition === partition && offsets.includes(offset) ? offset : null;
   }
 
-  /** As an orchestrator does: the program is started again, and meets the same record. */
+  /** Restarts a crashed consumer, as an orchestrator would. The replacement receives the same record. */
   #replace(member: GroupMember): void {
     this.#crashes += 1;
     const index = this.#members.indexOf(member);
@@ -198,7 +198,7 @@ export class GroupLoad {
     this.#replacements = Promise.all([this.#replacements, replacement]).then(() => undefined);
   }
 
-  /** The member that joined first hangs from now on; its name. */
+  /** Hangs the oldest member and returns its name. */
   hangFirst(): string | null {
     const [first] = this.#members;
     first?.hang();
@@ -209,14 +209,14 @@ export class GroupLoad {
     return this.#members.some((member) => member.isHanging);
   }
 
-  /** As many new members take the place of those that are there. */
+  /** Replaces every member with a new one. */
   async restart(): Promise<void> {
     const old = this.#members.splice(0);
     await Promise.all(old.map((member) => member.stop()));
     for (const _ of old) this.addMember();
   }
 
-  /** The member that joined first; null without one. */
+  /** Removes and returns the oldest member, or null if there is none. */
   takeFirst(): GroupMember | null {
     return this.#members.shift() ?? null;
   }
@@ -228,7 +228,7 @@ export class GroupLoad {
     for (const [partition, progress] of this.#partitions) this.#endGap(partition, progress, this.#nowMs);
   }
 
-  /** Takes over how far the logs go, from the cluster's view. */
+  /** Updates a partition's high watermark from the cluster view. */
   noteLogEnd(partition: number, highWatermark: number): void {
     const progress = this.#progress(partition);
     progress.highWatermark = Math.max(progress.highWatermark, highWatermark);

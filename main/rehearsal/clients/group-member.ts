@@ -1,6 +1,6 @@
-// One member of a consumer group, in Kafka's classic protocol (eager or cooperative) or in KIP-848's. Our own rather than
-// kafkajs's, because a drill must crash it and must see who owned what when. Its membership and its application run side by
-// side, as a Java consumer's heartbeat thread and poll loop do.
+// One member of a consumer group, using the classic protocol (eager or cooperative) or KIP-848. Drills cannot use
+// kafkajs here, because they must crash members and track partition ownership. Membership and record processing run
+// concurrently, like a Java consumer's heartbeat thread and poll loop.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -25,9 +25,9 @@ export class GroupMember {
   readonly #membership: Membership;
   readonly #reader: RecordReader;
   #state: 'running' | 'leaving' | 'ended' = 'running';
-  /** When its application asked for records last. */
+  /** The time of the application's last poll. */
   #polledMs = 0;
-  /** It left its group for having worked too long, and joins again when its application is through. */
+  /** Set after max.poll.interval.ms was exceeded. The member rejoins on the next poll. */
   #awaitsPoll = false;
   #done: Promise<unknown> = Promise.resolve();
 
@@ -35,7 +35,7 @@ export class GroupMember {
     this.#options = options;
     const { runtime, random, bootstrap, name, plan } = options;
     const client = { runtime: { ...runtime, random }, bootstrap, clientId: name, connectTimeoutMs: 1000 };
-    // A broker that hangs is given up well within the session.
+    // Time out requests to a hung broker well before the session expires.
     const requestTimeoutMs = Math.max(1000, Math.min(5000, plan.sessionTimeoutMs / 3));
     this.#control = new ClusterClient({ ...client, requestTimeoutMs });
     this.#fetcher = new ClusterClient({ ...client, requestTimeoutMs });
@@ -88,17 +88,17 @@ export class GroupMember {
     this.#close();
   }
 
-  /** Learns of new partitions, and joins again to have them given out. */
+  /** Picks up new partitions and triggers their assignment. */
   refreshTopic(): void {
     this.#membership.refreshTopic();
   }
 
-  /** Its application stands still; heartbeats have a thread of their own and go on. */
+  /** Stops record processing. Heartbeats continue, as they would on their own thread. */
   hang(): void {
     this.#reader.hang();
   }
 
-  /** Gone as a killed process is: its connections close, nobody is told. */
+  /** Simulates a killed process: closes the connections without leaving the group. */
   crash(): void {
     this.#state = 'ended';
     this.#reader.abandon();
@@ -140,7 +140,7 @@ export class GroupMember {
   }
 
   async #leave(): Promise<void> {
-    // A group that rebalances refuses offsets; it is left all the same.
+    // A rebalancing group may reject the commit. Leave regardless.
     await this.#assignment.commit().catch(() => undefined);
     await this.#membership.leave();
     this.#tell('left', 'left the group');
@@ -151,7 +151,7 @@ export class GroupMember {
     return maxPollIntervalMs !== null && this.owned.length > 0 && this.#nowMs - this.#polledMs > maxPollIntervalMs;
   }
 
-  /** What Java's heartbeat thread does when the application does not come back: others get the partitions. */
+  /** Leaves the group when max.poll.interval.ms is exceeded, as the Java consumer's heartbeat thread does. */
   async #leaveLate(): Promise<void> {
     this.#awaitsPoll = true;
     this.#assignment.drop();

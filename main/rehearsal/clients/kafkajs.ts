@@ -5,7 +5,7 @@ import { errorMessage } from '../../core/error-message.ts';
 import { connectSocketPath } from '../../runtime/node/private-sockets.ts';
 import type { PlaceOf } from './broker-sockets.ts';
 
-/** `socketDirectory`: of ports that only this account may reach. */
+/** `socketDirectory` holds the sockets of ports that only the current user account may connect to. */
 export function placesWith(socketDirectory: string): PlaceOf {
   return ({ host, port }) => {
     const path = connectSocketPath(socketDirectory, port);

@@ -1,5 +1,5 @@
-// Which key the next record has: uniform over many, some hot ones with a share of the traffic, or hot ones spread by
-// a composite key. Pure but for the random numbers it is given.
+// Generates record keys: uniformly distributed, with hot keys that take a share of the traffic, or with hot keys spread
+// over composite keys.
 
 import type { Random } from '../../runtime/runtime.ts';
 import type { KeysSetting } from './client-plans.ts';
@@ -19,7 +19,7 @@ export function keySource(keys: KeysSetting, random: Random): KeySource {
   };
 }
 
-/** What a composite key was made of. */
+/** Returns a composite key without its suffix. */
 export function plainKey(key: Buffer): string {
   const text = key.toString('latin1');
   const end = text.indexOf('|');

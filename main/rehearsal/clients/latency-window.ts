@@ -11,7 +11,7 @@ export class LatencyWindow {
     if (this.#samples.length > samplesMax) this.#samples.shift();
   }
 
-  /** Milliseconds; null without a sample in the window. */
+  /** Returns the percentiles in milliseconds, or null if the window has no samples. */
   percentiles(nowMs: number): { p50: number | null; p99: number | null } {
     const sorted = this.#samples
       .filter((sample) => nowMs - sample.atMs <= windowMs)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { OffsetSet } from './offset-set.ts';
 
-test('holds what was added, far apart and side by side', () => {
+test('contains exactly the added offsets, whether adjacent or far apart', () => {
   const set = new OffsetSet();
   const added = [0, 1, 7, 8, 8191, 8192, 1_000_000];
   for (const offset of added) set.add(offset);

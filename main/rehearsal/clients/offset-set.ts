@@ -1,11 +1,11 @@
-// Offsets of one partition, a bit each. For topics that begin at 0: what a drill's group has done.
+// A bit set of one partition's offsets, starting at 0. Tracks the records that a drill's group has processed.
 
 const offsetsMax = 64_000_000;
 
 export class OffsetSet {
   #bits = new Uint8Array(1024);
 
-  /** Offsets beyond the bound are not kept. */
+  /** Ignores offsets of `offsetsMax` and above. */
   add(offset: number): void {
     if (offset < 0 || offset >= offsetsMax) return;
     const at = offset >> 3;

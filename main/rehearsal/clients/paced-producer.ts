@@ -1,5 +1,5 @@
-// A producer of a drill: sends at a rate, each record with its own name, and keeps the history of what it was told:
-// the evidence from which the verdict is computed.
+// A drill's producer. It sends uniquely identified records at a fixed rate and keeps the outcome of each as evidence
+// for the verdict.
 
 import type { ClientMark, ProducerSample } from '../../contract/drill-views.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -9,10 +9,10 @@ import { nameToText, type HistoryEvent } from '../delivery-checks/history.ts';
 import type { KeysSetting, ProducerPlan } from './client-plans.ts';
 import { keySource, type KeySource, plainKey } from './keys.ts';
 
-/** One record's fate. Times on the machine's monotonic clock. */
+/** A sent record and its outcome. Times are on the monotonic clock. */
 export type Sending = {
   readonly number: number;
-  /** Of a composite key what it was made of; null: none. */
+  /** The key without any composite suffix, or null for a record without a key. */
   readonly key: string | null;
   partition: number;
   readonly sentMs: number;
@@ -21,7 +21,7 @@ export type Sending = {
   offset: number | null;
   error: string | null;
   attempts: number;
-  /** Failed, and the cluster said at every attempt that it did not write it. */
+  /** Whether the record failed and is known not to have been written by any attempt. */
   isRefused: boolean;
 };
 
@@ -39,11 +39,11 @@ export type PacedProducerOptions = {
 
 const tickMs = 10;
 const restartMs = 1000;
-/** How far back it counts whether records were answered in time. */
+/** How far back `isAnswered` checks for late or failed records. */
 const answeredWindowMs = 1000;
-/** Records of one producer in one run; beyond it the producer stops, and says so. */
+/** The producer stops sending after this many records in one run. */
 const recordsMax = 200_000;
-/** Records that are not answered: a real application would block in send(). */
+/** The limit on unacknowledged records. A real application would block in send(). */
 const pendingMax = 20_000;
 
 export class PacedProducer {
@@ -51,7 +51,7 @@ export class PacedProducer {
   readonly sendings: Sending[] = [];
   readonly #options: PacedProducerOptions;
   #producer: ClientProducer;
-  /** Of processes before a restart: their last records are settled. */
+  /** Producers replaced by a restart that are still delivering their last records. */
   readonly #closing: Promise<void>[] = [];
   #nextKey: KeySource;
   #rate: number;
@@ -60,12 +60,12 @@ export class PacedProducer {
   #lastTickMs = 0;
   #acknowledged = 0;
   #failed = 0;
-  /** Below it nothing is pending. */
+  /** No record below this index is pending. */
   #firstPending = 0;
   #recentLatencies: number[] = [];
   #sampledMs = 0;
   #sampledCount = 0;
-  /** Attempts that a broker refused, by error. */
+  /** Failed attempts, counted by error name. */
   readonly refusals = new Map<string, number>();
 
   constructor(options: PacedProducerOptions) {
@@ -106,7 +106,7 @@ export class PacedProducer {
     this.#tick();
   }
 
-  /** A new process takes over; what the old one has not delivered within a second fails. */
+  /** Replaces the producer with a new one. Records that the old one does not deliver within a second fail. */
   async restart(): Promise<void> {
     const next = this.#newProcess();
     await next.start([this.#options.topic]);
@@ -122,19 +122,19 @@ export class PacedProducer {
     this.#nextKey = keySource(keys, this.#options.random);
   }
 
-  /** No new records; what is under way goes on. */
+  /** Stops sending new records. Records in flight are still delivered. */
   stop(): void {
     this.#timer?.cancel();
     this.#timer = null;
   }
 
-  /** Every record is settled after this. */
+  /** Resolves when every record is acknowledged or has failed. */
   async close(timeoutMs: number): Promise<void> {
     this.stop();
     await Promise.all([...this.#closing, this.#producer.close(timeoutMs)]);
   }
 
-  /** Age of the oldest record without an answer; 0 when there is none. */
+  /** Returns the age of the oldest pending record, or 0 if there is none. */
   unansweredMs(nowMs: number): number {
     while (this.sendings[this.#firstPending]?.outcome !== 'pending' && this.#firstPending < this.sendings.length)
       this.#firstPending += 1;
@@ -142,7 +142,7 @@ export class PacedProducer {
     return oldest === undefined ? 0 : nowMs - oldest.sentMs;
   }
 
-  /** Whether all that was sent lately was acknowledged within this time, or still may be. */
+  /** Whether every recent record was acknowledged within `withinMs`, or still can be. */
   isAnswered(withinMs: number, nowMs: number): boolean {
     if (this.unansweredMs(nowMs) > withinMs) return false;
     for (let index = this.sendings.length - 1; index >= 0; index--) {
@@ -153,7 +153,7 @@ export class PacedProducer {
     return true;
   }
 
-  /** When the last record was acknowledged that had been sent after `sinceMs`; null when none was. */
+  /** Whether any record sent at or after `sinceMs` has been acknowledged. */
   acknowledgedSince(sinceMs: number): boolean {
     for (let index = this.sendings.length - 1; index >= 0; index--) {
       const sending = this.sendings[index];
@@ -190,7 +190,7 @@ export class PacedProducer {
     const { clock } = this.#options.runtime;
     const nowMs = clock.monotonicMs();
     this.#timer = clock.at(nowMs + tickMs, () => this.#tick());
-    // A process that stood still for a while does not catch up in one burst.
+    // After a stall, catch up on at most one second of records.
     this.#owed += (this.#rate * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     while (this.#owed >= 1) {
@@ -249,7 +249,7 @@ export class PacedProducer {
     const where = `${event.topic}-${event.partition}`;
     const base = { atMs: this.#nowMs, client: plan.name, partition: where };
     if (event.type === 'new-epoch') {
-      // Without its number: who gives up again and again says the same each time.
+      // Omit the epoch number, so that repeated events have the same text.
       tell({ ...base, kind: 'note', text: `continues with a new producer epoch on ${where}` });
       return;
     }

@@ -1,4 +1,4 @@
-// How long a producer takes to find a new leader, beside what Kafka's Sender, RecordAccumulator and Metadata do.
+// Checks that the producer finds a new leader with the timing of Kafka's Sender, RecordAccumulator and Metadata.
 
 import { expect, it } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
@@ -6,7 +6,7 @@ import { ClientProducer, type ProducerEvent, type SendOutcome } from './client-p
 import { presetNamed, type PresetName, type ProducerSettings } from './producer-presets.ts';
 import { addressOf, startScriptedBroker } from './scripted-broker.test-kit.ts';
 
-/** Node 1 leads under epoch 3 until the test names another; a producer on node 9 writes a record every 20 ms. */
+/** Node 1 leads in epoch 3 until the test calls `elect`. A producer on node 9 writes a record every 20 ms. */
 async function start(preset: PresetName) {
   const world = new SimulatedWorld({ seed: 7 });
   let leader = { leaderId: 1, leaderEpoch: 3 };
@@ -47,7 +47,7 @@ async function start(preset: PresetName) {
   };
 }
 
-it('sends to the new leader as soon as metadata names it, whatever backoff the records were under', async () => {
+it('sends to the new leader as soon as metadata names it, ignoring any pending backoff', async () => {
   const { world, producer, first, second, events, outcomes, elect, stopWriting } = await start('durable');
   await world.runFor(500);
   expect(first.log.length).toBeGreaterThan(10);
@@ -59,9 +59,9 @@ it('sends to the new leader as soon as metadata names it, whatever backoff the r
   const askedAtMs = second.metadataAskedAtMs.filter((atMs) => atMs >= killedAtMs);
   const learnt = events.find((event) => event.type === 'refreshed' && event.isNew);
   const decidedMs = second.log[0]?.atMs ?? 0;
-  // Only the way there and back: neither retry.backoff.ms nor reconnect.backoff.ms is waited for.
+  // Only a round trip passes: the producer waits for neither retry.backoff.ms nor reconnect.backoff.ms.
   expect(decidedMs - (learnt?.atMs ?? 0)).toBeLessThan(20);
-  // Asked at once, then after 100, 200, 400 ms …, each ±20 %: metadata that tells nothing new is asked for less often.
+  // Metadata is requested immediately, then after 100, 200, 400 ms and so on (±20 %) while it is unchanged.
   const waits = askedAtMs.slice(1, 5).map((atMs, index) => atMs - (askedAtMs[index] ?? 0));
   expect(waits).toHaveLength(4);
   for (const [index, waited] of waits.entries()) {
@@ -73,7 +73,7 @@ it('sends to the new leader as soon as metadata names it, whatever backoff the r
   expect(outcomes.every((outcome) => outcome.type === 'acknowledged')).toBe(true);
 });
 
-it('a leader that can not be reached costs no attempt: without retries only what was on its way fails', async () => {
+it('an unreachable leader does not use up an attempt, so without retries only in-flight records fail', async () => {
   const { world, producer, second, events, outcomes, elect, stopWriting } = await start('no-retries');
   await world.runFor(500);
   world.kill(1);
@@ -88,7 +88,7 @@ it('a leader that can not be reached costs no attempt: without retries only what
   expect(outcomes.length).toBeGreaterThan(50);
 });
 
-it('a leader that the cluster does not list is asked about again after a pause, not at once', async () => {
+it('backs off when the leader is missing from the broker list', async () => {
   const { world, outcomes, elect, stopWriting, producer } = await start('durable');
   await world.runFor(500);
   elect(99, 4);

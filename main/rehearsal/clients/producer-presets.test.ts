@@ -6,7 +6,7 @@ function sentence(preset: string, setting: SettingName): string {
   return settings === undefined ? '' : explainSetting(setting, settings);
 }
 
-test('a producer that never retries neither doubles nor reorders, and its sentences do not claim it', () => {
+test('the explanations of a preset without retries do not mention duplicates or reordering by retries', () => {
   for (const { name, settings } of presets.filter((preset) => preset.settings.retries === 0)) {
     expect(sentence(name, 'enableIdempotence')).toBe('Nothing is sent twice: there are no retries.');
     expect(sentence(name, 'maxInFlightRequestsPerConnection')).toContain('Without retries they stay in order');
@@ -17,6 +17,6 @@ test('a producer that never retries neither doubles nor reorders, and its senten
   expect(sentence('no-idempotence', 'maxInFlightRequestsPerConnection')).toContain('can land behind a later one');
 });
 
-test('acks=all says that the leader alone can be all in-sync replicas', () => {
+test('the explanation of acks=all warns that the ISR can be the leader alone', () => {
   expect(sentence('durable', 'acks')).toContain('With min.insync.replicas=1, Kafka’s default');
 });

@@ -1,9 +1,9 @@
-// Producer presets: Kafka's own settings in named sets, the good ones and the ones that lose or repeat records.
-// Pure data; what each costs and risks is measured elsewhere, on the cluster at hand.
+// Named sets of Kafka producer settings, both safe ones and ones that lose or duplicate records. `rehearsal/presets`
+// measures their cost and risk on a running cluster.
 
 import type { CompressionType } from '../../wire/records/compression-type.ts';
 
-/** Kafka's producer settings, in camel case; units last. */
+/** Kafka's producer settings, in camel case. */
 export type ProducerSettings = {
   readonly acks: 'all' | 1 | 0;
   readonly enableIdempotence: boolean;
@@ -35,11 +35,11 @@ export type ProducerPreset = {
   readonly name: PresetName;
   readonly title: string;
   /**
-   * Whether an acknowledged record survives the loss of a broker, once and in order. Only where the topic has
-   * min.insync.replicas of 2 or more: Kafka's default is 1, and then the leader alone can be the whole ISR.
+   * Whether an acknowledged record survives the loss of a broker, without duplicates and in order. This holds only if
+   * the topic has min.insync.replicas of 2 or more. With Kafka's default of 1, the ISR can be the leader alone.
    */
   readonly isSafe: boolean;
-  /** What it is for, or what goes wrong with it. */
+  /** The preset's purpose, or its risk. */
   readonly summary: string;
   readonly settings: ProducerSettings;
 };
@@ -124,12 +124,11 @@ export const presets: readonly ProducerPreset[] = [
   },
 ];
 
-/** Null for a name that no preset has. */
 export function presetNamed(name: string): ProducerPreset | null {
   return presets.find((preset) => preset.name === name) ?? null;
 }
 
-/** Kafka's name of each setting, as it stands in producer.properties. */
+/** The name of each setting in producer.properties. */
 export const propertyNames: Readonly<Record<SettingName, string>> = {
   acks: 'acks',
   enableIdempotence: 'enable.idempotence',
@@ -145,7 +144,7 @@ export const propertyNames: Readonly<Record<SettingName, string>> = {
   retryBackoffMaxMs: 'retry.backoff.max.ms',
 };
 
-/** What a setting does with the value that it has here. */
+/** Explains the effect of a setting's value in `settings`. */
 export function explainSetting(name: SettingName, settings: ProducerSettings): string {
   switch (name) {
     case 'acks':

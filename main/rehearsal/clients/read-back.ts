@@ -1,5 +1,5 @@
-// Reads whole partitions from the first offset to the high watermark, as any client could: what the logs hold in the
-// end, against which the verdict counts.
+// Reads whole partitions up to the high watermark, as an ordinary client. The verdict compares the clients' history
+// with these final logs.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError, requireOk } from '../../cluster/cluster-error.ts';
@@ -17,10 +17,13 @@ const earliest = -2;
 const latest = -1;
 const partitionMaxBytes = 1 << 20;
 const retryMs = 50;
-/** Bytes of a value in which its name stands. */
+/** A record's name lies within this many leading bytes of its value. */
 export const nameBytesMax = 80;
 
-/** Names of the records of a fetch answer from `fromOffset` on, control batches left out; where to go on. */
+/**
+ * Returns the names of the fetched records from `fromOffset` on, skipping control batches, and the next offset to
+ * fetch.
+ */
 export async function readNames(
   records: Buffer,
   fromOffset: number,

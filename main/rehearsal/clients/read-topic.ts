@@ -17,10 +17,10 @@ export type VisitRecord = (partition: number, record: RecordCursor) => void;
 const fetchBytesMax = 4 * 1_048_576;
 const maxWaitMs = 500;
 const retryMs = 100;
-/** Without progress on a partition for so long the read is given up. */
+/** The read fails after this long without progress on a partition. */
 const patienceMs = 30_000;
 
-/** Throws ClusterError when a partition has no leader for too long. Answers the end offset of each partition. */
+/** Returns the end offset of each partition. Throws ClusterError if a partition cannot be read. */
 export async function readTopic(
   client: ClusterClient,
   clock: Clock,
@@ -93,7 +93,7 @@ async function fetchOnce(
   return answer.responses[0]?.partitions[0] ?? null;
 }
 
-/** Visits the records from `offset` on; answers the offset to go on from. */
+/** Visits the records from `offset` on and returns the next offset to fetch. */
 function visitRecords(bytes: Buffer | null, offset: number, visit: (record: RecordCursor) => void): number {
   if (bytes === null) return offset;
   let next = offset;

@@ -1,5 +1,5 @@
-// The partitions that a member has: from where it reads on in each, and what it has committed of that. (Kafka's
-// SubscriptionState, and the offsets of its ConsumerCoordinator.)
+// The partitions assigned to a member, with the fetch position and committed offset of each. Corresponds to Kafka's
+// SubscriptionState and the offset handling of its ConsumerCoordinator.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { offsetCommitApi } from '../../../wire/protocol/messages/offset-commit.ts';
@@ -27,7 +27,7 @@ export class Assignment {
   readonly #positions = new Map<number, number>();
   readonly #committed = new Map<number, number>();
   #partitions: readonly number[] = [];
-  /** Positions when the application asked for records last. */
+  /** The positions at the application's last poll. */
   #polled: ReadonlyMap<number, number> = new Map();
   #nextCommitMs = 0;
 
@@ -43,7 +43,7 @@ export class Assignment {
     return this.#positions;
   }
 
-  /** The application comes back for records: it is through with those that it had. */
+  /** Records a poll, which means that the application has processed all records returned so far. */
   poll(): void {
     this.#polled = new Map(this.#positions);
   }
@@ -52,21 +52,21 @@ export class Assignment {
     this.#positions.set(partition, position);
   }
 
-  /** Gives up all partitions but these, after a last commit. */
+  /** Commits, then revokes all partitions except the given ones. */
   async keep(partitions: readonly number[]): Promise<void> {
-    // A group that rebalances refuses offsets; the partitions go all the same.
+    // A rebalancing group may reject the commit. The partitions are revoked regardless.
     await this.commit().catch(() => undefined);
     this.#set(this.#partitions.filter((partition) => partitions.includes(partition)));
   }
 
-  /** Has these from now on; new ones begin where the group has committed. */
+  /** Replaces the assignment. Added partitions start at the group's committed offset. */
   async take(partitions: readonly number[]): Promise<void> {
     const added = partitions.filter((partition) => !this.#partitions.includes(partition));
     if (added.length > 0) await this.#startAtCommitted(added);
     this.#set(partitions);
   }
 
-  /** Has none any more, and can't commit for them. */
+  /** Drops all partitions without committing. */
   drop(): void {
     this.#set([]);
   }
@@ -112,7 +112,7 @@ export class Assignment {
 
   async commit(): Promise<void> {
     const { topic, groupId, history, plan, client, session } = this.#options;
-    // Auto-commit happens in poll: what was returned since then is not committed yet.
+    // Auto-commit runs inside poll, so records returned since the last poll are not committed yet.
     const reached = plan.maxPollIntervalMs === null ? this.#positions : this.#polled;
     const moved = [...reached].filter(
       ([partition, position]) => this.#positions.has(partition) && this.#committed.get(partition) !== position,
@@ -138,7 +138,7 @@ export class Assignment {
     }
   }
 
-  /** The position is gone from the log: auto.offset.reset. */
+  /** Applies auto.offset.reset when the position is out of range. */
   async reset(partition: number): Promise<void> {
     const { topic, plan, tell } = this.#options;
     const offset = await this.#offsetAt(partition, plan.offsetReset === 'latest' ? latest : earliest);

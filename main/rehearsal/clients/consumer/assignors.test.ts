@@ -3,7 +3,7 @@ import { assignCooperatively, assignRange, type Member } from './assignors.ts';
 
 const member = (memberId: string, ...owned: number[]): Member => ({ memberId, owned });
 
-test('range gives neighbours to one member, the first ones get the odd partitions', () => {
+test('range assigns consecutive partitions and gives the remainder to the first members', () => {
   const assignment = assignRange([member('b'), member('a')], 5);
   expect([...assignment]).toEqual([
     ['a', [0, 1, 2]],
@@ -11,7 +11,7 @@ test('range gives neighbours to one member, the first ones get the odd partition
   ]);
 });
 
-test('a member that joins a cooperative group gets nothing before others gave it up, then its share', () => {
+test('a new cooperative member receives its partitions only after their owners have revoked them', () => {
   const first = assignCooperatively([member('a', 0, 1, 2, 3), member('b')], 4);
   expect(first.get('a')).toEqual([0, 1]);
   expect(first.get('b')).toEqual([]);

@@ -1,6 +1,6 @@
-// How the leader of a group divides the partitions: range (eager: all give up all, then are given anew) and
-// cooperative-sticky (who has a partition keeps it; what must move is first given up, then assigned in a second
-// rebalance), as Kafka's assignors of those names do for one topic. Pure.
+// The assignors that a group leader runs, equivalent to Kafka's for a single topic. With range (eager), all members
+// revoke all partitions before each assignment. With cooperative-sticky, members keep their partitions where possible,
+// and a partition that must move is revoked first and assigned in a second rebalance.
 
 export type Member = { readonly memberId: string; readonly owned: readonly number[] };
 
@@ -27,20 +27,20 @@ export function assignCooperatively(members: readonly Member[], partitionCount: 
   const target = balanced(members, partitionCount);
   const owner = new Map<number, string>();
   for (const { memberId, owned } of members) for (const partition of owned) owner.set(partition, memberId);
-  // A partition that moves is nobody's in this round: its owner gives it up and joins again.
+  // A partition that moves stays unassigned in this round. Its owner revokes it and rejoins.
   return new Map(
     [...target].map(([id, partitions]) => [id, partitions.filter((partition) => (owner.get(partition) ?? id) === id)]),
   );
 }
 
-/** As even as can be, with as few moves as can be. */
+/** Computes the most even assignment that moves the fewest partitions. */
 function balanced(members: readonly Member[], partitionCount: number): Map<string, number[]> {
   const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
   const least = Math.floor(partitionCount / sorted.length);
   let extra = partitionCount % sorted.length;
   const taken = new Set<number>();
   const result = new Map<string, number[]>();
-  // Those who have most keep the odd ones.
+  // The members that own the most partitions keep the remainder.
   for (const { memberId, owned } of [...sorted].sort((a, b) => b.owned.length - a.owned.length)) {
     const mine = owned.filter((partition) => partition < partitionCount && !taken.has(partition));
     const quota = least + (extra > 0 && mine.length > least ? 1 : 0);

@@ -1,5 +1,4 @@
-// What members of a classic group tell each other through the coordinator: subscriptions in JoinGroup, assignments in
-// SyncGroup. Pure.
+// Encodes and decodes the consumer protocol of classic groups: subscriptions in JoinGroup and assignments in SyncGroup.
 
 import {
   consumerProtocolAssignment,
@@ -18,7 +17,7 @@ export function subscriptionTo(topic: string, owned: readonly number[]): Buffer 
   return Buffer.concat([versionHeader, subscription]);
 }
 
-/** What the leader of a group hands out. */
+/** Computes the assignments that the group leader sends in SyncGroup. */
 export function assignmentsOf(
   joined: JoinGroupResponse,
   topic: string,

@@ -1,5 +1,5 @@
-// Kafka's classic group protocol: members join a generation together, the leader hands the partitions out. Eager or
-// cooperative. Not here: static membership.
+// Kafka's classic group protocol, eager or cooperative: members join a generation together and the leader assigns the
+// partitions. Static membership is not supported.
 
 import { ErrorCode } from '../../../wire/protocol/errors.ts';
 import { heartbeatApi } from '../../../wire/protocol/messages/heartbeat.ts';
@@ -46,7 +46,7 @@ export class ClassicMembership implements Membership {
 
   async #join(): Promise<void> {
     const { client, topic, groupId, plan, session, assignment, tell } = this.#options;
-    // Eager: nobody owns anything while the group rebalances.
+    // In the eager protocol, every member revokes all its partitions before it rejoins.
     if (!this.#isCooperative && assignment.partitions.length > 0) await assignment.keep([]);
     if (client.topic(topic) === null || this.#isTopicStale) await client.refresh([topic]);
     this.#isTopicStale = false;
@@ -96,7 +96,7 @@ export class ClassicMembership implements Membership {
     const revoked = assignment.partitions.filter((partition) => !assigned.includes(partition));
     if (this.#isCooperative && revoked.length > 0) {
       await assignment.keep(assigned);
-      // What was given up is assigned in the next round.
+      // The revoked partitions are assigned in the next rebalance.
       session.mustRejoin = true;
       tell('rebalance', `gives up ${partitionsText(revoked)} and rejoins`);
       return;

@@ -1,5 +1,5 @@
-// The group protocol of KIP-848: the coordinator assigns, and each heartbeat says what the member owns and takes it a step
-// towards what it is to own. Nobody waits for anybody.
+// The KIP-848 group protocol. The coordinator computes the assignment, and each heartbeat reports the owned partitions
+// and moves the member one step towards its target. There is no group-wide synchronization barrier.
 
 import { consumerGroupHeartbeatApi } from '../../../wire/protocol/messages/consumer-group-heartbeat.ts';
 import { partitionsText } from './member-marks.ts';
@@ -13,7 +13,7 @@ type HeartbeatAnswer = {
   readonly errorCode: number;
   readonly memberEpoch: number;
   readonly intervalMs: number;
-  /** null: as before. */
+  /** Null if the assignment is unchanged. */
   readonly assigned: readonly number[] | null;
 };
 
@@ -33,7 +33,7 @@ export class ConsumerMembership implements Membership {
       session.memberId ||= Buffer.from(random.bytes(16)).toString('base64url');
       await client.refresh([topic]);
     }
-    // What it owns is said when it has changed.
+    // Report the owned partitions only when they have changed.
     const owned = isJoining || session.mustRejoin ? assignment.partitions : null;
     const answer = await this.#heartbeat(isJoining ? joinEpoch : session.generation, owned);
     session.check(answer.errorCode);
@@ -46,11 +46,11 @@ export class ConsumerMembership implements Membership {
     if (assignment.partitions.some((partition) => !assigned.includes(partition))) await assignment.keep(assigned);
     await assignment.take(assigned);
     tell('assigned', `epoch ${session.generation}: ${partitionsText(assigned)}`);
-    // The coordinator waits to hear what was given up: said at once.
+    // Acknowledge the new assignment immediately, because the coordinator waits for the revocation.
     session.mustRejoin = true;
   }
 
-  /** Its coordinator sees by itself what became of the topic. */
+  /** Only triggers a heartbeat, because the coordinator detects new partitions itself. */
   refreshTopic(): void {
     this.#options.session.mustRejoin = true;
   }

@@ -12,13 +12,13 @@ export type DeadLetter = {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
-  /** What was fetched with it; not compressed. */
+  /** The uncompressed fetched batches that contain the record. */
   readonly records: Buffer;
 };
 
 const timeoutMs = 5000;
 
-/** Throws when the topic does not take it: then the record must not be passed over. */
+/** Throws if the write fails, in which case the caller must not skip the record. */
 export async function sendDeadLetter(client: ClusterClient, letter: DeadLetter, to: string): Promise<void> {
   await client.refresh([to]);
   const index = letter.partition % Math.max(1, client.topic(to)?.partitions.length ?? 1);

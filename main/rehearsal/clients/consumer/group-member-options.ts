@@ -1,4 +1,4 @@
-// What a member of a drill's group is given, and what it asks and tells its group.
+// The configuration of a group member in a drill, and its callbacks to the group.
 
 import type { ClientMark } from '../../../contract/drill-views.ts';
 import type { Random, Runtime } from '../../../runtime/runtime.ts';
@@ -13,20 +13,20 @@ export type GroupMemberOptions = {
   readonly plan: GroupPlan;
   readonly groupId: string;
   readonly topic: string;
-  /** `billing-1`: its lane. */
+  /** The member's name, such as `billing-1`, which also labels its timeline lane. */
   readonly name: string;
   readonly history: HistoryEvent[];
   tell(mark: Omit<ClientMark, 'count' | 'untilMs'>): void;
-  /** Ownership changed: what it has now. */
+  /** Reports the partitions that the member owns after each change. */
   owns(partitions: readonly number[], generation: number): void;
-  /** `position`: where it goes on, also behind what is nobody's record. */
+  /** Reports processed records. `position` is the next fetch offset, which also skips control records. */
   read(partition: number, offsets: readonly number[], position: number, highWatermark: number): void;
-  /** What one record costs it now. */
+  /** Returns the current processing time per record. */
   workPerRecordMs(): number;
-  /** The first of these records that the program can't handle; null: none. */
+  /** Returns the first of these offsets that the consumer cannot process, or null. */
   firstUnhandled(partition: number, offsets: readonly number[]): number | null;
-  /** Where such records go; null: the program dies of them. */
+  /** Returns the topic for unprocessable records, or null if they crash the consumer. */
   deadLetterTopic(): string | null;
-  /** It died of a record, and leaves its group. */
+  /** Called when a record has crashed the consumer, which then leaves its group. */
   died(): void;
 };

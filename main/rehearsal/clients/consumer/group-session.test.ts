@@ -13,14 +13,14 @@ function joined() {
   return { session, told, losses: () => losses };
 }
 
-test('a member joins a rebalance with what it has', () => {
+test('keeps the member id and partitions on REBALANCE_IN_PROGRESS', () => {
   const { session, losses } = joined();
   expect(() => session.check(ErrorCode.REBALANCE_IN_PROGRESS)).toThrow(Rejoin);
   expect(session).toMatchObject({ memberId: 'm', generation: 4, mustRejoin: true });
   expect(losses()).toBe(0);
 });
 
-test('a member of a former generation has lost its partitions and keeps its id; one that is unknown asks for a new one', () => {
+test('loses its partitions on ILLEGAL_GENERATION, and also its member id on UNKNOWN_MEMBER_ID', () => {
   for (const [code, memberId] of [
     [ErrorCode.ILLEGAL_GENERATION, 'm'],
     [ErrorCode.UNKNOWN_MEMBER_ID, ''],
@@ -32,7 +32,7 @@ test('a member of a former generation has lost its partitions and keeps its id; 
   }
 });
 
-test('what a coordinator could not do is no change of the membership', () => {
+test('leaves the membership unchanged on other coordinator errors', () => {
   const { session, told } = joined();
   expect(() => session.check(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS)).toThrow('COORDINATOR_LOAD_IN_PROGRESS');
   expect(session).toMatchObject({ memberId: 'm', generation: 4, mustRejoin: false });

@@ -1,29 +1,29 @@
-// Who a member is in its group, and what the coordinator's refusals do to that.
+// A member's id and generation, and how the coordinator's error codes change them.
 
 import { ErrorCode, errorName } from '../../../wire/protocol/errors.ts';
 import type { Tell } from './member-marks.ts';
 
-/** The membership came to an end or must be renewed; not a failure. */
+/** Signals that the member must rejoin its group. This is not a failure. */
 export class Rejoin extends Error {
   override readonly name = 'Rejoin';
 }
 
 export class GroupSession {
   memberId = '';
-  /** In KIP-848's protocol the member epoch. −1: it is in no group. */
+  /** The generation, or the member epoch under KIP-848. −1 while the member is not in the group. */
   generation = -1;
-  /** The coordinator must hear from it at once, and what it owns may change. */
+  /** Whether the member must contact the coordinator immediately, which may change its assignment. */
   mustRejoin = true;
   readonly #tell: Tell;
   readonly #onLost: () => void;
 
-  /** `onLost`: others may have its partitions by now. */
+  /** `onLost` is called when the membership is lost and other members may already own the partitions. */
   constructor(tell: Tell, onLost: () => void) {
     this.#tell = tell;
     this.#onLost = onLost;
   }
 
-  /** Throws Rejoin when the group has changed; Error when the coordinator could not do it. */
+  /** Throws Rejoin if the error code requires a rejoin, and Error for any other failure. */
   check(errorCode: number): void {
     switch (errorCode) {
       case ErrorCode.NONE:
@@ -45,7 +45,7 @@ export class GroupSession {
     }
   }
 
-  /** It is in no group any more, and joins again under `memberId`, or a new one. */
+  /** Ends the membership. The member rejoins as `memberId`, or with a new id if that is empty. */
   end(memberId = ''): void {
     this.memberId = memberId;
     this.generation = -1;

@@ -1,10 +1,10 @@
-// What a group's member tells the timeline of a drill, in words.
+// Adds an event of a group member to the drill's timeline.
 
 import type { ClientMark } from '../../../contract/drill-views.ts';
 
 export type Tell = (kind: ClientMark['kind'], text: string) => void;
 
-/** Kafka's own message may be empty: then its error name. */
+/** Returns the error's message, or its code or name if the message is empty. */
 export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const { code } = error as { code?: unknown };

@@ -1,4 +1,4 @@
-// What both group protocols do for a member: keep it in its group, and its assignment what the group says.
+// The interface of both group protocols: keeps a member in its group and its assignment up to date.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Assignment } from './assignment.ts';
@@ -7,9 +7,9 @@ import type { GroupSession } from './group-session.ts';
 import type { Tell } from './member-marks.ts';
 
 export type Membership = {
-  /** Says and hears what is due; to be called again and again. Throws Rejoin and whatever keeps it from the coordinator. */
+  /** Sends any join or heartbeat that is due. Call it in a loop. Throws Rejoin, or the error of a failed request. */
   step(): Promise<void>;
-  /** The topic has new partitions, which are to be given out. */
+  /** Triggers the assignment of partitions that were added to the topic. */
   refreshTopic(): void;
   leave(): Promise<void>;
 };

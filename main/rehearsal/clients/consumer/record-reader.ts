@@ -1,4 +1,4 @@
-// Reads the records of a member's partitions and has its application work through them, as a poll loop does.
+// A consumer's poll loop: fetches the assigned partitions and simulates the processing of their records.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import { pause } from '../../../runtime/pause.ts';
@@ -11,13 +11,13 @@ import type { GroupMemberOptions } from './group-member-options.ts';
 import { reasonOf, type Tell } from './member-marks.ts';
 
 export type RecordReaderOptions = Omit<GroupMemberOptions, 'tell'> & {
-  /** Waits in long polls. */
+  /** The client for fetches, which block in long polls. */
   readonly client: ClusterClient;
-  /** For what must not wait. */
+  /** The client for requests that must not queue behind a fetch. */
   readonly control: ClusterClient;
   readonly assignment: Assignment;
   readonly tell: Tell;
-  /** The application comes back for records. */
+  /** Called on every poll. */
   readonly onPoll: () => void;
 };
 
@@ -42,7 +42,7 @@ export class RecordReader {
   readonly #options: RecordReaderOptions;
   #state: 'reading' | 'finishing' | 'gone' = 'reading';
   #isHanging = false;
-  /** Work that another thread does. */
+  /** Pending work of the simulated background thread. */
   #background: Promise<void> = Promise.resolve();
 
   constructor(options: RecordReaderOptions) {
@@ -53,12 +53,12 @@ export class RecordReader {
     return this.#isHanging;
   }
 
-  /** The application stands still. */
+  /** Simulates an application that stops processing records. */
   hang(): void {
     this.#isHanging = true;
   }
 
-  /** Takes no more records; `run` ends, and `finished` resolves when those that it has are worked through. */
+  /** Stops fetching. `run` returns, and `finished` resolves when the background work is done. */
   finish(): void {
     if (this.#state === 'reading') this.#state = 'finishing';
   }
@@ -67,7 +67,7 @@ export class RecordReader {
     return this.#background;
   }
 
-  /** Whatever it was at is left undone. */
+  /** Stops immediately and discards unfinished work. */
   abandon(): void {
     this.#state = 'gone';
   }
@@ -92,17 +92,17 @@ export class RecordReader {
           else byLeader.set(leader, [...(byLeader.get(leader) ?? []), partition]);
         }
         const fetched = await Promise.all([...byLeader].map(([leader, parts]) => this.#fetch(leader, parts)));
-        // One thread works through what came, as an application's poll loop does.
+        // Process the responses one after another, as a single-threaded poll loop does.
         for (const each of fetched) if (!(await this.#process(each))) isStale = true;
       } catch {
-        // Told when metadata answers again; until then there is nobody to read from.
+        // Refresh the metadata and try again.
         isStale = true;
       }
       if (isStale) await pause(runtime.clock, retryMs);
     }
   }
 
-  /** Null when the leader did not answer. */
+  /** Returns null if the request failed. */
   async #fetch(leader: number, partitions: readonly number[]): Promise<Fetched | null> {
     const { topic, client, assignment, plan, tell } = this.#options;
     const topicId = client.topic(topic)?.topicId ?? '';
@@ -121,7 +121,7 @@ export class RecordReader {
     }
   }
 
-  /** False when a leader is not where it was thought to be. */
+  /** Returns false if the fetch failed or returned an error, so the metadata must be refreshed. */
   async #process(fetched: Fetched | null): Promise<boolean> {
     if (fetched === null) return false;
     const { topic, assignment, tell } = this.#options;
@@ -177,7 +177,10 @@ export class RecordReader {
     }
   }
 
-  /** Poll has gone on, and auto-commit with it: a crash takes what is left of this. */
+  /**
+   * Processes records in the background. The position has already advanced and may be committed, so a crash loses the
+   * remaining records.
+   */
   async #workOff(
     partition: number,
     offsets: readonly number[],
@@ -198,7 +201,7 @@ export class RecordReader {
     if (workMs > 0) await pause(this.#options.runtime.clock, workMs);
   }
 
-  /** False: one of the records is more than the program can take, and nobody takes it off its hands. */
+  /** Returns false if one of the records is unprocessable and there is no dead letter topic. */
   async #canHandle(partition: number, offsets: readonly number[], records: Buffer): Promise<boolean> {
     const { topic, firstUnhandled, deadLetterTopic, died, control, tell } = this.#options;
     const offset = firstUnhandled(partition, offsets);

@@ -1,8 +1,8 @@
-// How a client finds the way again after an error: which leader it knew, what each metadata answer named, and when a
-// record was acknowledged again. Told per partition, for whoever draws it. Bounded by the partitions written to.
+// Tracks how a producer recovers after an error, for the timeline: the leader it last knew, the leader in each metadata
+// response, and the first acknowledgement afterwards. Holds at most one entry per partition.
 
 export type LeaderSearchEvent =
-  /** A metadata answer: `leader` is whom it names, −1 nobody. */
+  /** A metadata response arrived. `leader` is −1 if the partition has no leader. */
   | {
       readonly type: 'refreshed';
       readonly topic: string;
@@ -17,13 +17,13 @@ type Search = { readonly topic: string; readonly partition: number; leader: numb
 export class LeaderSearch {
   readonly #searches = new Map<string, Search>();
 
-  /** An attempt failed; `leader` is whom the client took for it. */
+  /** Records a failed attempt. `leader` is the broker that the client believed to be the leader. */
   failed(topic: string, partition: number, leader: number): void {
     const key = `${topic}-${partition}`;
     if (!this.#searches.has(key)) this.#searches.set(key, { topic, partition, leader });
   }
 
-  /** Metadata came in. */
+  /** Returns an event for each recovering partition after a metadata refresh. */
   refreshed(leaderOf: (topic: string, partition: number) => number): LeaderSearchEvent[] {
     return [...this.#searches.values()].map((search) => {
       const { topic, partition } = search;

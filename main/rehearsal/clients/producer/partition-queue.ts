@@ -1,4 +1,4 @@
-// The batches of one partition, in the order in which they leave, and the idempotent producer's sequence there.
+// The batches of one partition in send order, and the idempotent producer's sequence state for that partition.
 
 import type { CompressionType } from '../../../wire/records/compression-type.ts';
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
@@ -9,13 +9,13 @@ export class PartitionQueue {
   readonly partition: number;
   /** Waiting to be sent, retries first. */
   readonly waiting: ProducerBatch[] = [];
-  /** With a sequence and without an answer, on their way or waiting again; by sequence. */
+  /** Batches that have a sequence but no final outcome, whether in flight or awaiting a retry. Sorted by sequence. */
   readonly unanswered: ProducerBatch[] = [];
   inFlightCount = 0;
   producerId = -1;
   producerEpoch = -1;
   nextSequence = 0;
-  /** A batch was given up that may stand in the log: go on under a new epoch once nothing is on its way. */
+  /** Set when the broker's expected sequence is unknown. The epoch is bumped once no batch is in flight. */
   needsNewEpoch = false;
 
   constructor(topic: string, partition: number) {
@@ -37,7 +37,7 @@ export class PartitionQueue {
     return batch.sizeInBytes;
   }
 
-  /** The next batch that order allows to leave; null while an earlier one must go first. */
+  /** Returns the next batch that may be sent without breaking the order, or null. */
   next(isIdempotent: boolean): ProducerBatch | null {
     const batch = this.waiting[0];
     if (batch === undefined) return null;
@@ -55,7 +55,7 @@ export class PartitionQueue {
     this.unanswered.push(batch);
   }
 
-  /** Starts over at sequence 0: what still waits takes new sequences when it leaves. */
+  /** Restarts at sequence 0. Waiting batches get new sequences when they are sent. */
   startEpoch(producerId: number, producerEpoch: number): void {
     this.producerId = producerId;
     this.producerEpoch = producerEpoch;
@@ -65,7 +65,7 @@ export class PartitionQueue {
     for (const batch of this.waiting) batch.baseSequence = noSequence;
   }
 
-  /** Back in the queue: by sequence when it has one, otherwise in front, as Kafka's producer does. */
+  /** Requeues a batch in sequence order, or at the front if it has no sequence, as Kafka's producer does. */
   requeue(batch: ProducerBatch): void {
     if (batch.baseSequence === noSequence) {
       this.waiting.unshift(batch);
@@ -79,7 +79,7 @@ export class PartitionQueue {
     this.waiting.splice(at < 0 ? this.waiting.length : at, 0, batch);
   }
 
-  /** Forgets a batch that is settled. */
+  /** Removes a batch that was acknowledged or has failed. */
   remove(batch: ProducerBatch): void {
     const at = this.unanswered.indexOf(batch);
     if (at >= 0) this.unanswered.splice(at, 1);
@@ -91,8 +91,8 @@ export class PartitionQueue {
 export type BatchLimits = {
   readonly batchSize: number;
   readonly compression: CompressionType;
-  /** Compressed by uncompressed, as far as is known. */
+  /** The estimated compression ratio (compressed size / uncompressed size). */
   readonly ratio: number;
-  /** What the record at hand takes at most. */
+  /** An upper bound on the size of the record being appended. */
   readonly recordBytes: number;
 };

@@ -1,5 +1,5 @@
-// One batch of one partition, from its first record to its answer. Records are written into the batch at once; the
-// producer's id and sequence are put in when it is drained, because only then its place in the order is known.
+// One batch of one partition, from its first record to its outcome. Records are encoded on append. The producer id and
+// sequence are filled in when the batch is drained, because its position in the send order is unknown until then.
 
 import { putInt64 } from '../../../core/big-endian.ts';
 import { BatchBuilder, type NewRecord } from '../../../wire/records/batch-builder.ts';
@@ -22,7 +22,7 @@ export type SendOutcome =
       /** Kafka's error name. */
       readonly error: string;
       readonly message: string;
-      /** The record may stand in the log all the same: no definite refusal came for every attempt. */
+      /** Whether the record may be in the log anyway, because at least one attempt was not definitely rejected. */
       readonly mayBeWritten: boolean;
       readonly attempts: number;
     };
@@ -44,9 +44,9 @@ export class ProducerBatch {
   baseSequence = noSequence;
   producerEpoch = -1;
   attempts = 0;
-  /** Of the leader that the last attempt went to. */
+  /** The leader epoch at the last attempt. */
   leaderEpoch = -1;
-  /** Not drained again before, unless the partition has a newer leader. */
+  /** The earliest time for a retry, unless the partition has a newer leader. */
   notBeforeMs = 0;
   mayBeWritten = false;
   isSettled = false;
@@ -62,7 +62,7 @@ export class ProducerBatch {
     return this.#builder.recordCount;
   }
 
-  /** Before compression. */
+  /** The size before compression. */
   get sizeInBytes(): number {
     return this.#builder.sizeInBytes;
   }
@@ -72,13 +72,13 @@ export class ProducerBatch {
     this.#settled.push(settled);
   }
 
-  /** The finished bytes; nothing is appended after the first call. */
+  /** Returns the encoded batch. No record may be appended after the first call. */
   bytes(): Buffer {
     this.#bytes ??= this.#builder.build();
     return this.#bytes;
   }
 
-  /** Gives the batch its place in the producer's order, also anew after a new epoch. */
+  /** Writes the producer id, epoch and base sequence into the batch. Called again after an epoch bump. */
   setSequence(producerId: number, producerEpoch: number, baseSequence: number): void {
     const bytes = this.bytes();
     putInt64(bytes, producerIdAt, producerId);

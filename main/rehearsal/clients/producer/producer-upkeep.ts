@@ -1,5 +1,5 @@
-// What a producer asks the cluster for itself, not for its records: who leads, and its producer id. Whatever fails is asked
-// again after a backoff, for as long as the producer lives.
+// The producer's background requests: metadata refreshes and InitProducerId. Failed requests are retried with backoff
+// for as long as the producer runs.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock, Random } from '../../../runtime/runtime.ts';
@@ -15,7 +15,7 @@ export type ProducerUpkeepOptions = {
   readonly settings: ProducerSettings;
   readonly topics: () => readonly string[];
   readonly onRefreshed: () => void;
-  /** Something was answered, or may be asked again, at this time. */
+  /** Schedules the sender to run after a response or at the end of a backoff. */
   readonly wakeAt: (atMs: number) => void;
 };
 
@@ -30,7 +30,7 @@ export class ProducerUpkeep {
   #isRefreshing = false;
   #isStale = false;
   #refreshedMs = 0;
-  /** Refreshes in a row that failed or told nothing new. */
+  /** Consecutive refreshes that failed or returned unchanged metadata. */
   #fruitlessRefreshes = 0;
   #nextMs = 0;
 
@@ -38,7 +38,7 @@ export class ProducerUpkeep {
     this.#options = options;
   }
 
-  /** −1: none yet, or none wanted. */
+  /** −1 until an id is assigned, and always for a non-idempotent producer. */
   get producerId(): number {
     return this.#producerId;
   }
@@ -47,23 +47,23 @@ export class ProducerUpkeep {
     return this.#producerEpoch;
   }
 
-  /** Batches can be given their sequence, if they need one. */
+  /** Whether batches can be sent: the producer has an id or does not need one. */
   get isReady(): boolean {
     return !this.#options.settings.enableIdempotence || this.#producerId >= 0;
   }
 
   /** Idempotent producers raise their epoch themselves (KIP-360). */
   raiseEpoch(): void {
-    // Beyond the last epoch a new producer id would be needed; a workload never gets there.
+    // The last epoch would require a new producer id, but no workload gets that far.
     this.#producerEpoch = Math.min(this.#producerEpoch + 1, producerEpochMax);
   }
 
-  /** The metadata names somebody who does not lead, or nobody. */
+  /** Marks the metadata as stale, because it names the wrong leader or none. */
   noteStale(): void {
     this.#isStale = true;
   }
 
-  /** The metadata was read just now. */
+  /** Records that the metadata was just refreshed. */
   noteFresh(): void {
     this.#isStale = false;
     this.#refreshedMs = this.#options.clock.monotonicMs();
@@ -73,12 +73,12 @@ export class ProducerUpkeep {
     return this.#isStale;
   }
 
-  /** When the next question may be asked. */
+  /** The earliest time for the next request. */
   get nextMs(): number {
     return this.#nextMs;
   }
 
-  /** Asks for what is missing, unless the last try was just now. */
+  /** Requests a producer id or fresh metadata if needed, unless a backoff is pending. */
   run(nowMs: number): void {
     if (nowMs < this.#nextMs) return;
     if (!this.isReady && !this.#isInitializing) void this.#initProducerId();
@@ -96,7 +96,7 @@ export class ProducerUpkeep {
         this.#producerEpoch = answer.producerEpoch;
       }
     } catch {
-      // No broker answers just now: the records wait, and the next try comes after the backoff.
+      // No broker is reachable. The records wait until the retry after the backoff.
     }
     this.#isInitializing = false;
     this.#answered(this.#producerId >= 0, settings.retryBackoffMs);
@@ -109,16 +109,16 @@ export class ProducerUpkeep {
     this.#fruitlessRefreshes += 1;
     try {
       const isNews = await client.refresh(topics());
-      // What is asked for again because it grew old begins anew.
+      // A refresh caused only by the metadata's age also resets the backoff.
       if (isNews || !this.#isStale) this.#fruitlessRefreshes = 0;
       this.noteFresh();
       isDone = true;
       onRefreshed();
     } catch {
-      // As above.
+      // No broker is reachable. Retry after the backoff.
     }
     this.#isRefreshing = false;
-    // Metadata may still name the old leader: asked again after the backoff, later each time (KIP-580).
+    // The metadata may still name the old leader, so further refreshes back off exponentially (KIP-580).
     this.#answered(isDone, retryBackoffMs(settings, Math.max(this.#fruitlessRefreshes, 1), random));
   }
 

@@ -1,6 +1,6 @@
-// Which nodes a batch may leave for now, as NetworkClient.ready decides it in Kafka's clients: a batch is only drained for
-// a node whose connection is open. A node that can't be reached costs a batch no attempt; it is tried again after
-// reconnect.backoff.ms, and what waits for it goes elsewhere as soon as metadata names another leader.
+// Decides which nodes can be sent to, like NetworkClient.ready in Kafka's clients: a batch is drained only for a node
+// with an open connection. An unreachable node therefore does not use up a batch's attempts. The connection is retried
+// after reconnect.backoff.ms, and waiting batches go to another leader as soon as metadata names one.
 
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
 import type { Clock } from '../../../runtime/runtime.ts';
@@ -18,14 +18,17 @@ const backoffMs = 50;
 export class ReadyNodes {
   readonly #options: ReadyNodesOptions;
   readonly #connecting = new Set<number>();
-  /** Also of nodes that fail without being tried: a leader that the cluster names and does not list has no address. */
+  /**
+   * Backoff deadlines. They also cover a leader that is missing from the broker list, which fails without a connection
+   * attempt.
+   */
   readonly #notBeforeMs = new Map<number, number>();
 
   constructor(options: ReadyNodesOptions) {
     this.#options = options;
   }
 
-  /** Begins to connect when it is false and the node's backoff is over. */
+  /** Returns whether the node is connected. If not, starts connecting once its backoff has passed. */
   isReady(node: number): boolean {
     const { client, clock } = this.#options;
     if (client.isConnected(node)) return true;
@@ -33,7 +36,7 @@ export class ReadyNodes {
     return false;
   }
 
-  /** When `isReady` is worth asking again; Infinity while a connection is being opened, because that tells by itself. */
+  /** Returns when to call `isReady` again, or Infinity while a connection attempt is pending and will call back. */
   retryAtMs(node: number): number {
     if (this.#connecting.has(node)) return Infinity;
     return Math.max(this.#options.client.connectableAtMs(node), this.#notBeforeMs.get(node) ?? 0);

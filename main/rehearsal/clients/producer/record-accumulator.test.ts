@@ -23,14 +23,14 @@ function firstOf(accumulator: RecordAccumulator) {
   return { queue, batch };
 }
 
-test('a batch leaves when it has lingered or is full, and says so once', () => {
+test('append returns a send time only when a batch is created or becomes full', () => {
   const accumulator = accumulatorWith({ batchSize: 350 });
   expect(accumulator.append(place, record, 120, null, 1000)).toBe(1020);
   expect(accumulator.append(place, record, 120, null, 1001)).toBeNull();
   expect(accumulator.append(place, record, 120, null, 1002)).toBe(1002);
 });
 
-test('a batch that was refused waits for its backoff, unless the partition has a newer leader', () => {
+test('a rejected batch waits for its backoff, unless the partition has a newer leader', () => {
   const accumulator = accumulatorWith({});
   accumulator.append(place, record, 120, null, 1000);
   const { queue, batch } = firstOf(accumulator);
@@ -39,7 +39,7 @@ test('a batch that was refused waits for its backoff, unless the partition has a
   expect(accumulator.dueMs(queue, batch, 4)).toBe(0);
 });
 
-test('whoever waits for room gets it when a batch is settled', async () => {
+test('room() resolves when a batch is removed', async () => {
   const accumulator = accumulatorWith({ bufferMemory: 100 });
   accumulator.append(place, record, 120, null, 1000);
   expect(accumulator.hasRoom).toBe(false);

@@ -1,5 +1,5 @@
-// Records from `send` until their fate is known, as Kafka's RecordAccumulator keeps them: a queue for each partition, a limit
-// for the memory of all, and the time at which a batch leaves.
+// Holds records from `send` until their outcome is known, like Kafka's RecordAccumulator. It keeps a queue per
+// partition, enforces buffer.memory and decides when each batch is due.
 
 import type { NewRecord } from '../../../wire/records/batch-builder.ts';
 import type { ProducerSettings } from '../producer-presets.ts';
@@ -13,7 +13,7 @@ export class RecordAccumulator {
   readonly #settings: ProducerSettings;
   readonly #topics = new Map<string, Map<number, PartitionQueue>>();
   #bufferedBytes = 0;
-  /** Compressed by uncompressed, as far as is known. */
+  /** The estimated compression ratio (compressed size / uncompressed size). */
   #ratio = 1;
   #isFlushing = false;
   #isClosed = false;
@@ -41,13 +41,13 @@ export class RecordAccumulator {
     return this.#bufferedBytes < this.#settings.bufferMemory;
   }
 
-  /** Nothing waits, and nothing is on its way. */
+  /** Whether no batch is waiting or in flight. */
   get isIdle(): boolean {
     for (const queue of this.queues()) if (queue.waiting.length > 0 || queue.inFlightCount > 0) return false;
     return true;
   }
 
-  /** Returns when the record's batch may leave; null: an earlier record has said so. */
+  /** Returns the time at which the record's batch is due, or null if an earlier append already returned it. */
   append(
     { topic, partition }: { readonly topic: string; readonly partition: number },
     record: NewRecord,
@@ -79,21 +79,24 @@ export class RecordAccumulator {
     return queue.waiting.length > 1 || batch.sizeInBytes * this.#ratio >= this.#settings.batchSize;
   }
 
-  /** When a waiting batch may leave; 0: it is late already. `leaderEpoch`: of the partition's leader now. */
+  /**
+   * Returns the time at which a waiting batch is due, or 0 for immediately. `leaderEpoch` is the partition's current
+   * epoch.
+   */
   dueMs(queue: PartitionQueue, batch: ProducerBatch, leaderEpoch: number): number {
-    // A newer leader than the last attempt's is not the one that refused: no backoff (KIP-951).
+    // Skip the backoff if the leader has changed since the last attempt (KIP-951).
     if (batch.attempts > 0) return leaderEpoch > batch.leaderEpoch ? 0 : batch.notBeforeMs;
     const isUrgent = this.#isFull(queue, batch) || this.#isFlushing || !this.hasRoom;
     return isUrgent ? 0 : batch.createdMs + this.#settings.lingerMs;
   }
 
-  /** As Kafka estimates it: slowly better, quickly worse. */
+  /** Updates the compression estimate as Kafka does: it improves slowly and worsens quickly. */
   noteRatio(observed: number): void {
     if (observed < this.#ratio) this.#ratio = Math.max(this.#ratio - compressionRatioImproveStep, observed);
     else this.#ratio = Math.min(1, Math.max(this.#ratio + compressionRatioWorsenStep, observed));
   }
 
-  /** Its fate is known. `wake` tells those who waited for the room. */
+  /** Releases a completed batch. Call `wake` afterwards to notify callers that wait for space. */
   remove(queue: PartitionQueue, batch: ProducerBatch): void {
     queue.remove(batch);
     this.#bufferedBytes -= batch.sizeInBytes;
@@ -105,7 +108,7 @@ export class RecordAccumulator {
     return new Promise((resolve) => this.#roomWaiters.push(resolve));
   }
 
-  /** Lets nothing linger until all has left and is settled; resolves then. */
+  /** Disables lingering and resolves when every batch has completed. */
   async flush(): Promise<void> {
     if (this.isIdle) return;
     this.#isFlushing = true;
@@ -119,7 +122,7 @@ export class RecordAccumulator {
     if (this.#isClosed || this.isIdle) for (const wake of this.#idleWaiters.splice(0)) wake();
   }
 
-  /** Nobody waits any longer. */
+  /** Releases all waiting callers. */
   close(): void {
     this.#isClosed = true;
     this.wake();

@@ -1,5 +1,5 @@
-// Sends what the accumulator holds, as Kafka's Sender does: chooses the batches that may leave for each node, and acts on every
-// answer: acknowledge, try again, or give up.
+// Sends the accumulator's batches, like Kafka's Sender. It selects the due batches for each node, and acknowledges,
+// retries or fails them according to the response.
 
 import { errorMessage } from '../../../core/error-message.ts';
 import type { ClusterClient } from '../../../cluster/client/cluster-client.ts';
@@ -17,7 +17,7 @@ import { ReadyNodes } from './ready-nodes.ts';
 import type { RecordAccumulator } from './record-accumulator.ts';
 import { retryBackoffMs } from './retry-backoff.ts';
 
-/** What a client log would say; per batch, never per record. */
+/** An event that a Kafka client would log. Emitted per batch, never per record. */
 export type ProducerEvent =
   | {
       readonly type: 'retry' | 'failed';
@@ -27,7 +27,7 @@ export type ProducerEvent =
       readonly records: number;
       readonly attempts: number;
     }
-  /** The leader's connection can't be opened; what waits for it is tried again, which is no attempt. */
+  /** The connection to the leader failed. This does not count as an attempt for the waiting batches. */
   | { readonly type: 'unreachable'; readonly topic: string; readonly partition: number; readonly leader: number }
   | { readonly type: 'new-epoch'; readonly topic: string; readonly partition: number; readonly producerEpoch: number }
   | LeaderSearchEvent;
@@ -51,7 +51,7 @@ export class Sender {
     retries: 0,
     requests: 0,
     batches: 0,
-    /** Of batches handed to the network for the first time. */
+    /** The byte counters include only the first attempt of each batch. */
     uncompressedBytes: 0,
     compressedBytes: 0,
   };
@@ -97,7 +97,7 @@ export class Sender {
     this.wakeAt(this.#nowMs);
   }
 
-  /** Looks at that time, or earlier, for what may leave. */
+  /** Schedules the send loop to run no later than `atMs`. */
   wakeAt(atMs: number): void {
     if (this.#isClosed || atMs >= this.#runAtMs) return;
     this.#timer?.cancel();
@@ -111,7 +111,7 @@ export class Sender {
     this.#timer = atMs <= this.#nowMs ? clock.soon(run) : clock.at(atMs, run);
   }
 
-  /** What is unsettled fails. */
+  /** Fails all batches that have not completed. */
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -131,7 +131,7 @@ export class Sender {
     return this.#options.settings.enableIdempotence;
   }
 
-  /** Sends all that may leave now and sets the timer for the next. */
+  /** Sends all due batches and schedules the next run. */
   #run(): void {
     const nowMs = this.#nowMs;
     this.#expire(nowMs);
@@ -163,7 +163,7 @@ export class Sender {
     if (hasExpired) this.#accumulator.wake();
   }
 
-  /** One batch a partition, by the node that leads it. */
+  /** Selects at most one due batch per partition, grouped by leader. */
   #ready(nowMs: number): Map<number, Entry[]> {
     const { maxInFlightRequestsPerConnection: inFlightMax } = this.#options.settings;
     const byNode = new Map<number, Entry[]>();
@@ -174,7 +174,7 @@ export class Sender {
       const node = this.#client.leaderOf(queue.topic, queue.partition);
       if (node < 0 || !this.#nodes.isReady(node)) continue;
       if ((this.#inFlightByNode.get(node) ?? 0) >= inFlightMax) continue;
-      // A single request in flight promises order: the next batch waits until this partition's is answered.
+      // max.in.flight=1 guarantees order, so wait until the partition's previous batch has completed.
       if (inFlightMax === 1 && queue.inFlightCount > 0) continue;
       const bytes = (bytesByNode.get(node) ?? 0) + batch.sizeInBytes;
       const chosen = byNode.get(node) ?? [];
@@ -202,7 +202,8 @@ export class Sender {
         next = Math.min(next, upkeepMs);
         continue;
       }
-      // What is due already waits for an answer or a connection: the first wakes us, the second may have to be tried again.
+      // A batch that is already due waits for a response, which wakes the sender, or for a connection, which may need a
+      // retry.
       const dueMs = this.#dueMs(queue, first);
       if (dueMs > nowMs) next = Math.min(next, dueMs);
       else if (!this.#nodes.isReady(leader)) next = Math.min(next, Math.max(this.#nodes.retryAtMs(leader), nowMs + 1));
@@ -324,7 +325,8 @@ export class Sender {
     const { settings, runtime } = this.#options;
     const nowMs = this.#nowMs;
     const isSequenceError = this.#isIdempotent && sequenceErrors.has(errorCode);
-    // Out of order only because an earlier batch has not arrived yet: it goes again after that one.
+    // A sequence error on the oldest batch requires a new epoch. A later batch is only out of order because an earlier
+    // one has not arrived, and is retried after it.
     if (isSequenceError && queue.unanswered[0] === batch) queue.needsNewEpoch = true;
     const canRetry =
       !this.#isClosed &&
@@ -344,7 +346,7 @@ export class Sender {
 
   #giveUp(queue: PartitionQueue, batch: ProducerBatch, errorCode: number, message: string): void {
     if (batch.isSettled) return;
-    // The broker's next expected sequence is unknown, or this one's was never used: later batches can't follow it.
+    // Later batches cannot continue this sequence: the broker either never saw it, or its state is unknown.
     if (batch.baseSequence !== noSequence) queue.needsNewEpoch = true;
     this.#accumulator.remove(queue, batch);
     this.counters.failed += batch.recordCount;

@@ -1,5 +1,5 @@
-// Where records without a key go: to one partition until a batch's worth of bytes went there, then to another one at
-// random (KIP-794). Fuller batches than with round-robin, and as even over time.
+// Partitions records without a key (KIP-794): stays on one partition for a batch's worth of bytes, then picks another
+// at random. This fills batches better than round-robin and is equally balanced over time.
 
 import type { Random } from '../../../runtime/runtime.ts';
 
