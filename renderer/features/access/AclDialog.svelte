@@ -1,4 +1,6 @@
-<!-- Allows a purpose, or allows or denies a single operation: the entries are shown before they are made. -->
+<!--
+  Creates ACL entries for a common use case, or allows or denies a single operation. The entries are previewed first.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-<!-- The entries of the access control lists: who may do what, on what, from where. -->
+<!-- The ACL tab: lists the entries, and shows which principals may perform an operation on a resource. -->
 <script lang="ts">
   import Trash from '@lucide/svelte/icons/trash';
   import type { AclView } from '../../../main/contract/endpoints/access.ts';
@@ -30,7 +30,9 @@
   const keyOf = (acl: AclView): string => Object.values(acl).join(' ');
   type Kind = keyof typeof operationsOn;
   const kinds = Object.keys(operationsOn) as Kind[];
-  /** What is asked about: all entries that decide about it are shown, and who may. */
+  /**
+   * The resource and operation being checked. The tab shows the entries that apply to them and the resulting access.
+   */
   const kind = $derived(kinds.find((each) => each === router.query('on')) ?? 'topic');
   const name = $derived(kind === 'cluster' && router.query('on') !== '' ? clusterName : router.query('name').trim());
   const operation = $derived(operationsOn[kind].find((each) => each === router.query('may')) ?? null);

@@ -1,4 +1,4 @@
-<!-- A new user, or another password for one. -->
+<!-- Creates a SCRAM user or changes a user's password. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import Dialog from '../../ui/Dialog.svelte';
@@ -7,7 +7,7 @@
 
   type Props = {
     open: boolean;
-    /** Null: a new one. */
+    /** The user to edit, or null to create one. */
     user: string | null;
     onsaved: () => Promise<void>;
   };

@@ -1,4 +1,6 @@
-<!-- Limits one user, client or address, or all others; an empty field is no limit. -->
+<!--
+  Creates or edits the quota of a user, client id or IP address, or a default quota. An empty field means no limit.
+-->
 <script lang="ts">
   import type { QuotaEntityView, QuotaKey, QuotaView } from '../../../main/contract/endpoints/access.ts';
   import { getPage } from '../../state/context.ts';
@@ -10,7 +12,7 @@
 
   type Props = {
     open: boolean;
-    /** Null: a new one. */
+    /** The quota to edit, or null to create one. */
     quota: QuotaView | null;
     onsaved: () => Promise<void>;
   };
@@ -36,7 +38,7 @@
     [who, user, clientId, ip] = ['client', '', '', ''];
   });
 
-  /** An empty name means all that have no quota of their own. */
+  /** An empty name selects the default quota, which applies to all entities without their own. */
   const named = (name: string): string | null => (name.trim() === '' ? null : name.trim());
   const entity = $derived.by((): QuotaEntityView => {
     if (quota !== null) return quota.entity;

@@ -1,4 +1,4 @@
-<!-- How much users, clients and addresses may use; what is above waits. -->
+<!-- The Quotas tab: rate limits for users, clients and IP addresses. -->
 <script lang="ts">
   import Pencil from '@lucide/svelte/icons/pencil';
   import { quotaKeys, type QuotaView } from '../../../main/contract/endpoints/access.ts';

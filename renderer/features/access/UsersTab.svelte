@@ -1,4 +1,4 @@
-<!-- Users that log in with SCRAM, and their passwords. -->
+<!-- The Users tab: lists, creates and deletes SCRAM users, and changes their passwords. -->
 <script lang="ts">
   import KeyRound from '@lucide/svelte/icons/key-round';
   import Trash from '@lucide/svelte/icons/trash';
@@ -25,7 +25,7 @@
   $effect(() => void ask());
   let sort = $state<Sort | null>({ column: 'user', descending: false });
   let open = $state(false);
-  /** Null: a new user. */
+  /** The user whose password is being set, or null when adding a user. */
   let chosen = $state<string | null>(null);
   let leaving = $state<string | null>(null);
   function setPassword(user: string | null): void {

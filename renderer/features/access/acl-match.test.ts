@@ -25,7 +25,7 @@ const acls = [
 ];
 const onOrders = acls.filter((each) => matches(each, { type: 'topic', name: 'orders' }));
 
-test('entries on all names and on prefixes decide, too', () => {
+test('matches literal, wildcard and prefixed entries', () => {
   expect(onOrders.map(({ principal, resourceName }) => `${principal} ${resourceName}`)).toEqual([
     'User:alice orders',
     'User:bob *',
@@ -36,7 +36,7 @@ test('entries on all names and on prefixes decide, too', () => {
   ]);
 });
 
-test('who may write is whoever is allowed and not denied', () => {
+test('allows a principal that has an allow entry and no matching deny entry', () => {
   expect(verdictOf(onOrders.filter((each) => concerns(each, 'Write')))).toEqual({
     allowed: ['User:alice', 'User:carol'],
     denied: ['User:bob', 'User:carol from 10.0.0.7'],
@@ -45,7 +45,7 @@ test('who may write is whoever is allowed and not denied', () => {
   expect(verdictOf(everybody.filter((each) => concerns(each, 'Write'))).allowed).toEqual([]);
 });
 
-test('whoever may read may describe, but who may not read may still', () => {
+test('allowing Read implies Describe, but denying Read does not deny Describe', () => {
   expect(concerns(acl('a', 'b', { operation: 'Read' }), 'Describe')).toBe(true);
   expect(concerns(acl('a', 'b', { operation: 'Read', permission: 'deny' }), 'Describe')).toBe(false);
   expect(concerns(acl('a', 'b', { operation: 'AlterConfigs' }), 'DescribeConfigs')).toBe(true);

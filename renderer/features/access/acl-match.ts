@@ -1,18 +1,18 @@
-// Which entries decide about one resource, as `kafka-acls --resource-pattern-type match` lists them, and what they come to
-// for one operation, as Kafka's StandardAuthorizer judges. Pure.
+// Finds the ACL entries that apply to a resource, like `kafka-acls --resource-pattern-type match`, and evaluates them
+// for one operation as Kafka's StandardAuthorizer does.
 
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 
 export type Resource = { readonly type: AclView['resourceType']; readonly name: string };
 
-/** Entries on this very name, on all names, and on what it begins with. */
+/** Whether the entry applies to the resource by exact name, wildcard or prefix. */
 export function matches(acl: AclView, { type, name }: Resource): boolean {
   if (acl.resourceType !== type) return false;
   if (acl.patternType === 'prefixed') return name.startsWith(acl.resourceName);
   return acl.resourceName === name || acl.resourceName === '*';
 }
 
-/** Whoever may do one of these may also describe, or see configs. Denying them denies no more than they say. */
+/** Allowing any of the listed operations also allows the key's operation. Deny entries imply nothing. */
 const implied: Readonly<Partial<Record<AclView['operation'], readonly AclView['operation'][]>>> = {
   Describe: ['Read', 'Write', 'Delete', 'Alter'],
   DescribeConfigs: ['AlterConfigs'],
@@ -24,12 +24,14 @@ export function concerns({ operation, permission }: AclView, wanted: AclView['op
 }
 
 export type Verdict = {
-  /** `User:alice`, or `User:alice from 10.0.0.7`. */
+  /** Principals, formatted as `User:alice` or `User:alice from 10.0.0.7`. */
   readonly allowed: readonly string[];
   readonly denied: readonly string[];
 };
 
-/** Of the entries that concern an operation on a resource. A denial goes before whatever allows the same. */
+/**
+ * Evaluates the entries that apply to one operation on one resource. Deny entries take precedence over allow entries.
+ */
 export function verdictOf(acls: readonly AclView[]): Verdict {
   const named = ({ principal, host }: AclView): string => (host === '*' ? principal : `${principal} from ${host}`);
   const denials = acls.filter(({ permission }) => permission === 'deny');

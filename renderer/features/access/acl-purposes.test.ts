@@ -17,7 +17,7 @@ const lines = (change: Partial<AclWish>): readonly string[] =>
       `${principal} from ${host}: ${operation} on ${resourceType} ${resourceName} (${patternType})`,
   );
 
-test('a producer writes, describes and creates its topic, as kafka-acls --producer allows', () => {
+test('grants a producer Write, Describe and Create on its topic, like kafka-acls --producer', () => {
   expect(lines({})).toEqual([
     'User:alice from *: Write on topic orders (literal)',
     'User:alice from *: Describe on topic orders (literal)',
@@ -25,14 +25,14 @@ test('a producer writes, describes and creates its topic, as kafka-acls --produc
   ]);
 });
 
-test('one with transactions has its transactional id, too', () => {
+test('also grants a transactional producer access to its transactional id', () => {
   expect(lines({ transactionalId: 'payments-1' }).slice(3)).toEqual([
     'User:alice from *: Write on transactional-id payments-1 (literal)',
     'User:alice from *: Describe on transactional-id payments-1 (literal)',
   ]);
 });
 
-test('a consumer reads topics by their prefix and its group by its name', () => {
+test("applies the prefix option to a consumer's topic, but not to its group", () => {
   expect(lines({ purpose: 'consume', isPrefix: true, group: 'billing', principal: 'Group:ops' })).toEqual([
     'Group:ops from *: Read on topic orders (prefixed)',
     'Group:ops from *: Describe on topic orders (prefixed)',
@@ -40,13 +40,13 @@ test('a consumer reads topics by their prefix and its group by its name', () => 
   ]);
 });
 
-test('the name * means every topic, never a prefix', () => {
+test('treats the name * as a literal wildcard, never as a prefix', () => {
   expect(lines({ purpose: 'own', topic: '*', isPrefix: true })).toEqual([
     'User:alice from *: All on topic * (literal)',
   ]);
 });
 
-test('a single operation may be denied, on any kind of resource', () => {
+test('allows or denies a single operation on any resource type', () => {
   const single = { operation: 'Alter', resourceType: 'cluster', permission: 'allow' } as const;
   expect(aclsFor({ ...wish, purpose: 'single', isPrefix: true })).toMatchObject([
     { operation: 'Delete', resourceName: 'orders', patternType: 'prefixed', permission: 'deny' },

@@ -1,11 +1,11 @@
-// Which entries a purpose takes, as `kafka-acls --producer` and `--consumer` make them. Pure.
+// Builds the ACL entries for a use case, as `kafka-acls --producer` and `--consumer` do.
 
 import type { AclView } from '../../../main/contract/endpoints/access.ts';
 
 type Operation = AclView['operation'];
 export type AclPurpose = 'produce' | 'consume' | 'own' | 'single';
 
-/** What an entry on each kind of resource can be about, as Kafka's AclEntry.supportedOperations has it. */
+/** The valid operations for each resource type, following Kafka's AclEntry.supportedOperations. */
 export const operationsOn: Readonly<Record<Exclude<AclView['resourceType'], ''>, readonly Operation[]>> = {
   topic: ['All', 'Read', 'Write', 'Create', 'Delete', 'Alter', 'Describe', 'DescribeConfigs', 'AlterConfigs'],
   group: ['All', 'Read', 'Describe', 'Delete', 'DescribeConfigs', 'AlterConfigs'],
@@ -24,12 +24,14 @@ export type AclWish = {
   readonly principal: string;
   readonly host: string;
   readonly topic: string;
-  /** Names that begin so, instead of this one name. */
+  /** Treats `topic` as a prefix instead of an exact name. */
   readonly isPrefix: boolean;
   readonly group: string;
-  /** Empty: no transactions. */
+  /** Empty if the producer does not use transactions. */
   readonly transactionalId: string;
-  /** Of a single operation: it, on what, and whether it is allowed. `topic` is the name of the resource then. */
+  /**
+   * The entry to create when `purpose` is `single`. In that case `topic` holds the resource name, whatever its type.
+   */
   readonly single: Pick<AclView, 'operation' | 'resourceType' | 'permission'>;
 };
 
@@ -65,7 +67,7 @@ export function aclsFor(wish: AclWish): readonly AclView[] {
       return onTopic(['All']);
     case 'single': {
       const { operation, resourceType, permission } = wish.single;
-      // There is one cluster, and this is its name.
+      // The cluster resource always has the same fixed name.
       const name = resourceType === 'cluster' ? clusterName : topic;
       const pattern = isPrefix && name.trim() !== '*' && resourceType !== 'cluster' ? 'prefixed' : 'literal';
       return entries(resourceType, name, [operation], pattern).map((entry) => ({ ...entry, permission }));

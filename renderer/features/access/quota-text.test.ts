@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { quotaText } from './quota-text.ts';
 
-test('a limit below one is not rounded to another limit', () => {
+test('does not round fractional quotas', () => {
   expect(quotaText('controller_mutation_rate', 0.5)).toBe('0.5/s');
   expect(quotaText('controller_mutation_rate', 0.02)).toBe('0.02/s');
   expect(quotaText('connection_creation_rate', 5000)).toBe('5,000/s');

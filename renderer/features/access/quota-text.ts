@@ -1,4 +1,4 @@
-// Whom a quota holds for and how much it allows, in words. Pure.
+// Formats quota entities and quota values.
 
 import type { QuotaEntityView, QuotaKey } from '../../../main/contract/endpoints/access.ts';
 import { formatByteRate } from '../../text/format.ts';
@@ -33,7 +33,10 @@ export const quotaWords: Readonly<
   },
 };
 
-/** What may be limited: an address has connections, everybody else has all the rest. */
+/**
+ * Returns the quotas that an entity supports: the connection rate for an IP address, and all others for users and
+ * clients.
+ */
 export function quotaKeysFor({ ip }: QuotaEntityView): readonly QuotaKey[] {
   return ip === undefined
     ? ['producer_byte_rate', 'consumer_byte_rate', 'request_percentage', 'controller_mutation_rate']
@@ -46,7 +49,7 @@ export function entityText({ user, clientId, ip }: QuotaEntityView): string {
   return [...part('user', user), ...part('client', clientId), ...part('address', ip)].join(' · ');
 }
 
-/** Half a partition per second is a limit, too. */
+/** Keep all decimals, because a fractional rate such as 0.5 partitions per second is a valid quota. */
 const exact = new Intl.NumberFormat('en-US', { maximumFractionDigits: 20 });
 
 export function quotaText(key: QuotaKey, value: number | undefined): string {

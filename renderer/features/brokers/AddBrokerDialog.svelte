@@ -1,4 +1,4 @@
-<!-- A further broker on this machine: what it is called to be in, and whether it takes over replicas at once. -->
+<!-- Adds a local broker, with an optional rack and the option to move its share of the replicas to it. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { plural } from '../../text/format.ts';

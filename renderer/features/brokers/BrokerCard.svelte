@@ -1,4 +1,4 @@
-<!-- The head of a broker's column: who it is, how it stands, what it costs, and what can be done to it. -->
+<!-- The header of a broker's matrix column, with its address, status, resource usage and action menu. -->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
@@ -22,11 +22,11 @@
   import { isElsewhere } from '../../state/actions.ts';
   import { brokerMenu, brokerMenuNotes } from './broker-menu.ts';
 
-  /** Shorter ones nobody notices. */
+  /** Shorter pauses are not noticeable, so they are not shown. */
   const pauseShownFromMs = 50;
 
-  // The crown goes by the quorum, of which there is one: two brokers may each believe that they lead.
-  // Null: it is not the controller.
+  // `controller` is the crown icon's label, or null if this broker is not the controller. It comes from the quorum
+  // view, because two brokers may each believe that they are the leader.
   const { broker, controller }: { broker: BrokerView; controller: string | null } = $props();
   const { actions, screen } = getPage();
   const model = getModel();

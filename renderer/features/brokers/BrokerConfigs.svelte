@@ -1,4 +1,6 @@
-<!-- A broker's configs with where each value comes from; dynamic ones can be changed, and Kafka says if they may. -->
+<!--
+  A broker's configs and the source of each value. Dynamic configs can be edited, and the broker validates the change.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';

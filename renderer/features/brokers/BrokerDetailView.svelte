@@ -1,4 +1,4 @@
-<!-- One broker: metrics, configs, log directories, log file, and the verbs. -->
+<!-- The page of one broker: metrics, configs, log directories, log levels, log file and actions. -->
 <script lang="ts">
   import type { BrokerView } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -27,7 +27,7 @@
   const tab = $derived(router.query('tab') || 'metrics');
   const elsewhere = $derived(isElsewhere(broker));
   const answers = $derived(broker.process === 'running');
-  /** The view of a broker is a new one ten times a second; what hangs on its id alone must not begin anew each time. */
+  /** `broker` is replaced ten times per second. Deriving the id keeps effects that need only the id from rerunning. */
   const brokerId = $derived(broker.id);
 </script>
 

@@ -1,4 +1,4 @@
-<!-- All brokers: how they stand, what they carry, what they use. -->
+<!-- The table of all brokers, with their status, load and resource usage. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import type { BrokerView } from '../../../main/contract/views.ts';
@@ -26,20 +26,20 @@
   const rows = $derived(model.current.brokers);
   const up = $derived(rows.filter((broker) => standingOf(broker) === 'active').length);
   const leaders = $derived(rows.map((broker) => broker.leaderCount));
-  /** How far the busiest leads more than its share. */
+  /** Leader skew: the fraction by which the highest leader count exceeds the average. */
   const skew = $derived.by(() => {
     const sum = leaders.reduce((total, count) => total + count, 0);
     return sum === 0 ? 0 : (Math.max(...leaders) * leaders.length) / sum - 1;
   });
-  /** Partitions that another broker leads than the first of their replicas, though that one could. */
+  /** Partitions whose preferred leader is in sync but is not the leader. */
   const misplaced = $derived(misplacedPartitions(model.current.partitions));
-  /** Without a process there is none that could use nothing. */
+  /** A broker without a process shows its CPU and memory as unknown, not as zero. */
   const isGone = ({ pid }: BrokerView): boolean => pid === null;
   let sort = $state<Sort | null>(null);
   const disk = $derived(diskUse(model.current.partitions));
   const fullest = $derived(Math.max(1, ...disk.values()));
   const external = $derived(model.current.facts.external !== null);
-  /** Kafka does not report these to clients. */
+  /** Columns hidden for external clusters, because Kafka does not report these values to clients. */
   const ownOnly = new Set(['in', 'out', 'cpu', 'memory', 'pid']);
 
   const columns: readonly Column<BrokerView>[] = [

@@ -1,4 +1,4 @@
-<!-- Where a broker keeps its logs, how full the volume is, and which replicas take the room. -->
+<!-- A broker's log directories, with the volume's usage and the size of each replica. -->
 <script lang="ts">
   import type { LogDirView } from '../../../main/contract/endpoints/brokers.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The tail of a broker's own log file, followed while it is looked at. -->
+<!-- Tails a broker's application log file while the page is visible. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -83,7 +83,7 @@
   <CopyButton text={shown.join('\n')} label="Copy the lines shown" />
 </Toolbar>
 {#if refusal}<RefusalBox {refusal} />{/if}
-<!-- It scrolls, so the keyboard must be able to reach it. -->
+<!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="lines mono"

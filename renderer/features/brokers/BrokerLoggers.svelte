@@ -1,4 +1,4 @@
-<!-- Levels of a broker's loggers, changed while it runs (KIP-412). They hold until it ends. -->
+<!-- Shows and changes the levels of a running broker's loggers (KIP-412). Changes last until the broker restarts. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LoggerView } from '../../../main/contract/endpoints/brokers.ts';
@@ -23,7 +23,7 @@
   const isRoot = ({ name }: LoggerView): boolean => name.toLowerCase() === 'root';
   let sort = $state<Sort | null>(null);
 
-  /** Null: the level of the root logger. */
+  /** Sets a logger's level. A null level resets it to the root logger's level. */
   async function set(logger: LoggerView, level: LogLevel | null): Promise<void> {
     try {
       await cluster.bridge.request('broker.setLogLevel', { brokerId, logger: logger.name, level });

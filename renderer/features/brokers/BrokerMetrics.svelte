@@ -1,4 +1,4 @@
-<!-- What a broker did in the last five minutes, from its own counters, or as a client sees it. -->
+<!-- Charts of a broker's last five minutes, from its own counters or, for an external broker, from polled offsets. -->
 <script lang="ts">
   import { sampleIntervalMs, samplesMax, type BrokerSample } from '../../../main/contract/sample-views.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -6,13 +6,13 @@
   import { formatBytes, formatByteRate, formatPercent, formatRate } from '../../text/format.ts';
   import TimeChart from '../../ui/TimeChart.svelte';
 
-  /** `elsewhere`: of a broker that tells clients nothing of its bytes, processor and memory. */
+  /** `elsewhere` marks an external broker, which does not report its byte rates, CPU or memory to clients. */
   const { brokerId, elsewhere }: { brokerId: number; elsewhere: boolean } = $props();
   const { cluster } = getPage();
   const model = getModel();
   const samples = new Samples<BrokerSample>();
   const isConnected = $derived(cluster.connected);
-  // Asked again after a lost connection: the engine has what was missed.
+  // Reload the history after a reconnect, because the engine kept the samples that the page missed.
   $effect(() =>
     isConnected
       ? samples.follow(
@@ -29,7 +29,7 @@
   const common = $derived({ spanMs, everyMs, syncKey: 'broker', height: 150 });
 </script>
 
-<!-- It scrolls, so the keyboard must be able to reach it. -->
+<!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="charts" tabindex="0" role="region" aria-label="Metrics of the last five minutes">
   <section>

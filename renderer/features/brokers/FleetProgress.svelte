@@ -1,4 +1,7 @@
-<!-- Replicas that move because a broker comes or goes: how far they are, a way to stop, or why it did not work. -->
+<!--
+  Shows the progress of the replica moves for adding or removing a broker, with a Stop button, or the error if they
+  failed.
+-->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';

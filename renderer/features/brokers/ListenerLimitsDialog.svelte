@@ -1,4 +1,4 @@
-<!-- How many connections one listener takes, and how many new ones a second (KIP-402, KIP-612). -->
+<!-- Edits a listener's connection limit and connection creation rate (KIP-402, KIP-612). -->
 <script lang="ts">
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';

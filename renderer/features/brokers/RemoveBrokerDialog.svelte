@@ -1,4 +1,4 @@
-<!-- A broker leaves for good: what moves before it may go. -->
+<!-- Confirms the permanent removal of a broker, and shows how many replicas must move first. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { bytesGone } from '../topics/deletion-sums.ts';

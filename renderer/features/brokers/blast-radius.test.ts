@@ -31,7 +31,7 @@ function cluster(brokers: readonly BrokerView[]): ClusterModel {
   );
 }
 
-test('what a broker leads moves or has no leader, what it follows shrinks, with what only it has', () => {
+test('counts leader moves, leaderless partitions, shrunk ISRs and uncommitted records', () => {
   expect(blastRadius(cluster([broker(1), broker(2), broker(3)]), 1)).toEqual({
     moved: 1,
     leaderless: 1,
@@ -43,12 +43,12 @@ test('what a broker leads moves or has no leader, what it follows shrinks, with 
   });
 });
 
-test('with one voter down already, the next one takes the majority', () => {
+test('predicts the loss of the majority when one of three voters is already down', () => {
   const model = cluster([broker(1), broker(2, 'killed'), broker(3)]);
   expect(blastRadius(model, 3)).toMatchObject({ losesMajority: true, moved: 1, leaderless: 0 });
 });
 
-test('a majority is one of all voters, also of those that are dead and report nothing', () => {
+test('computes the majority over all voters, including those that are down', () => {
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'killed'), broker(5, 'killed')];
   const added = { ...broker(6), isAdded: true };
   const voting = [1, 2, 3].map(node);
@@ -59,6 +59,6 @@ test('a majority is one of all voters, also of those that are dead and report no
   expect(blastRadius(of(broker(1), broker(2), broker(3), added), 3)).toMatchObject({ losesMajority: false });
 });
 
-test('of one that is down nothing more would follow', () => {
+test('returns null for a broker that is already down', () => {
   expect(blastRadius(cluster([broker(1), broker(2, 'killed'), broker(3)]), 2)).toBeNull();
 });

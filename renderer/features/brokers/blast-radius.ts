@@ -1,26 +1,28 @@
-// What would follow if a broker went now: from the same view that the screens show, before anything is done. Pure.
+// Predicts the impact of losing a broker, from the same cluster model that the screens show.
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { standingOf } from '../../state/matrix-rows.ts';
 import { votersOf } from '../../state/quorum-voters.ts';
 
 export type BlastRadius = {
-  /** Partitions that it leads and that others of the ISR can take over. */
+  /** Partitions that the broker leads and that another in-sync replica can take over. */
   readonly moved: number;
-  /** Partitions that it leads and of which nobody else is in sync: nobody can write or read them until it is back. */
+  /** Partitions for which the broker is the leader and only in-sync replica. They would be offline until it returns. */
   readonly leaderless: number;
-  /** Partitions that lose an in-sync replica and still have one. */
+  /** Partitions that would lose an in-sync replica but keep at least one. */
   readonly shrunk: number;
-  /** Records that only this leader is known to have: beyond the high watermark. Those of acks=1 would be lost. */
+  /**
+   * Records above the high watermark in the partitions that the broker leads. Those written with acks=1 could be lost.
+   */
   readonly uncommitted: number;
-  /** Groups that it coordinates: they find another coordinator. */
+  /** Groups that the broker coordinates, which would need a new coordinator. */
   readonly groups: number;
   readonly isController: boolean;
-  /** Without it too few voters are alive to elect a controller. */
+  /** Whether too few voters would remain to elect a controller. */
   readonly losesMajority: boolean;
 };
 
-/** null where it is not up: nothing more would follow. */
+/** Returns the predicted impact of losing the broker, or null if it is not running. */
 export function blastRadius(model: ClusterModel, brokerId: number): BlastRadius | null {
   const isUp = (id: number): boolean => {
     const broker = model.brokers.find((each) => each.id === id);

@@ -12,7 +12,7 @@ const nothing: BlastRadius = {
   losesMajority: false,
 };
 
-test('only what would happen is said, the worst first', () => {
+test('lists only the effects that apply, most severe first', () => {
   expect(blastSentences(nothing)).toEqual(['No effect on other brokers or clients.']);
   expect(blastSentences({ ...nothing, moved: 1200, leaderless: 1, isController: true })).toEqual([
     'The active controller: another one is elected.',
@@ -21,7 +21,7 @@ test('only what would happen is said, the worst first', () => {
   ]);
 });
 
-test('one of anything is one', () => {
+test('uses the singular for counts of one', () => {
   expect(blastSentences({ ...nothing, moved: 1, uncommitted: 1, groups: 1 })).toEqual([
     '1 partition gets another leader.',
     '1 record not replicated yet: those of acks=1 would be lost.',
@@ -29,7 +29,7 @@ test('one of anything is one', () => {
   ]);
 });
 
-test('without a majority nothing is promised to move', () => {
+test('does not predict new leaders when the quorum would lose its majority', () => {
   const said = blastSentences({ ...nothing, moved: 3, isController: true, losesMajority: true });
   expect(said[0]).toContain('lose its majority');
   expect(said.join(' ')).not.toContain('another');

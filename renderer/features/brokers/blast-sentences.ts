@@ -1,4 +1,4 @@
-// What would follow if a broker went, in words; the worst first.
+// Describes the predicted impact of losing a broker, most severe effect first.
 
 import type { BlastRadius } from './blast-radius.ts';
 import { plural } from '../../text/format.ts';

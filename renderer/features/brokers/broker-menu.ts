@@ -1,4 +1,4 @@
-// The menu of one broker: every verb and the quick faults, the senseless ones blocked with the reason.
+// Builds a broker's menu of process actions and quick faults. Unavailable actions are disabled and show the reason.
 
 import type { Component } from 'svelte';
 import ArrowRightFromLine from '@lucide/svelte/icons/arrow-right-from-line';
@@ -34,7 +34,7 @@ const verbIcons: Readonly<Record<BrokerVerb, Component<{ size?: number }>>> = {
   restart: RotateCw,
 };
 
-/** What would follow if it went: stands in the menu above the verbs. */
+/** Returns the impact of losing the broker, which the menu shows above its actions. */
 export function brokerMenuNotes(model: ClusterModel, brokerId: number): readonly string[] {
   const radius = blastRadius(model, brokerId);
   return radius === null ? [] : ['Without it:', ...blastSentences(radius)];

@@ -1,4 +1,4 @@
-// The faults that a broker's menu offers with one click; the command line and drills have all of them.
+// The one-click faults in a broker's menu. The command line and drills support all fault types.
 
 import type { Component } from 'svelte';
 import Hourglass from '@lucide/svelte/icons/hourglass';
@@ -33,7 +33,7 @@ const offers: readonly (Offer & { readonly fault: (brokerId: number) => Fault })
 ];
 
 export function faultMenu(broker: BrokerView, actions: Actions): readonly MenuItem[] {
-  // A fault may be laid on a broker that is down: it has it from its start.
+  // A fault can be added to a broker that is down. It takes effect when the broker starts.
   const given = offers.map(({ label, hint, icon, fault }): MenuItem => ({
     kind: 'action',
     label,

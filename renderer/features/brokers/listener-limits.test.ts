@@ -4,7 +4,7 @@ import { limitName, listenersOf } from './listener-limits.ts';
 
 const config = (name: string, value: string) => ({ name, value }) as ConfigView;
 
-test('the listeners of clients are found, and their limits named as Kafka looks for them', () => {
+test('finds the non-controller listeners and builds their Kafka config names', () => {
   const configs = [
     config('listeners', 'INTERNAL://:9092, PUBLIC://0.0.0.0:9094,CONTROLLER://:9093'),
     config('controller.listener.names', 'CONTROLLER'),

@@ -1,4 +1,4 @@
-// Limits of one listener, under the names that Kafka's configs have. Pure.
+// Kafka's config names for per-listener connection limits.
 
 import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';
 
@@ -8,12 +8,12 @@ export const listenerLimits = {
 } as const;
 export type ListenerLimit = keyof typeof listenerLimits;
 
-/** Kafka looks for listeners' own configs in lower case. */
+/** Returns the config name of a listener's limit. Kafka expects the listener name in lower case. */
 export function limitName(listener: string, limit: ListenerLimit): string {
   return `listener.name.${listener.trim().toLowerCase()}.${listenerLimits[limit].config}`;
 }
 
-/** Names of a broker's listeners for clients and other brokers, as its configs have them. */
+/** Returns the names of a broker's listeners from its configs, excluding the controller listeners. */
 export function listenersOf(configs: readonly ConfigView[]): readonly string[] {
   const valueOf = (wanted: string): string => configs.find(({ name }) => name === wanted)?.value ?? '';
   const controllers = valueOf('controller.listener.names')

@@ -1,4 +1,6 @@
-<!-- A drill file that is dropped anywhere on the page is opened in the editor. No other file may take the page's place. -->
+<!--
+  Opens a drill file dropped anywhere on the page in the editor, and stops other dropped files from replacing the app.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { isDrillFile } from '../../../main/contract/drill-source.ts';
@@ -9,7 +11,7 @@
 
   const holdsFile = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
-  /** Before an editor or a list of the page takes the file's text for its own. */
+  /** Runs in the capture phase, before an editor or list on the page can handle the dropped file. */
   function take(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || !isDrillFile(file.name)) return;
@@ -18,7 +20,7 @@
     void readText(file).then((text) => openDrill(page, file.name, text));
   }
 
-  /** Nobody wanted it: the browser would show it instead of the app. */
+  /** Rejects a drop that nothing handled. Otherwise the browser would navigate to the file. */
   function refuse(event: DragEvent): void {
     const file = event.dataTransfer?.files[0];
     if (!file || event.defaultPrevented) return;

@@ -1,5 +1,6 @@
-<!-- The library: every drill, what it teaches; one of them with its story, its steps, the questions to answer before,
-     and the button that runs it. -->
+<!--
+  The drill library: a list of all drills, and the selected drill's story, steps, prediction questions and Run button.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { DrillRunSummary, DrillSummary } from '../../../main/contract/drill-views.ts';
@@ -22,7 +23,7 @@
 
   type Props = {
     drills: readonly DrillSummary[];
-    /** Newest first. */
+    /** Saved runs, newest first. */
     runs: readonly DrillRunSummary[];
     chosen: string;
     busy: boolean;
@@ -37,12 +38,12 @@
   const name = $derived(drafts.has(chosen) || drills.some((each) => each.name === chosen) ? chosen : drills[0]?.name);
   const original = $derived(drills.find((each) => each.name === name));
   const draft = $derived(drafts.get(name ?? ''));
-  /** As it stands in the editor, where somebody wrote there. */
+  /** Prefer the edited version of the drill, if there is one. */
   const drill = $derived(draft?.summary ?? original);
   const lastRunOf = (of: string): DrillRunSummary | undefined => runs.find((run) => run.drill === of);
   const lastRun = $derived(drill === undefined ? undefined : lastRunOf(drill.name));
   const problems = $derived(draft?.problems ?? []);
-  /** A file that never was a drill has no story yet. */
+  /** A file that has never been a valid drill has no story to show, so open it in the editor. */
   const editing = $derived(router.query('edit') !== '' || drill === undefined);
   let answers = $state.raw<ReadonlyMap<string, string>>(new Map());
   let refusal = $state.raw<Refusal | null>(null);
@@ -72,7 +73,7 @@
     else feed.drafts.note(name, text);
   }
 
-  /** What is wrong, at its line; what has no line stands at the first. */
+  /** Validates the source and maps each problem to its line. Problems without a line number go on the first line. */
   async function check(text: string): Promise<readonly Problem[]> {
     if (name === undefined || text === original?.source) return [];
     const checked = await feed.drafts.write(name, text);
@@ -91,9 +92,9 @@
     else router.setQuery({ edit: null });
   }
 
-  /** A file may bring any command: who runs it has seen it. */
+  /** A drill file can run any command, so show the commands and ask for confirmation first. */
   async function askOrRun(): Promise<void> {
-    // As it stands now: it is written on faster than it is checked.
+    // Validate the latest text, because the editor's own check lags behind typing.
     if (draft && name !== undefined) await feed.drafts.write(name, draft.source);
     if (drill && drill.programs.length > 0) asking = true;
     else await run();

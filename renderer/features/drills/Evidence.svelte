@@ -1,4 +1,4 @@
-<!-- The evidence of a verdict: what each client was told, where election time went, what was expected and lost. -->
+<!-- The evidence behind a verdict: per-client results, election timings, expectations and lost records. -->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
@@ -8,7 +8,7 @@
   type Props = { verdict: DrillVerdict; onseek?: (atMs: number) => void };
   const { verdict, onseek }: Props = $props();
 
-  /** Heads of columns of numbers, each with what it counts. */
+  /** Numeric column headers and their tooltips. */
   const producerHeads = {
     Acknowledged: 'Records that were acknowledged to the producer',
     Failed: 'Records that the producer gave up',

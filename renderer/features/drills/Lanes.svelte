@@ -1,34 +1,33 @@
-<!-- Lanes of brokers and clients on one time axis, with a cursor. What is drawn is also there as a list, for screen
-     readers and for the keyboard. -->
+<!-- A timeline with a lane for each broker and client, and a cursor. Its events are also listed for screen readers. -->
 <script lang="ts">
   import type { Lane, LaneTone } from '../../../main/rehearsal/timeline/lane-types.ts';
   import { sizeOf } from '../../ui/size-of.ts';
 
   type Props = {
     lanes: readonly Lane[];
-    /** Of the axis; what lies outside is not drawn. */
+    /** Start of the visible time range. Anything outside the range is not drawn. */
     fromMs?: number;
     toMs: number;
-    /** null: no cursor (live). */
+    /** Cursor position, or null for no cursor, as in a live run. */
     atMs: number | null;
     onseek?: (atMs: number) => void;
-    /** What stands at a second of the axis. */
+    /** Formats the label of an axis tick. */
     tickText?: (second: number) => string;
   };
   const { lanes, fromMs = 0, toMs, atMs, onseek, tickText = (second) => `${second} s` }: Props = $props();
 
-  /** Left of the axis; the charts below keep the same place free. */
+  /** Width of the label column. The charts below the timeline reserve the same space. */
   const labelWidth = 104;
   const laneHeight = 24;
   let width = $state(800);
   const room = $derived(Math.max(100, width - labelWidth - 12));
   const height = $derived(lanes.length * laneHeight + 22);
-  /** A run that has just begun does not fly past: the whole of it is at least a second. */
+  /** Show at least one second unless zoomed in, so that the axis does not rescale rapidly at the start of a run. */
   const endMs = $derived(fromMs === 0 ? Math.max(1000, toMs) : toMs);
   const scale = $derived(room / (endMs - fromMs));
   const x = (time: number): number => labelWidth + (Math.min(Math.max(time, fromMs), endMs) - fromMs) * scale;
   const isShown = (time: number): boolean => time >= fromMs && time <= endMs;
-  /** Milliseconds, so that a part of a second has round ones, too. */
+  /** Candidate tick intervals, in milliseconds so that sub-second ranges also get round ticks. */
   const steps = [10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 60_000];
   const ticks = $derived.by(() => {
     const step = steps.find((each) => ((endMs - fromMs) / each) * 60 <= room) ?? 120_000;
@@ -38,7 +37,7 @@
   const colour = (tone: LaneTone): string => (tone === 'muted' ? 'var(--text-3)' : `var(--${tone})`);
   const letterWidth = 6;
   const labelMax = Math.floor(labelWidth / letterWidth);
-  /** The end tells names apart: `drill-…ents-12`. */
+  /** Truncates in the middle, because the suffix distinguishes similar names: `drill-…ents-12`. */
   const cut = (label: string): string =>
     label.length <= labelMax ? label : `${label.slice(0, labelMax - 10)}…${label.slice(-9)}`;
 
@@ -49,7 +48,7 @@
 </script>
 
 <div class="lanes" {@attach sizeOf((view) => (width = view.width))}>
-  <!-- The slider and the step buttons beside it do the same by keyboard. -->
+  <!-- The slider and the step buttons provide the keyboard equivalent. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
   <svg {width} {height} viewBox="0 0 {width} {height}" role="img" aria-label="Timeline" onclick={seek}>
     {#each ticks as second (second)}
@@ -158,7 +157,7 @@
     fill-opacity: 0.2;
     stroke: var(--text-3);
   }
-  /* Epochs differ by their number, which stands in the span or in its tooltip. */
+  /* Epochs are identified by the number in the span or its tooltip, not only by color. */
   rect.term {
     fill: color-mix(in srgb, var(--tone) 16%, var(--surface-1));
     stroke: var(--tone);

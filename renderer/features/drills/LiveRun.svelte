@@ -1,4 +1,4 @@
-<!-- A drill while it runs: what just happened and why, steps, matrix, lanes and charts on one axis. -->
+<!-- The live view of a running drill: narration, steps, the partition matrix, and a timeline with charts. -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import { untrack } from 'svelte';
@@ -19,14 +19,14 @@
   const { cluster, router } = getPage();
   const model = getModel();
 
-  /** The page shows another cluster than the one on which this runs. */
+  /** Whether the drill runs on its own temporary cluster instead of the displayed one. */
   const isElsewhere = $derived(run.isOnOwnCluster === true);
   const events = $derived(
     (isElsewhere ? [] : model.current.events)
       .filter((event) => event.monotonicMs >= run.originMs)
       .map((event): TimedEvent => ({ ...event, atMs: event.monotonicMs - run.originMs })),
   );
-  /** Who was the active controller when this page was opened; of a later one the events tell. */
+  /** The active controller when this view opened. Later changes come from the events. */
   const controllerBefore = untrack(() => controllerOf(model.current.facts));
   const brokers = $derived(isElsewhere ? [] : model.current.brokers.map((broker) => broker.id));
   const lanes = $derived(lanesOf({ ...run, events, brokers, controllerBefore, gaps: null }));
@@ -51,7 +51,7 @@
 <Narrator>{run.narration}</Narrator>
 <div class="live">
   <div class="left"><StepList steps={run.steps} /></div>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="right" tabindex="0" role="region" aria-label="The run">
     {#if isElsewhere}

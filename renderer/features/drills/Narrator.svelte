@@ -1,4 +1,4 @@
-<!-- What is going on, in a sentence, above everything that moves. -->
+<!-- A one-sentence status line at the top of a running drill. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 

@@ -1,5 +1,7 @@
-<!-- The incident for who is on call: what the clients say of themselves, and what one says and has done about it. Nothing
-     here knows more than the applications' own monitoring would. -->
+<!--
+  The on-call view of an incident: client metrics and logs, and the user's diagnoses and repairs. It reveals only what
+  the applications' own monitoring would show.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillProgress } from '../../../main/contract/drill-views.ts';
@@ -21,9 +23,9 @@
   const shownMs = 180_000;
   const linesMax = 60;
   const isBusy = $derived(onCall.isClosed || run.state !== 'running');
-  /** Charts are drawn anew twice a second, not with every push. */
+  /** Redraw the charts twice per second instead of on every push. */
   const beat = $derived(Math.floor(run.elapsedMs / 500));
-  /** They show the last minutes; older ones slide out at the left. */
+  /** The charts show a sliding window of the last `shownMs`. */
   const charts = $derived.by(() => {
     void beat;
     const { elapsedMs, samples } = untrack(() => run);
@@ -120,7 +122,7 @@
       </section>
     {/if}
   </div>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="clients" tabindex="0" role="region" aria-label="The clients">
     <RunCharts {...charts} />

@@ -1,4 +1,6 @@
-<!-- Rate, latency and lag of a run (or of two, the second one dashed) on the axis of its lanes. -->
+<!--
+  Charts of a run's throughput, latency and lag, on the same time axis as its timeline. A compared run is drawn dashed.
+-->
 <script lang="ts">
   import type { DrillSample } from '../../../main/contract/drill-views.ts';
   import { formatCount } from '../../text/format.ts';
@@ -8,13 +10,13 @@
 
   type Props = {
     samples: readonly DrillSample[];
-    /** Another run beside it. */
+    /** Samples of a second run to compare with. */
     other?: readonly DrillSample[] | null;
     otherName?: string;
-    /** Of the axis. */
+    /** Start of the visible time range. */
     fromMs?: number;
     toMs: number;
-    /** Where the cursor stands; null: none. */
+    /** Cursor position, or null for no cursor. */
     atMs?: number | null;
     onseek?: (atMs: number) => void;
   };
@@ -36,7 +38,10 @@
   function namesOf(client: Client, of: readonly DrillSample[]): readonly string[] {
     return [...new Set(of.flatMap((sample) => Object.keys(sample[client])))];
   }
-  /** This run's clients, then the other's, dashed: one that both have keeps its colour. */
+  /**
+   * Returns a series for each client of this run, then dashed ones for the other run. A client has the same color in
+   * both.
+   */
   function series(client: Client, value: (sample: DrillSample, name: string) => number | null): Series[] {
     const names = namesOf(client, samples);
     const theirs = namesOf(client, other ?? []);
@@ -50,7 +55,7 @@
     return [...names.map((name) => line(name, false)), ...theirs.map((name) => line(name, true))];
   }
   const topics = $derived([...new Set(samples.flatMap((sample) => Object.keys(sample.topics ?? {})))]);
-  /** What is above the high watermark is on too few replicas: it may be lost. */
+  /** Plot both offsets, because records between the high watermark and the log end are uncommitted and may be lost. */
   const offsets = $derived(
     topics.flatMap((topic, index): Series[] => {
       const colour = colours[index % colours.length] ?? 'accent';
@@ -62,7 +67,7 @@
       ];
     }),
   );
-  // Beside the axis there is room for six characters.
+  // Switch to seconds for large values, because an axis label has room for about six characters.
   const milliseconds = (value: number): string =>
     value < 10_000 ? `${formatCount(Math.round(value))} ms` : `${formatCount(Math.round(value / 1000))} s`;
   const rounded = (value: number): string => formatCount(Math.round(value));
@@ -123,13 +128,16 @@
 <style>
   .charts {
     position: relative;
-    /* The plots' own scale takes 56 at the left and 8 at the right. */
+    /*
+     * The charts add 56 px on the left for their y axis and 8 px on the right. Together this aligns them with the
+     * timeline.
+     */
     padding: 4px 20px 8px 64px;
   }
   section {
     min-width: 0;
   }
-  /* Before the cursor, which would strike it out at the very beginning. */
+  /* Keep the heading above the cursor line, which would otherwise cross it at the start of the run. */
   h2 {
     position: relative;
     z-index: 2;

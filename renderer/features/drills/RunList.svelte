@@ -1,4 +1,4 @@
-<!-- The runs that were kept, newest first. -->
+<!-- The table of saved runs, newest first. -->
 <script lang="ts">
   import type { DrillRunSummary } from '../../../main/contract/drill-views.ts';
   import { getPage } from '../../state/context.ts';

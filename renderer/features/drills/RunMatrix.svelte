@@ -1,4 +1,4 @@
-<!-- The drill's partitions by broker at one moment: leaders, in-sync replicas and log ends. -->
+<!-- The drill's partitions by broker at one point in time: leaders, in-sync replicas and log end offsets. -->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import type { PartitionView } from '../../../main/contract/views.ts';

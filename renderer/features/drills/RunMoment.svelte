@@ -1,4 +1,4 @@
-<!-- The rest of the cluster at one moment of a run: the quorum and the drill's groups. -->
+<!-- The state of the quorum and the drill's consumer groups at one point in a run. -->
 <script lang="ts">
   import { formatCount, plural } from '../../text/format.ts';
   import type { ClusterModel } from '../../state/cluster-model.ts';

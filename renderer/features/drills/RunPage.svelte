@@ -1,5 +1,6 @@
-<!-- A finished run: its replay with zoom and steps from event to event, its verdict, a comparison with another run,
-     and its reports. -->
+<!--
+  The page of a finished run: a replay with zoom and event stepping, the verdict, a comparison and report downloads.
+-->
 <script lang="ts">
   import ChevronLeft from '@lucide/svelte/icons/chevron-left';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
@@ -38,7 +39,7 @@
   const { runId, runs }: Props = $props();
   const { cluster, drills, router } = getPage();
 
-  /** Of a moment of a probe: `probe.ID.INDEX`. */
+  /** The probe's id, if this run is part of a probe. Such run ids have the form `probe.ID.INDEX`. */
   const probeId = $derived(/^probe\.([^.]+)/.exec(runId)?.[1]);
   const wayBack = $derived(
     probeId === undefined
@@ -67,9 +68,9 @@
   const otherLanes = $derived(other === null ? [] : lanesOf(laneInputOf(other)));
   const nameOf = ({ title, startedWallMs }: DrillRunSummary | DrillRunRecord): string =>
     `${title}, ${formatWhen(startedWallMs)}`;
-  /** At least a second, as everything on the axis has it. */
+  /** The time axis always spans at least one second. */
   const lengthMs = $derived(Math.max(1000, run?.elapsedMs ?? 0, other?.elapsedMs ?? 0));
-  /** Where nobody has been yet it begins with what the drill is about: what was broken first, or else changed. */
+  /** By default, the replay starts at the first fault, or else at the first step that is not a wait. */
   const turn = $derived(run?.steps.find(({ kind }) => kind === 'fault') ?? run?.steps.find((step) => !isWaiting(step)));
   const atMs = $derived(Math.min(Number(router.query('at') || (turn?.startMs ?? 0)), run?.elapsedMs ?? 0));
   const model = $derived(replay?.at(atMs) ?? null);
@@ -78,14 +79,14 @@
   const story = $derived(run === null ? [] : storyOf(run));
   const moment = $derived(story.findLast((each) => each.atMs <= atMs)?.sentence ?? 'Before the first step.');
 
-  /** The part of the run that is looked at. */
+  /** The visible time range. */
   const shown = $derived(windowOf(router.query('from'), router.query('to'), lengthMs));
   const isWhole = $derived(shown.fromMs === 0 && shown.toMs === lengthMs);
   const queryOf = ({ fromMs, toMs }: TimeWindow): Record<string, string | null> =>
     fromMs === 0 && toMs === lengthMs ? { from: null, to: null } : { from: String(fromMs), to: String(toMs) };
 
   const look = (part: TimeWindow): void => router.setQuery(queryOf(part));
-  /** Round the cursor, where it can be seen. */
+  /** Zooms around the cursor if it is visible, otherwise around the center. */
   function zoom(factor: number): void {
     const isSeen = atMs >= shown.fromMs && atMs <= shown.toMs;
     look(zoomed(shown, factor, isSeen ? atMs : (shown.fromMs + shown.toMs) / 2, lengthMs));
@@ -109,7 +110,7 @@
     '-': () => zoom(2),
     '0': () => look({ fromMs: 0, toMs: lengthMs }),
   };
-  /** Where nothing else has a use for the key. */
+  /** Handles the replay shortcuts, unless the user is typing or another control has handled the key. */
   function onkeydown(event: KeyboardEvent): void {
     const act = keys[event.key];
     if (!act || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
@@ -152,7 +153,7 @@
 
 {#if loaded.refusal}<RefusalBox refusal={loaded.refusal} />{/if}
 {#if run && model}
-  <!-- One scroll area: in a small window the verdict alone would fill it. -->
+  <!-- Use a single scroll area, because in a small window the verdict alone would fill the screen. -->
   <div class="run">
     {#if run.verdict?.incident}<IncidentReport report={run.verdict.incident} onseek={seek} />{/if}
     {#if run.verdict}<VerdictHead verdict={run.verdict} />{/if}

@@ -1,5 +1,7 @@
-<!-- The summary of a verdict: passed or failed and why, the records, the expectations, and where the time went. The
-     evidence is below the timeline. -->
+<!--
+  The summary of a verdict: the result and its reason, record counts, the user's predictions and the phases of the
+  longest outage. The detailed evidence is shown below the timeline.
+-->
 <script lang="ts">
   import type { DrillVerdict } from '../../../main/contract/drill-views.ts';
   import { formatCount, formatDuration, unknown } from '../../text/format.ts';
@@ -75,13 +77,13 @@
         ]),
   ]);
   const outage = $derived(longestOutage(verdict));
-  /** Of an incident its report says what it was. What did not happen as expected teaches something else. */
+  /** Show the drill's lesson only if it passed. An incident has its own report instead. */
   const lesson = $derived(verdict.passed && !verdict.incident ? verdict.teaches : undefined);
   const timeouts = $derived(timeoutsText(verdict.shortTimeouts));
 </script>
 
 <section aria-label="Verdict" data-testid="verdict">
-  <!-- Of an incident its own report says how it went. -->
+  <!-- An incident's own report shows its outcome. -->
   {#if !verdict.incident}
     <Outcome isWell={verdict.passed} word={verdict.passed ? 'Passed' : 'Failed'} text={verdict.summary} />
   {/if}
@@ -189,7 +191,7 @@
     height: 12px;
     margin-bottom: 6px;
   }
-  /* As long as it took, so that lengths can be compared. */
+  /* Widths are proportional to durations, so keep the minimum width as small as possible. */
   .bar i {
     min-width: 1px;
   }

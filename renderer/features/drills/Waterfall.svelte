@@ -1,4 +1,4 @@
-<!-- The recovery of each client, phase by phase: from the fault to the next acknowledged record. -->
+<!-- A waterfall chart of each client's recovery phases, from the fault to the next acknowledged record. -->
 <script lang="ts">
   import {
     type Outage,
@@ -12,7 +12,7 @@
   type Props = { outages: readonly Outage[]; lengthMs: number; onseek: (atMs: number) => void };
   const { outages, lengthMs, onseek }: Props = $props();
 
-  /** Rows drawn at most; what is cut off is said. */
+  /** Maximum number of rows. A caption reports any that are omitted. */
   const rowsMax = 60;
   const rows = $derived(outages.slice(0, rowsMax).map((outage) => ({ outage, phases: phasesOf(outage, lengthMs) })));
   const longest = $derived(Math.max(1, ...rows.map(({ phases }) => phasesMs(phases))));
@@ -150,7 +150,7 @@
     position: absolute;
     inset-block: 0;
   }
-  /* The kinds differ in fill as well as in colour: grey, hatched, outlined, full. */
+  /* The phases differ in fill as well as in color: gray, hatched, outlined or solid. */
   i {
     box-sizing: border-box;
     border: 1px solid transparent;

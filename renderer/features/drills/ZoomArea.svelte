@@ -1,5 +1,7 @@
-<!-- Adds zooming to everything on a run's time axis: drag across it, or use the wheel with Ctrl or ⌘. The buttons
-     beside the slider do the same by keyboard. -->
+<!--
+  Adds zooming to a run's timeline and charts, by dragging or with Ctrl or ⌘ and the wheel. The buttons beside the
+  slider provide the keyboard equivalent.
+-->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { plotLeft, plotRight, type TimeWindow, zoomed } from './time-axis.ts';
@@ -12,7 +14,7 @@
   };
   const { window: shown, lengthMs, onzoom, children }: Props = $props();
 
-  /** Less is a click that shook. */
+  /** A movement of fewer pixels counts as a click. */
   const dragMin = 6;
   const wheelStep = 0.002;
   let area = $state<HTMLElement>();
@@ -37,7 +39,8 @@
     if (from !== null && isDragging) {
       const [fromMs, toMs] = [from, to].sort((one, other) => one - other).map((place) => Math.round(timeAt(place)));
       if (fromMs !== undefined && toMs !== undefined) onzoom({ fromMs, toMs });
-      // The click that follows at once is the end of the drag, not a wish to go there; outside the page there is none.
+      // Swallow the click that ends the drag, so that it does not seek. Remove the listener on a timer, because a drag
+      // that ends outside the page fires no click.
       const swallow = (event: Event): void => event.stopPropagation();
       addEventListener('click', swallow, { capture: true });
       setTimeout(() => removeEventListener('click', swallow, { capture: true }));
@@ -51,7 +54,7 @@
       event.preventDefault();
       onzoom(zoomed(shown, Math.exp(event.deltaY * wheelStep), timeAt(placeOf(event)), lengthMs));
     };
-    // Not passive: else the browser would enlarge the page.
+    // The listener must not be passive, so that it can prevent the browser's own zoom.
     node.addEventListener('wheel', turn, { passive: false });
     return () => node.removeEventListener('wheel', turn);
   }

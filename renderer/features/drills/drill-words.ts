@@ -1,4 +1,4 @@
-// The words of the Drills screen: states, levels.
+// Labels for run states and drill levels.
 
 import type { RunState } from '../../../main/contract/drill-views.ts';
 

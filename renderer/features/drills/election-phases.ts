@@ -1,4 +1,4 @@
-// Where the time of an election went, phase by phase. Pure.
+// Breaks the duration of an election down into phases.
 
 import type { DrillVerdict, ElectionRecord } from '../../../main/contract/drill-views.ts';
 
@@ -6,7 +6,7 @@ export type ElectionPhase = {
   readonly name: string;
   readonly ms: number;
   readonly meaning: string;
-  /** The setting that decides how long it takes; null: none does. */
+  /** The config that controls the phase's duration, or null if there is none. */
   readonly setting: string | null;
 };
 
@@ -50,17 +50,21 @@ const caughtUp: Words = {
   setting: null,
 };
 
-/** An outage that an election ended, phase by phase. */
+/** An outage that was ended by an election, with its phases. */
 export type Outage = { readonly title: string; readonly ms: number; readonly phases: readonly ElectionPhase[] };
 
 type Judged = Pick<DrillVerdict, 'elections' | 'gaps'>;
 
-/** A wait and the fault behind it begin together, up to the next record that is sent. */
+/**
+ * A wait is attributed to a fault if they start within this time. The wait only starts when the next record is sent.
+ */
 const togetherMs = 250;
-/** A record that waits for less than this before the fault was merely on its way. */
+/** A record sent less than this long before the fault was simply in flight, so it gets no "earlier" phase. */
 const earlierFromMs = 50;
 
-/** The longest wait of a producer where an election ended it, else the election that took longest; null without any. */
+/**
+ * Returns the longest producer wait if an election ended it, otherwise the longest election, or null if there is none.
+ */
 export function longestOutage(verdict: Judged): Outage | null {
   const { elections, gaps } = verdict;
   const waits = gaps.filter(({ kind }) => kind === 'writes');
@@ -82,7 +86,7 @@ export function longestOutage(verdict: Judged): Outage | null {
       ...(backlogMs < 0.5 ? [] : [{ ...caughtUp, ms: backlogMs }]),
     ];
     const outage = outageOf(`The longest wait, for writes to ${ended.of}`, phases);
-    // As the verdict's own figure has it, also with a moment that no phase covers.
+    // Match the verdict's total, even if the phases do not cover the whole wait.
     return outage && { ...outage, ms: Math.max(outage.ms, wait.toMs - wait.fromMs) };
   }
   const longest = longestElection(verdict);
@@ -101,13 +105,13 @@ function longestElection({ elections }: Pick<DrillVerdict, 'elections'>): Electi
   return waited.toSorted((a, b) => (b.totalMs ?? 0) - (a.totalMs ?? 0))[0] ?? null;
 }
 
-/** In their order, together as long as the election; phases that did not happen are left out. */
+/** Returns the election's phases in order, omitting those that did not occur. */
 function phasesOf(election: ElectionRecord, { elections }: Pick<DrillVerdict, 'elections'>): readonly ElectionPhase[] {
   const { of, detectionMs, voteMs, metadataMs, discoveryMs, refusedMs = null } = election;
   const phases: (readonly [Words, number | null])[] = [];
   if (of === 'quorum') phases.push([missed, detectionMs], [voted, voteMs]);
   else {
-    // Where the active controller died too, its successor has to be elected before it can end the broker's session.
+    // If the active controller also died, a new one must be elected before the broker's session can be expired.
     const before = elections.find(
       (each) =>
         each.of === 'quorum' && each.faultAtMs === election.faultAtMs && each.decidedAtMs <= election.decidedAtMs,

@@ -1,4 +1,4 @@
-// A drill file from outside, on its way into the editor.
+// Opens a chosen or dropped drill file in the editor.
 
 import type { Page } from '../../state/context.ts';
 

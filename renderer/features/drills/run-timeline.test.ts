@@ -31,7 +31,7 @@ function aRun(changes: Partial<DrillRunRecord>): DrillRunRecord {
   };
 }
 
-test('before its topic is made, a replay does not show the one of the same name that a run before left', () => {
+test('a replay hides a same-named topic left by an earlier run until the drill creates its own', () => {
   const left = { ...aTopic(topic, 1), topicId: 'of the run before' };
   const replay = new RunReplay(
     aRun({

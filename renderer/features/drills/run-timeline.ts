@@ -1,4 +1,4 @@
-// The cluster of a drill run as it stood at any moment. Pure.
+// Reconstructs the cluster's state at any point in a drill run.
 
 import { type DrillRunRecord, isWaiting } from '../../../main/contract/drill-views.ts';
 import type { TopicView } from '../../../main/contract/views.ts';
@@ -6,7 +6,7 @@ import { laneInputOf, lanesOf } from '../../../main/rehearsal/timeline/run-lanes
 import { RunNarrator } from '../../../main/rehearsal/timeline/run-narrator.ts';
 import { type ClusterModel, modelOf, reduce } from '../../state/cluster-model.ts';
 
-/** What there is to say of each moment, in order of time: what happened and why, and the steps that did something. */
+/** Returns the run's narration in time order: its notable events, and all steps except waits. */
 export function storyOf(run: DrillRunRecord): readonly { readonly atMs: number; readonly sentence: string }[] {
   const narrator = new RunNarrator(run.topics);
   const happened = run.events.flatMap((event) => {
@@ -16,17 +16,17 @@ export function storyOf(run: DrillRunRecord): readonly { readonly atMs: number; 
   const done = run.steps
     .filter((step) => !isWaiting(step))
     .map(({ startMs, text }) => ({ atMs: startMs, sentence: `${text}.`, weight: 1 }));
-  // Of what came in the same moment the weightiest is told.
+  // Sort the most significant of simultaneous entries last, because the page shows the last one.
   return [...done, ...happened].sort((one, other) => one.atMs - other.atMs || one.weight - other.weight);
 }
 
-/** Keeps the cluster at some moments, so that any other is few deltas away. */
+/** Keep a model after every this many deltas, so that seeking only has to apply a few. */
 const checkpointEvery = 40;
 
 export class RunReplay {
   readonly #run: DrillRunRecord;
   readonly #checkpoints: ClusterModel[];
-  /** Topics of the drill by the id that they had in it: a run before left others of the same name. */
+  /** Topic ids at the end of the run, by name. They distinguish this run's topics from those left by an earlier run. */
   readonly #ownTopics: ReadonlyMap<string, string>;
 
   constructor(run: DrillRunRecord) {
@@ -40,7 +40,7 @@ export class RunReplay {
     this.#ownTopics = new Map(model.topics.map(({ topic, topicId }) => [topic, topicId]));
   }
 
-  /** The cluster as it was told at that moment. */
+  /** Returns the cluster model as it was reported at `atMs`. */
   at(atMs: number): ClusterModel {
     const { deltas } = this.#run;
     let count = deltas.findIndex((each) => each.atMs > atMs);
@@ -59,7 +59,7 @@ export class RunReplay {
     return { ...model, partitions: new Map([...model.partitions].filter(([topic]) => !leftovers.includes(topic))) };
   }
 
-  /** Moments worth a stop: steps, and events of the drill's own topics, brokers and clients. */
+  /** Returns the times that stepping stops at: the start of every mark and span on the timeline. */
   stops(): readonly number[] {
     const lanes = lanesOf(laneInputOf(this.#run));
     const moments = lanes.flatMap((lane) => [

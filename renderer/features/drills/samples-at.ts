@@ -1,11 +1,14 @@
-// The samples of a run at the moments of another one: two runs are measured in beats of their own. Pure.
+// Aligns one run's samples to the sample times of another run, since each run is sampled on its own schedule.
 
 import type { DrillSample } from '../../../main/contract/drill-views.ts';
 
-/** Samples come ten times a second; where the last one is older than this there was none. */
+/** Samples are taken ten times per second. A sample older than this is treated as missing data. */
 const ageMsMax = 300;
 
-/** For each moment the newest sample before it; null where there is none. Both in order of time. */
+/**
+ * Returns the latest sample at or before each time, or null if there is no recent one. Both inputs must be sorted by
+ * time.
+ */
 export function samplesAt(times: readonly number[], samples: readonly DrillSample[]): readonly (DrillSample | null)[] {
   let next = 0;
   return times.map((time) => {

@@ -3,7 +3,7 @@ import { showing, windowOf, zoomed } from './time-axis.ts';
 
 const whole = { fromMs: 0, toMs: 10_000 };
 
-test('the address names a part of the run; one that makes no sense is the whole', () => {
+test('parses the time window from the URL, and falls back to the whole run if it is invalid', () => {
   expect(windowOf('2000', '3000', 10_000)).toEqual({ fromMs: 2000, toMs: 3000 });
   expect(windowOf('2000', '', 10_000)).toEqual({ fromMs: 2000, toMs: 10_000 });
   for (const [from, to] of [
@@ -15,20 +15,20 @@ test('the address names a part of the run; one that makes no sense is the whole'
     expect(windowOf(from, to, 10_000)).toEqual(whole);
 });
 
-test('what is looked at closer stays where it was', () => {
+test('keeps the anchor point in place when zooming', () => {
   const closer = zoomed(whole, 0.5, 2000, 10_000);
   expect(closer).toEqual({ fromMs: 1000, toMs: 6000 });
   expect(zoomed(closer, 2, 2000, 10_000)).toEqual(whole);
 });
 
-test('no closer than there is something to see, and never beyond the run', () => {
+test('limits zooming to the minimum width and to the length of the run', () => {
   const closest = zoomed(whole, 0.000_01, 10_000, 10_000);
   expect(closest.toMs - closest.fromMs).toBe(20);
   expect(closest.toMs).toBe(10_000);
   expect(zoomed(closest, 1_000_000, 5000, 10_000)).toEqual(whole);
 });
 
-test('a step to a moment outside takes the part along', () => {
+test('pans the window to reveal a time outside it', () => {
   const part = { fromMs: 2000, toMs: 2800 };
   expect(showing(part, 2500, 10_000)).toEqual(part);
   expect(showing(part, 3000, 10_000)).toEqual({ fromMs: 2300, toMs: 3100 });

@@ -1,30 +1,31 @@
-// The time axis that lanes and charts of a run have in common: where it lies on the page, and which part of the run is
-// looked at. Pure.
+// The time axis that a run's timeline and charts share: its position on the page, and the visible time window.
 
-/** Room for names at the left and for the last number at the right; lanes and charts keep both free. */
+/**
+ * Margins that the timeline and the charts both reserve: for labels on the left, and for the last tick on the right.
+ */
 export const plotLeft = 120;
 export const plotRight = 28;
 
 export type TimeWindow = { readonly fromMs: number; readonly toMs: number };
 
-/** Closer than this there is nothing more to see. */
+/** Width of the window at maximum zoom. */
 const narrowestMs = 20;
 
-/** Everything, where the address names no part that makes sense. */
+/** Parses the `from` and `to` URL parameters. Returns the whole run if they are missing or invalid. */
 export function windowOf(from: string, to: string, lengthMs: number): TimeWindow {
   const fromMs = Number(from || 0);
   const toMs = Math.min(Number(to || lengthMs), lengthMs);
   return fromMs >= 0 && toMs - fromMs >= narrowestMs ? { fromMs, toMs } : { fromMs: 0, toMs: lengthMs };
 }
 
-/** A factor below 1 looks closer. The moment `aroundMs` stays where it is on the page. */
+/** Scales the window by `factor`; a factor below 1 zooms in. The time `aroundMs` keeps its position on the page. */
 export function zoomed({ fromMs, toMs }: TimeWindow, factor: number, aroundMs: number, lengthMs: number): TimeWindow {
   const widthMs = Math.min(lengthMs, Math.max(narrowestMs, (toMs - fromMs) * factor));
   const share = Math.min(1, Math.max(0, (aroundMs - fromMs) / (toMs - fromMs)));
   return within(aroundMs - share * widthMs, widthMs, lengthMs);
 }
 
-/** Moved as little as it takes to show that moment, with some of what is around it. */
+/** Pans the window just far enough to show `atMs` with a small margin. */
 export function showing({ fromMs, toMs }: TimeWindow, atMs: number, lengthMs: number): TimeWindow {
   const widthMs = toMs - fromMs;
   if (atMs >= fromMs && atMs <= toMs) return { fromMs, toMs };

@@ -1,4 +1,4 @@
-<!-- The chosen event in full: every sentence of its burst, its id, and the way to its cause. -->
+<!-- Details of the selected burst: the description of each event, the event ids, and a link to the cause. -->
 <script lang="ts">
   import CornerLeftUp from '@lucide/svelte/icons/corner-left-up';
   import { getModel, getPage } from '../../state/context.ts';
@@ -25,7 +25,7 @@
     <time class="caption">{formatMoment(first.wallMs)}</time>
     <CloseButton label="Close details" onclick={() => (screen.selectedEvent = null)} />
   </header>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ul tabindex="0" aria-label="Sentences">
     {#each burst.events.slice(0, sentencesShownMax) as event (event.id)}<li>{sentenceOf(event)}</li>{/each}

@@ -1,4 +1,4 @@
-<!-- One event in full: its sentence, why it happened back to the first cause, what followed from it, its fields. -->
+<!-- Details of one event: its description, its chain of causes, its effects and its raw fields. -->
 <script lang="ts">
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { formatDateTime } from '../../text/date-time.ts';
@@ -42,7 +42,7 @@
       <CloseButton label="Close details" onclick={onclose} />
     {/snippet}
   </PanelHead>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0" role="region" aria-label="Event details">
     <p class="sentence">{sentenceOf(event)}</p>

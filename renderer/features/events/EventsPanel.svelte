@@ -1,4 +1,4 @@
-<!-- The journal, newest first, in sentences. Bursts are one line; the chosen line shows all and its cause. -->
+<!-- The journal as a list of sentences, newest first. Each burst takes one row, and selecting it shows its details. -->
 <script lang="ts">
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
   import ListFilter from '@lucide/svelte/icons/list-filter';
@@ -45,8 +45,9 @@
   let unseen = $state(0);
   const visible = $derived(windowOfRows(scrollTop, viewHeight, rowHeight, bursts.length, beyond));
 
-  // Rows are prepended: whoever has scrolled away keeps seeing the same rows, and is told how many are new. Where the
-  // list stands is known from its events: to ask the list itself would lay out the whole screen in the middle of a change.
+  // New rows are prepended. If the user has scrolled down, keep the same rows in view and count the new ones. The
+  // scroll position is tracked from scroll events, because reading it here would force a layout in the middle of an
+  // update.
   let newestKey: string | null = null;
   $effect.pre(() => {
     const list = bursts;

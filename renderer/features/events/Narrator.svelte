@@ -1,4 +1,4 @@
-<!-- One line: how the cluster stands now, and the newest thing that happened. -->
+<!-- A one-line banner with the cluster's current state and the latest significant event. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { timeOf } from '../../state/bursts.ts';

@@ -1,4 +1,4 @@
-// One sentence for a burst: the event's own when it is alone, a sum when it is a swarm.
+// Describes a burst in one sentence: the event's own description for a single event, otherwise a summary.
 
 import type { JournalEntry, JournalEvent } from '../../../main/contract/views.ts';
 import type { Burst } from '../../state/bursts.ts';
@@ -119,7 +119,7 @@ function brokerIds(events: readonly JournalEvent[]): readonly number[] {
   return distinct(events.flatMap(({ entry }) => ('brokerId' in entry ? [entry.brokerId] : [])));
 }
 
-/** With the verb that fits one of them, or several. */
+/** Names the events' groups, followed by the singular (`one`) or plural (`many`) verb. */
 function groups(events: readonly JournalEvent[], one = '', many = one): string {
   const ids = [...new Set(events.flatMap(({ entry }) => ('groupId' in entry ? [entry.groupId] : [])))];
   return (ids.length === 1 ? `Group ${ids[0] ?? ''} ${one}` : `Groups ${listed(ids)} ${many}`).trimEnd();

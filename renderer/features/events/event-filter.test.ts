@@ -20,31 +20,31 @@ const shrunk = event(
 const killed = event(1, { kind: 'process.killed', brokerId: 2, pid: 7 }, 'broker.kill');
 const all = { text: '', families: new Set(families), source: '', withInternal: false };
 
-describe('the filter of events', () => {
-  it('finds a partition by its name, and wants every word', () => {
+describe('filterEvents', () => {
+  it('matches a partition name and requires every word to match', () => {
     expect(filterEvents([killed, shrunk], { ...all, text: 'orders-3 isr' })).toEqual([shrunk]);
     expect(filterEvents([killed, shrunk], { ...all, text: 'orders-3 killed' })).toEqual([]);
   });
 
-  it('keeps to the chosen kinds and the chosen source', () => {
+  it('filters by event family and source', () => {
     expect(filterEvents([killed, shrunk], { ...all, families: new Set(['process'] as const) })).toEqual([killed]);
     expect(filterEvents([killed, shrunk], { ...all, source: 'broker-2' })).toEqual([]);
   });
 
-  it('leaves out what happened to internal topics until it is asked for', () => {
+  it('hides events of internal topics unless withInternal is set', () => {
     const internal = event(3, { kind: 'topic.deleted', topic: '__consumer_offsets' });
     expect(filterEvents([killed, internal], all)).toEqual([killed]);
     expect(filterEvents([killed, internal], { ...all, withInternal: true })).toEqual([killed, internal]);
   });
 });
 
-it('causes lead back to the first event, and a circle ends', () => {
+it('causesOf follows causes to the first event and stops at a cycle', () => {
   expect(causesOf(shrunk, [killed, shrunk])).toEqual([shrunk, killed]);
   const circle = { ...killed, cause: shrunk.id };
   expect(causesOf(shrunk, [circle, shrunk])).toEqual([shrunk, circle]);
 });
 
-it('a spreadsheet gets no formula from a client’s error text', () => {
+it('exportCsv escapes quotes and text that a spreadsheet would treat as a formula', () => {
   const hostile = event(3, { kind: 'client.error', client: 'producer', error: '=cmd', detail: 'a "quoted", text' });
   const cells = exportCsv([hostile, { ...hostile, cause: '=1+1' }]).split('\n');
   expect(cells[1]).toContain('""quoted""');

@@ -1,16 +1,16 @@
-// Which events of the journal a person asked for, and how they leave the page. Pure.
+// Filters journal events and exports them as JSON lines or CSV.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { countsAsInternal } from '../../../main/core/internal-topics.ts';
 import { familyOf, readingOf, sentenceOf, type Family } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 
 export type EventFilter = {
-  /** All of these words must appear in sentence, kind, id or cause. */
+  /** Every word must appear in the event's description, kind, id, cause or partition name. */
   readonly text: string;
   readonly families: ReadonlySet<Family>;
-  /** `broker-2`, `supervisor`, `workload`; empty: all. */
+  /** An event source such as `broker-2`, `supervisor` or `workload`, or an empty string for all. */
   readonly source: string;
-  /** With those of internal topics: a broker that comes back has fifty partitions of each. */
+  /** Includes events of internal topics. They are noisy, since such a topic can have fifty partitions. */
   readonly withInternal: boolean;
 };
 
@@ -31,19 +31,19 @@ export function isOfInternalTopic({ entry }: JournalEvent): boolean {
   return 'topic' in entry && entry.topic !== null && countsAsInternal(entry.topic);
 }
 
-/** `orders-3` for events about a partition; empty for others. */
+/** Returns the event's partition name, such as `orders-3`, or an empty string if it has none. */
 export function partitionOf(event: JournalEvent): string {
   const { entry } = event;
   return 'topic' in entry && 'partition' in entry ? `${entry.topic}-${entry.partition}` : '';
 }
 
-/** From an event back to what began it, the event itself first; a cause outside the journal ends it. */
+/** Returns the event followed by its chain of causes. The chain ends at a cause that is not in `events`. */
 export function causesOf(event: JournalEvent, events: readonly JournalEvent[]): readonly JournalEvent[] {
   const byId = new Map(events.map((each) => [each.id, each]));
   const chain = [event];
   for (let cause = event.cause; cause !== null;) {
     const found = byId.get(cause);
-    // A circle would be a bug of the journal; it must not hang the page.
+    // A cycle would be a bug in the journal, but it must not hang the page.
     if (found === undefined || chain.includes(found)) break;
     chain.push(found);
     cause = found.cause;
@@ -73,7 +73,7 @@ export function exportCsv(events: readonly JournalEvent[]): string {
 }
 
 function quoted(text: string): string {
-  // A leading sign would be a formula to a spreadsheet.
+  // A spreadsheet treats a cell that starts with one of these characters as a formula.
   const safe = /^[=+\-@]/.test(text) ? `'${text}` : text;
   return /[",\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

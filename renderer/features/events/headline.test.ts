@@ -33,7 +33,7 @@ const brokers = [broker(1), broker(2), broker(3)];
 const said = (changes: Partial<ClusterView> = {}, carriedOnMs = 0) =>
   headlineOf(modelOf(aView({ brokers, ...changes })), carriedOnMs);
 
-test('the headline is how the cluster stands now, whatever happened before', () => {
+test('describes the current state of the brokers and partitions', () => {
   expect(said()).toEqual({ sentence: 'All 3 brokers are up, and every replica is in sync.', tone: 'good' });
   const killed = [broker(1, { process: 'killed' }), broker(2), broker(3)];
   const short = [aPartition('orders', 0, { inSyncReplicas: [2, 3], leader: 2 })];
@@ -47,7 +47,7 @@ test('the headline is how the cluster stands now, whatever happened before', () 
   });
 });
 
-test('it is not green while a producer is blocked', () => {
+test('reports a problem while writes are rejected or the workload is blocked', () => {
   const refusing = [aPartition('orders', 0, { inSyncReplicas: [1], inSyncMin: 2 })];
   expect(said({ partitions: refusing })).toEqual({
     sentence: '1 partition refuses writes with acks=all: fewer replicas are in sync than min.insync.replicas.',
@@ -59,12 +59,12 @@ test('it is not green while a producer is blocked', () => {
   expect(said({ workload }, 2300)).toEqual({
     sentence: 'The workload has written nothing for 3.2 s.',
     tone: 'bad',
-    // Nobody wants to hear every tenth of a second.
+    // The screen reader text omits the duration, which changes ten times per second.
     spoken: 'The workload can’t write.',
   });
 });
 
-test('an external cluster of which no broker answers is unreachable, not ready', () => {
+test('reports an external cluster as unreachable when no broker responds', () => {
   const external = { environment: 'test', isReadOnly: false, everyMs: 2000, lookedWallMs: 0, gaps: [] } as const;
   const gone = brokers.map((each) => ({ ...each, process: 'unreachable' as const }));
   expect(clusterStanding(modelOf(aView({ brokers: gone, external })))).toBe('unreachable');

@@ -1,4 +1,4 @@
-// The state of the cluster in one sentence, the most serious problem first. Pure.
+// Summarizes the cluster's state in one headline, with the most serious problem first.
 
 import { isUp } from '../../../main/contract/broker-status.ts';
 import type { BrokerView } from '../../../main/contract/views.ts';
@@ -12,11 +12,13 @@ import { type BrokerStanding, standingOf, summarise, type TopicSummary } from '.
 export type Headline = {
   readonly sentence: string;
   readonly tone: Tone;
-  /** For screen readers, where the sentence has a figure that runs: they would read out each of its values. */
+  /**
+   * Alternative text for screen readers when `sentence` contains a changing number, which they would keep announcing.
+   */
   readonly spoken?: string;
 };
 
-/** A write that takes longer is news; a shorter pause is a busy machine. */
+/** Report blocked writes only after this long. Shorter pauses are normal on a busy machine. */
 const blockedFromMs = 1000;
 
 const standings: Readonly<Record<BrokerStanding, string>> = {
@@ -32,7 +34,7 @@ const standings: Readonly<Record<BrokerStanding, string>> = {
   unreachable: 'does not answer',
 };
 
-/** `carriedOnMs`: since the engine last reported. */
+/** `carriedOnMs` is the time since the engine's last report. */
 export function headlineOf(model: ClusterModel, carriedOnMs: number): Headline {
   const { facts, brokers } = model;
   if (isUnreachable(model)) return bad('No broker answers. The page shows the last known state.');

@@ -1,4 +1,4 @@
-// The narrator: of all that just happened, the newest thing worth a sentence. Pure.
+// Picks the latest significant event and describes it in one sentence.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { burstSentence } from './burst-sentences.ts';
@@ -12,7 +12,7 @@ import {
 } from '../../../main/rehearsal/timeline/journal-sentences.ts';
 import { type Burst, FaultFinder, sinceFault, toBursts } from '../../state/bursts.ts';
 
-/** How far back the narrator looks; older than that nothing is news. */
+/** Number of recent events to consider. */
 const narratedEventsMax = 400;
 const everyFamily: ReadonlySet<Family> = new Set(families);
 
@@ -28,7 +28,7 @@ export function narrate(events: readonly JournalEvent[]): Narration | null {
   return { sentence: timed(burstSentence(burst), event, recent), event, tone: readingOf(event.entry).tone };
 }
 
-/** "…, 412 ms after broker 2 was killed." */
+/** Appends the time since the preceding fault, for example "…, 412 ms after broker 2 was killed." */
 function timed(sentence: string, event: JournalEvent, recent: readonly JournalEvent[]): string {
   const finder = new FaultFinder();
   let fault: JournalEvent | null = null;

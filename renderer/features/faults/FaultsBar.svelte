@@ -1,4 +1,4 @@
-<!-- The faults that are on: what each does, since when, and the way to end it. Not there while all is well. -->
+<!-- A bar that lists the active faults, with buttons to heal them. It is hidden when there are none. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { describeActive } from '../../../main/core/fault-text.ts';

@@ -1,4 +1,4 @@
-<!-- Who reaches whom: one cell for each direction of each link. Cells are chosen by pointer or by keyboard, also several. -->
+<!-- A connectivity grid with one cell per link direction. One or more cells can be selected by pointer or keyboard. -->
 <script lang="ts">
   import type { LinkCondition, LinkEnd } from '../../../main/core/link-conditions.ts';
   import type { Link } from './network-plan.ts';
@@ -8,10 +8,10 @@
   type Props = {
     ends: readonly LinkEnd[];
     conditionOf: (link: Link) => LinkCondition;
-    /** Wanted, and not so yet. */
+    /** Whether the link has a change that has not been applied yet. */
     isChanged: (link: Link) => boolean;
     onchoose: (links: readonly Link[]) => void;
-    /** Space or a double click on what is chosen. */
+    /** Called on Space, Enter or a double click. */
     ontoggle: () => void;
     onmend: () => void;
   };
@@ -59,7 +59,7 @@
     const chosenAct = act[event.key];
     if (chosenAct === undefined) return;
     event.preventDefault();
-    // Space pauses the view elsewhere.
+    // Keep Space from reaching the global shortcut that pauses the view.
     event.stopPropagation();
     chosenAct();
   }
@@ -93,7 +93,7 @@
         {@const link = { from, to }}
         {@const condition = conditionOf(link)}
         {@const text = conditionText(condition)}
-        <!-- The grid has the keyboard; a click is the pointer's way. -->
+        <!-- The grid handles the keyboard for all cells, so a cell only needs pointer handlers. -->
         <!-- svelte-ignore a11y_interactive_supports_focus -->
         <div
           role="gridcell"

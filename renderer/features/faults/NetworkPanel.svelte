@@ -1,4 +1,6 @@
-<!-- The network as a matrix: links are chosen, changed, looked at for what would follow, and then changed at once. -->
+<!--
+  The network fault editor. The user edits links in a grid, previews the effects, and applies all changes together.
+-->
 <script lang="ts">
   import { clearLink, isNetworkFault, type LinkCondition } from '../../../main/core/link-conditions.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -37,7 +39,7 @@
   const networkFaults = $derived(faults.filter(({ fault }) => isNetworkFault(fault)).length);
   const conditionAt = $derived((link: Link) => conditionOf(faults, draft, link));
 
-  /** As clusters of this app have it, until the broker says what it is. */
+  /** Assume the default of local clusters until a broker reports the actual value. */
   let minInSync = $state(Math.min(2, model.current.brokers.length));
   $effect(() => {
     const broker = model.current.brokers.find((each) => each.process === 'running');
@@ -58,7 +60,7 @@
       kind: 'action' as const,
       label,
       hint,
-      // A preset is a whole network: what was there before goes.
+      // A preset replaces the condition of every link.
       run: () => (draft = new Map(links.map((link) => [linkKey(link), wanted.get(linkKey(link)) ?? clearLink]))),
     })),
   );
@@ -74,7 +76,7 @@
     change((link) => ({ ...link, isCut }));
   };
 
-  /** Null: the field is empty. */
+  /** A numeric setting of the selected links. A null value is an empty field. */
   type Amount = {
     readonly label: string;
     readonly unit: string;

@@ -27,7 +27,7 @@ function preset(label: string): LinkDraft {
   return found.draft;
 }
 
-test('all is well where everybody reaches everybody', () => {
+test('predicts no effects when all links work', () => {
   expect(outlook(new Map())).toMatchObject({
     controllers: [1, 2, 3],
     keepsController: true,
@@ -39,7 +39,7 @@ test('all is well where everybody reaches everybody', () => {
   });
 });
 
-test('an added broker has no vote, and a dead voter still counts', () => {
+test('does not count an added broker as a voter, but counts a dead voter toward the quorum size', () => {
   const killed = { ...broker(5), process: 'killed' } as BrokerView;
   const added = { ...broker(6), isAdded: true };
   const nodes = [...[1, 2, 3].map(node), { ...node(6), role: 'observer' }];
@@ -49,11 +49,11 @@ test('an added broker has no vote, and a dead voter still counts', () => {
   const look = (brokers: readonly BrokerView[], draft: LinkDraft) =>
     networkOutlook(modelOf(aView({ brokers, quorum })), (link) => draft.get(linkKey(link)) ?? clearLink, 2).controllers;
   expect(look([...[1, 2, 3].map(broker), added], cut(6))).toEqual([1, 2, 3]);
-  // Three of five are a majority only together.
+  // With two of five voters down, only a node that reaches both of the others has a majority.
   expect(look([...[1, 2, 3].map(broker), { ...killed, id: 4 }, killed], cut(3))).toEqual([2]);
 });
 
-test('an isolated controller is replaced, is fenced, and its partitions move where somebody is in sync', () => {
+test('an isolated controller is replaced and fenced, and its partitions move if another replica is in sync', () => {
   expect(outlook(preset('Isolate the controller'))).toMatchObject({
     controllers: [2, 3],
     keepsController: false,
@@ -64,21 +64,21 @@ test('an isolated controller is replaced, is fenced, and its partitions move whe
   });
 });
 
-test('a controller that is only unheard loses its majority as well: questions need answers', () => {
+test('a controller that can receive but not send also loses its majority', () => {
   expect(outlook(preset('Controller unheard'))).toMatchObject({ keepsController: false, controllers: [2, 3] });
 });
 
-test('with nobody in the majority nothing is decided, and acks=all waits', () => {
+test('without any majority, no leaders change and acks=all writes block', () => {
   const cut = { ...clearLink, isCut: true };
   const apart = new Map([1, 2, 3].flatMap((from) => [1, 2, 3].map((to) => [linkKey({ from, to }), cut] as const)));
   expect(outlook(apart)).toMatchObject({ controllers: [], fenced: [], moved: 0, stuck: 2 });
 });
 
-test('a leader that clients do not reach is nobody’s business but theirs', () => {
+test('a leader that only clients cannot reach causes no election', () => {
   const draft = new Map([[linkKey({ from: 'clients', to: 2 }), { ...clearLink, isCut: true }]]);
   expect(outlook(draft)).toMatchObject({ unreachable: 1, moved: 0, keepsController: true });
 });
 
-test('slow links make acks=all as slow as the way there and back', () => {
+test('slow links add their round-trip time to acks=all writes', () => {
   expect(outlook(preset('Slow between brokers')).addedMs).toBe(200);
 });

@@ -1,5 +1,5 @@
-// Predicts the effect of broken links: who can elect a controller, who is fenced, and which partitions are affected.
-// Computed from the current view before anything is changed. Pure.
+// Predicts the effects of network faults before they are applied: which nodes can become the controller, which brokers
+// are fenced, and which partitions are affected.
 
 import type { LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
@@ -8,23 +8,23 @@ import type { Link } from './network-plan.ts';
 import { votersOf } from '../../state/quorum-voters.ts';
 
 export type NetworkOutlook = {
-  /** Who can be the active controller: it reaches a majority of the voters. Empty: nobody. */
+  /** Voters that can reach a majority and could therefore be the active controller. */
   readonly controllers: readonly number[];
-  /** The present one stays. */
+  /** Whether the current controller keeps its majority. */
   readonly keepsController: boolean;
-  /** The controller gets no heartbeats from them: after their session they lead nothing. */
+  /** Brokers whose heartbeats cannot reach the controller. They are fenced when their session expires. */
   readonly fenced: readonly number[];
-  /** Partitions that get another leader. */
+  /** Number of partitions that get a new leader. */
   readonly moved: number;
-  /** No replica in sync is left that could lead. */
+  /** Number of partitions with no in-sync replica left that could lead. */
   readonly leaderless: number;
-  /** Fewer in sync than min.insync.replicas: acks=all writes are rejected. */
+  /** Number of partitions that fall below min.insync.replicas and reject acks=all writes. */
   readonly belowMinInSync: number;
-  /** Nobody can take unreachable replicas out of the ISR: acks=all waits for them and times out. */
+  /** Number of partitions where acks=all writes time out, because there is no controller to shrink the ISR. */
   readonly stuck: number;
-  /** Partitions whose leader clients don’t reach, though the cluster sees nothing wrong. */
+  /** Number of partitions whose leader is healthy for the cluster but unreachable for clients. */
   readonly unreachable: number;
-  /** The longest way that acks=all has to go and come back, between a leader and its followers. */
+  /** Latency added to acks=all writes: the longest round-trip delay between a leader and an in-sync follower. */
   readonly addedMs: number;
 };
 
@@ -35,7 +35,7 @@ export function networkOutlook(
 ): NetworkOutlook {
   const up = model.brokers.filter((broker) => ['active', 'fenced', 'starting'].includes(standingOf(broker)));
   const ids = up.map(({ id }) => id);
-  // A question and its answer need both directions.
+  // A request and its response need both directions of a link.
   const isOpen = (one: Link['from'], other: Link['to']): boolean =>
     one === other || (!conditionOf({ from: one, to: other }).isCut && !conditionOf({ from: other, to: one }).isCut);
   const { leaderId } = model.facts.quorum;
@@ -43,7 +43,7 @@ export function networkOutlook(
   const hears = (id: number): number => voters.filter((voter) => ids.includes(voter) && isOpen(id, voter)).length;
   const controllers = voters.filter((id) => ids.includes(id) && hears(id) > voters.length / 2);
   const keepsController = leaderId !== null && controllers.includes(leaderId);
-  // Of several the one that most can hear: which of them wins is not known.
+  // The winner of an election cannot be predicted, so assume the candidate that reaches the most voters.
   const next = controllers.reduce<number | null>(
     (best, id) => (best === null || hears(id) > hears(best) ? id : best),
     null,

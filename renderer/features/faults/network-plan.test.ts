@@ -10,13 +10,13 @@ const active = (...faults: Fault[]): ActiveFault[] =>
 const draft = (...links: readonly (readonly [Link['from'], Link['to'], LinkCondition])[]) =>
   new Map(links.map(([from, to, condition]) => [linkKey({ from, to }), condition]));
 
-/** What every link is like after the plan was carried out. */
+/** Returns the condition of every link after applying the plan. */
 function after(faults: readonly ActiveFault[], { clear, add }: ReturnType<typeof planFaults>) {
   const left = [...faults.filter(({ id }) => !clear.includes(id)), ...active(...add)];
   return new Map(linksOf(ids).map((link) => [linkKey(link), linkCondition(left, link.from, link.to)]));
 }
 
-test('both directions of a link are one fault, one direction is one, clients are the broker’s', () => {
+test('merges both directions of a link into one fault, and attaches client faults to the broker', () => {
   expect(planFaults([], draft([1, 2, cut], [2, 1, cut], [3, 1, cut], ['clients', 2, cut]), ids)).toEqual({
     clear: [],
     add: [
@@ -27,7 +27,7 @@ test('both directions of a link are one fault, one direction is one, clients are
   });
 });
 
-test('mending one link of a broker that is cut off from all leaves the others cut', () => {
+test('healing one link of an isolated broker leaves its other links cut', () => {
   const faults = active(
     { kind: 'cut', brokerId: 1, peer: 'everyone', direction: 'both' },
     { kind: 'delay', brokerId: 2, peer: 3, direction: 'both', delayMs: 50, jitterMs: 0 },
@@ -39,7 +39,7 @@ test('mending one link of a broker that is cut off from all leaves the others cu
   for (const link of linksOf(ids)) expect(links.get(linkKey(link))).toEqual(conditionOf(faults, wanted, link));
 });
 
-test('all that can be wrong with a link at once is laid on it', () => {
+test('applies several impairments to the same link', () => {
   const bad: LinkCondition = {
     isCut: false,
     delayMs: 20,
@@ -53,7 +53,7 @@ test('all that can be wrong with a link at once is laid on it', () => {
   expect(after([], plan).get('3 1')).toEqual(clearLink);
 });
 
-test('a draft of what is so already changes nothing', () => {
+test('plans no changes for a draft that matches the current faults', () => {
   const faults = active({ kind: 'cut', brokerId: 1, peer: 2, direction: 'out' });
   expect(planFaults(faults, draft([1, 2, cut], [2, 1, clearLink]), ids)).toEqual({ clear: [], add: [] });
 });

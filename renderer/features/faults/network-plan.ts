@@ -1,4 +1,4 @@
-// Turns the wanted state of links into faults to add and to clear. Unchanged links keep their faults. Pure.
+// Converts the desired link conditions into faults to add and to clear. Unchanged links keep their conditions.
 
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
@@ -15,7 +15,7 @@ import {
 
 export type Link = { readonly from: LinkEnd; readonly to: LinkEnd };
 
-/** Wanted conditions by `linkKey`; links that are not in it stay as they are. */
+/** Desired conditions, keyed by `linkKey`. Links that are absent stay unchanged. */
 export type LinkDraft = ReadonlyMap<string, LinkCondition>;
 
 export type FaultChange = { readonly clear: string[]; readonly add: Fault[] };
@@ -24,7 +24,7 @@ export function linkKey({ from, to }: Link): string {
   return `${from} ${to}`;
 }
 
-/** Every direction of every link; clients among themselves have none. */
+/** Returns all directed links between the brokers and the clients, which count as a single endpoint. */
 export function linksOf(brokerIds: readonly number[]): readonly Link[] {
   const ends: readonly LinkEnd[] = [...brokerIds, 'clients'];
   return ends.flatMap((from) => ends.filter((to) => to !== from).map((to) => ({ from, to })));
@@ -34,15 +34,15 @@ export function conditionOf(faults: readonly ActiveFault[], draft: LinkDraft, li
   return draft.get(linkKey(link)) ?? linkCondition(faults, link.from, link.to);
 }
 
-/** When the turns of a flapping link begin is not for people to choose. */
+/** Compares two link conditions, ignoring the time at which flapping started. */
 export function isSameCondition(one: LinkCondition, other: LinkCondition): boolean {
-  // Shares that were computed differ in their last digits.
+  // Round numbers, because computed fractions can differ in their last digits.
   const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(9)) : value);
   const text = (link: LinkCondition) => JSON.stringify(faultsOn(link), rounded);
   return text(one) === text(other);
 }
 
-/** The draft without what is so already. */
+/** Returns the links whose drafted condition differs from their current one. */
 export function changedLinks(
   faults: readonly ActiveFault[],
   draft: LinkDraft,
@@ -70,7 +70,7 @@ export function planFaults(
       wanted.push(...faultsOn(draft.get(linkKey(link)) ?? clearLink).map((what) => ({ link, what })));
       continue;
     }
-    // A fault that was on several links goes on where it shall.
+    // A cleared fault may also have covered this unchanged link, so add it again for this link alone.
     for (const { fault } of touched) {
       if (!actsOn(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;
@@ -80,7 +80,7 @@ export function planFaults(
   return { clear: touched.map(({ id }) => id), add: bothWays(wanted) };
 }
 
-/** The same in both directions of a link is one fault, so that the list of faults stays short. */
+/** Merges identical impairments in both directions of a link into one fault, to keep the fault list short. */
 function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkAmounts }[]): Fault[] {
   const left = new Map(
     wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.what)} ${index}`, each]),
@@ -100,6 +100,6 @@ function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkAmo
 
 function placeOf({ from, to }: Link, isBoth: boolean): Pick<NetworkFault, 'brokerId' | 'peer' | 'direction'> {
   if (from !== 'clients') return { brokerId: from, peer: to, direction: isBoth ? 'both' : 'out' };
-  // Clients have no faults of their own: the broker that they speak to has them.
+  // Faults are always attached to a broker, so a link from the clients becomes an inbound fault of that broker.
   return { brokerId: Number(to), peer: 'clients', direction: isBoth ? 'both' : 'in' };
 }

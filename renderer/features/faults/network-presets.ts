@@ -1,4 +1,4 @@
-// Ways in which networks break, ready to be laid on this cluster. Pure.
+// Common network failure scenarios, adapted to the current cluster.
 
 import { clearLink, type LinkCondition, type LinkEnd } from '../../../main/core/link-conditions.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';

@@ -1,4 +1,4 @@
-// A link's condition in a cell, and what would follow from a network in sentences; the worst first.
+// Formats a link's condition for a grid cell, and the predicted effects of network faults, most severe first.
 
 import { cellText } from '../../../main/core/fault-text.ts';
 import { faultsOn, type LinkCondition } from '../../../main/core/link-conditions.ts';
@@ -10,7 +10,7 @@ export function endName(end: Link['from']): string {
   return end === 'clients' ? 'clients' : `broker ${end}`;
 }
 
-/** Empty: the link is well. */
+/** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function conditionText(link: LinkCondition): string {
   const faults = link.isCut ? [{ kind: 'cut' } as const] : faultsOn(link);
   return faults.map(cellText).join(' ');

@@ -1,4 +1,4 @@
-<!-- One group: lag, members, rebalances, and what can be done to its offsets. -->
+<!-- The page of one group: lag, members, rebalances, and actions on its offsets. -->
 <script lang="ts">
   import type { GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView, JournalEvent } from '../../../main/contract/views.ts';
@@ -32,7 +32,10 @@
   const topics = $derived([...new Set(group.partitions.map((each) => each.topic))]);
   const active = $derived(group.members.length > 0 ? `${plural(group.members.length, 'member')} active` : null);
   const groupId = $derived(group.groupId);
-  /** Without members only a person moves its offsets; with some, they move all the time. */
+  /**
+   * A key that triggers a recheck of the Undo button. It ignores the offsets while there are members, since those
+   * commit constantly.
+   */
   const committed = $derived(
     group.members.length > 0
       ? `${group.members.length} members`
@@ -41,7 +44,9 @@
   const older = new Loaded<readonly JournalEvent[]>();
   $effect(() => void older.load(cluster.bridge.request('groups.events', { groupId })));
   let seen: readonly JournalEvent[] = [];
-  /** Only its own, and the same list while nothing was added: the fold below is not for every figure that moves. */
+  /**
+   * This group's events. The array keeps its identity until they change, so the history is not rebuilt on every delta.
+   */
   const events = $derived.by(() => {
     const all = withOlderEvents(older.value, model.current.events);
     const own = all.filter(({ entry }) => 'groupId' in entry && entry.groupId === groupId);
@@ -56,7 +61,7 @@
   });
   const history = $derived(historyOf(groupId, group.protocolType, events));
 
-  // The palette opens it by the address.
+  // The dialog's state is in the URL, so that the command palette can open it.
   const resetOpen = $derived(router.query('reset') === 'open');
   const openReset = (isOpen: boolean): void => router.setQuery({ reset: isOpen ? 'open' : null });
   type Deletion = { readonly topic: string | null };
@@ -75,7 +80,9 @@
     { kind: 'action' as const, label: 'Delete group', danger: true, blocked: active, run: () => ask({ topic: null }) },
   ]);
 
-  /** What deleting would take, and what a consumer would make of it. */
+  /**
+   * The number of offsets that the deletion would remove, and how many records a consumer would then reread or skip.
+   */
   const forgotten = $derived.by(() => {
     const sum: { partitions: number; again: number | null; skipped: number | null } = {
       partitions: 0,

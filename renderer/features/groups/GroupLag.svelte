@@ -1,4 +1,6 @@
-<!-- A group's lag over the last minutes, its rates, and each partition's place between committed and end. -->
+<!--
+  Charts of a group's recent lag and rates, and a table of each partition's committed offset, log end offset and lag.
+-->
 <script lang="ts">
   import { samplesMax, sampleIntervalMs, type GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
@@ -16,7 +18,7 @@
   const samples = new Samples<GroupSample>();
   const groupId = $derived(group.groupId);
   const isConnected = $derived(cluster.connected);
-  // Asked again after a lost connection: the engine has what was missed.
+  // Reload the history after a reconnect, because the engine kept the samples that the page missed.
   $effect(() =>
     isConnected
       ? samples.follow(
@@ -34,7 +36,7 @@
   const rows = $derived(partitionRows(group));
   const most = $derived(Math.max(1, ...rows.map((row) => row.lag ?? 0)));
   let sort = $state<Sort | null>(null);
-  /** What a partition lagged at most in the time that is kept. */
+  /** Each partition's maximum lag in the retained samples. */
   const peaks = $derived.by(() => {
     const peak = new Map<string, number>();
     for (const { partitionLags } of samples.list)
@@ -42,10 +44,10 @@
         if (lag !== null) peak.set(key, Math.max(peak.get(key) ?? 0, lag));
     return peak;
   });
-  /** What is young stands at the right of its first minute, as in the charts above. */
+  /** Sparklines span at least one minute and are right-aligned, like the charts above. */
   const trailLeast = 60;
   const mostPeak = $derived(Math.max(1, ...peaks.values()));
-  /** The samples may be a second behind. */
+  /** Include the current lag, because the samples may be a second old. */
   const peakOf = (row: PartitionRow): number | null =>
     row.lag === null ? (peaks.get(row.key) ?? null) : Math.max(peaks.get(row.key) ?? 0, row.lag);
 </script>

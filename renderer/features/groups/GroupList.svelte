@@ -1,4 +1,4 @@
-<!-- All groups: state, members, lag, and whether they catch up. -->
+<!-- The table of all groups, with their state, members, lag and time to drain. -->
 <script lang="ts">
   import type { GroupSample } from '../../../main/contract/sample-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';

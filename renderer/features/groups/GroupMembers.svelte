@@ -1,4 +1,4 @@
-<!-- Who is in the group and what each one reads: asked of the coordinator, and again whenever the group changes. -->
+<!-- A group's members and their assignments. They are requested from the coordinator whenever the group changes. -->
 <script lang="ts">
   import type { GroupMemberDetail } from '../../../main/contract/group-views.ts';
   import type { GroupView } from '../../../main/contract/views.ts';
@@ -14,7 +14,7 @@
   const { group }: { group: GroupView } = $props();
   const { cluster } = getPage();
   const detail = new Loaded<GroupDetail>();
-  /** What a change of the group changes; its offsets alone are no reason to ask again. */
+  /** A key that changes with the group's membership or state, but not with its offsets. */
   const version = $derived(`${group.groupId} ${group.generation} ${group.state} ${group.members.length}`);
   const groupId = $derived(group.groupId);
   $effect(() => {

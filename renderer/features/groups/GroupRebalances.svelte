@@ -1,4 +1,4 @@
-<!-- The rebalances of a group, from the journal: why, how long, who came and went; the chosen one as a picture. -->
+<!-- A table of a group's rebalances from the journal, with a timeline of the selected one. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { formatMoment } from '../../text/date-time.ts';

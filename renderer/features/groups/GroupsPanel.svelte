@@ -12,9 +12,9 @@
   const { screen } = getPage();
   const model = getModel();
   const groups = $derived(model.current.groups);
-  /** A group's partitions drawn at most; what is cut off is said. */
+  /** Maximum number of partitions shown per group. A caption reports any that are omitted. */
   const partitionsShownMax = 100;
-  /** On a wide screen the groups have a column of their own, and short ones stand open in it. */
+  /** On a wide screen the groups have their own column, and those with up to this many partitions start expanded. */
   const openByItselfMax = 12;
   let pageWidth = $state(0);
   const isOpen = (group: GroupView): boolean =>

@@ -1,4 +1,4 @@
-<!-- One rebalance as lanes of members over time: what each held, from when to when, and what was nobody's meanwhile. -->
+<!-- The timeline of one rebalance: the partitions that each member held over time, and those that were unassigned. -->
 <script lang="ts">
   import { partitionsText } from '../../../main/rehearsal/timeline/partitions-text.ts';
   import { formatClock, formatDuration, plural } from '../../text/format.ts';
@@ -13,17 +13,17 @@
   type Props = { picture: RebalancePicture; rebalance: Rebalance };
   const { picture, rebalance }: Props = $props();
 
-  /** Lanes drawn at most; what is cut off is said. */
+  /** Maximum number of member lanes. A caption reports any that are omitted. */
   const lanesMax = 100;
   const lanes = $derived(picture.lanes.slice(0, lanesMax));
   const axis = $derived(axisOf(picture, rebalance.wallMs));
-  /** At the very end a time would be cut. */
+  /** Omit a tick at the right edge, where its label would be clipped. */
   const ticks = $derived(axis.ticks.filter((tick) => axis.percentOf(rebalance.wallMs + tick) < 98));
   const settledMs = $derived(rebalance.tookMs === null ? null : rebalance.wallMs + rebalance.tookMs);
   const since = (atMs: number): string =>
     `${atMs < rebalance.wallMs ? '−' : ''}${formatDuration(Math.abs(atMs - rebalance.wallMs))}`;
 
-  /** As much as a bar of that width has room for. */
+  /** Returns the longest label that fits in a bar of the given width. */
   function gapText(percent: number, count: number): string {
     if (percent < 2) return '';
     return percent < 9 ? `${count}` : plural(count, 'partition');
@@ -124,7 +124,7 @@
     color: var(--text-3);
     white-space: nowrap;
   }
-  /* From the trigger until the group was stable. */
+  /* The shaded span runs from the trigger until the group became stable. */
   .span {
     position: absolute;
     inset: 22px 16px 8px calc(16px + var(--label));

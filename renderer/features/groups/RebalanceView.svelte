@@ -1,4 +1,4 @@
-<!-- The chosen rebalance: what kind it was, its lanes, and each partition that changed hands. -->
+<!-- Details of the selected rebalance: its protocol, its timeline and the partitions that changed owner. -->
 <script lang="ts">
   import { formatDuration, plural, unknown } from '../../text/format.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -105,7 +105,7 @@
     min-height: 0;
     background: var(--surface-1);
   }
-  /* The title stays whole. */
+  /* Shrink this text before the title. */
   p {
     flex: 0 1000 auto;
     min-width: 0;

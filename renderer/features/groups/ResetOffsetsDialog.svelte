@@ -1,4 +1,4 @@
-<!-- Moves a group's committed offsets. What is skipped and what is read again stands there before anything is done. -->
+<!-- Resets a group's committed offsets, after previewing how many records will be skipped or read again. -->
 <script lang="ts">
   import type { InputOf } from '../../../main/contract/contract.ts';
   import type { OffsetResetPlan, OffsetResetRow } from '../../../main/contract/group-views.ts';
@@ -44,10 +44,10 @@
   let partitions = $state('');
   const plan = new Loaded<OffsetResetPlan & { readonly question: Input }>();
 
-  // The group is a new object with each delta; the preview hangs on these alone.
+  // `group` is replaced on every delta. Derive these values, so that the preview only reloads when they change.
   const groupId = $derived(group.groupId);
   const groupState = $derived(group.state);
-  /** The only members that can be stopped from here. */
+  /** Whether all members belong to the demo workload, the only consumers that the page can stop. */
   const isDemo = $derived(
     model.current.facts.workload.running && group.members.every(({ clientId }) => clientId === 'highwater-demo'),
   );
@@ -61,7 +61,7 @@
   const partitionsError = $derived(
     numbers.every((number) => Number.isInteger(number) && number >= 0) ? null : 'Numbers with commas: 0, 3, 4',
   );
-  /** Null: a time is missing. */
+  /** The reset request, or null if the timestamp field is empty. */
   const input = $derived.by((): Input | null => {
     const where = target();
     const chosen = { topic: topic === '' ? null : topic, partitions: numbers.length === 0 ? null : numbers };
@@ -84,7 +84,7 @@
     }
   }
 
-  // A new preview a moment after the last change of the form.
+  // Reload the preview shortly after the last change to the form.
   $effect(() => {
     const asked = input;
     void groupState;
@@ -102,7 +102,10 @@
   const nameOf = (row: OffsetResetRow): string => `${row.topic}-${row.partition}`;
   const rows = $derived((plan.value?.rows ?? []).toSorted((a, b) => compareNames(nameOf(a), nameOf(b))));
 
-  /** Only what is seen is done: Enter in a field may come before the preview of what it says. */
+  /**
+   * Allow submitting only after the current input has been previewed. The user may press Enter before the preview
+   * loads.
+   */
   const isPreviewed = $derived(input !== null && plan.value?.question === input && partitionsError === null);
 
   async function apply(): Promise<void> {
