@@ -1,4 +1,4 @@
-// Assertions that stay on in releases: a broken invariant ends the broker process before it can damage data.
+// Assertions that stay enabled in releases, so that a broken invariant stops the broker before it can corrupt data.
 
 export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';
@@ -9,13 +9,13 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionFailure(message);
 }
 
-/** Narrows away null and undefined where the code knows better than the types. */
+/** Asserts that a value is neither null nor undefined, where the types cannot prove it. */
 export function present<T>(value: T | null | undefined, what: string): T {
   if (value === null || value === undefined) throw new AssertionFailure(`${what} is missing`);
   return value;
 }
 
-/** Ends a switch over a discriminated union: a new member becomes a compile error here. */
+/** The default case of an exhaustive switch. Adding a member to the union causes a compile error here. */
 export function unreachable(value: never): never {
   throw new AssertionFailure(`unreachable: ${JSON.stringify(value)}`);
 }

@@ -11,7 +11,7 @@ test.each([
   [(1n << 63n) - 1n, 'ffffffffffffffff7f'],
   [-1n, 'ffffffffffffffffff01'],
   [-(1n << 63n), '80808080808080808001'],
-])('%d', (value, hex) => {
+])('round-trips %d', (value, hex) => {
   const bytes = base128(value);
   expect(Buffer.from(bytes).toString('hex')).toBe(hex);
   let at = 0;
@@ -19,11 +19,11 @@ test.each([
   expect(at).toBe(bytes.length);
 });
 
-test('more than ten bytes are no number', () => {
+test('returns null for a varint longer than ten bytes', () => {
   expect(readBase128(() => 0xff)).toBeNull();
 });
 
-test('a process that writes many of them lives on', () => {
+test('encodes many values without crashing V8’s optimizer', () => {
   let sum = 0;
   for (let count = 0; count < 200_000; count++) sum += base128(BigInt(count) << BigInt(count % 40)).length;
   expect(sum).toBeGreaterThan(200_000);

@@ -1,6 +1,6 @@
-// Whole numbers of 64 bits, seven bits a byte, lowest first: as Protobuf, Avro and Kafka write them. Counted in two halves of 32
-// bits: Node 20 now and then ends the process when it compiles such loops over bigints that are cut to 64 bits (V8's
-// RepresentationChangerError). Pure.
+// 64-bit base-128 varints, least significant group first, as Protobuf, Avro and Kafka write them. Computed in two
+// 32-bit halves, because Node 20 occasionally crashes (V8's RepresentationChangerError) when it optimizes such loops
+// over 64-bit bigints. Pure.
 
 const half = 32n;
 
@@ -20,7 +20,7 @@ export function base128(value: bigint): readonly number[] {
 
 const bytesMax = 10;
 
-/** The number whose bytes `next` gives; null: it is longer than ten. */
+/** Reads a varint from the bytes that `next` returns. Returns null if it is longer than ten bytes. */
 export function readBase128(next: () => number): bigint | null {
   let low = 0;
   let high = 0;

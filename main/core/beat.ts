@@ -1,8 +1,8 @@
-// A shared rhythm for all processes of this machine, without communication: the multiples of a period on its monotonic
-// clock. Periodic work runs on these beats. An idle cluster then wakes up at once, works for a moment and sleeps.
-// Spread over time, the same work costs half as much again, because each process finds its caches cold.
+// Aligns periodic work across all processes on a machine without communication, by running it at multiples of its
+// period on the monotonic clock. An idle cluster then wakes up together, works briefly and sleeps again. Spread over
+// time, the same work costs 50 % more, because each process finds its CPU caches cold.
 
-/** The first beat after `nowMs`: at most a period away. */
+/** Returns the first multiple of `periodMs` after `nowMs`. */
 export function nextBeat(nowMs: number, periodMs: number): number {
   return (Math.floor(nowMs / periodMs) + 1) * periodMs;
 }

@@ -5,7 +5,7 @@ const bytes = Buffer.from([0x80, 0, 0, 0, 0x7f, 0xff, 0xff, 0xff, 0xff, 1, 2, 0x
 const positions = Array.from({ length: bytes.length + 3 }, (_, index) => index - 1);
 const edges = [7, 8, 15, 16, 31, 32].flatMap((bits) => [2 ** bits - 1, 2 ** bits, -(2 ** bits), -(2 ** bits) - 1]);
 
-/** The value, or the message of what was thrown. */
+/** Returns the action's result, or the thrown error as text. */
 function outcome(action: () => unknown): unknown {
   try {
     return action();
@@ -19,14 +19,14 @@ test.each([
   ['readInt16BE', int16At],
   ['readInt32BE', int32At],
   ['readUInt32BE', uint32At],
-] as const)('reads as %s does, also outside the buffer', (method, read) => {
+] as const)('matches Buffer.%s, including out-of-range positions', (method, read) => {
   for (const at of positions) expect(outcome(() => read(bytes, at))).toBe(outcome(() => bytes[method](at)));
 });
 
 test.each([
   ['writeInt16BE', putInt16],
   ['writeInt32BE', putInt32],
-] as const)('writes as %s does, and refuses the same', (method, put) => {
+] as const)('matches Buffer.%s, including its errors', (method, put) => {
   for (const at of positions) {
     for (const value of [0, -0, -1, 0x01020304, 1.5, Number.NaN, Infinity, ...edges]) {
       const [ours, nodes] = [Buffer.from(bytes), Buffer.from(bytes)];
@@ -36,7 +36,7 @@ test.each([
   }
 });
 
-test('64-bit integers are the same as bigints, wherever a number holds them', () => {
+test('round-trips safe integers as 64 bits, matching BigInt encoding', () => {
   const buffer = Buffer.alloc(8);
   for (const value of [0, 1, -1, Number.MAX_SAFE_INTEGER, Number.MIN_SAFE_INTEGER, 1_767_225_600_000, ...edges]) {
     putInt64(buffer, 0, value);

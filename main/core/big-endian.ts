@@ -1,6 +1,6 @@
-// Big-endian integers in a Buffer, for paths that run with every request or batch. Node's own methods check their arguments
-// through three further calls, which cost more than the read until V8 has optimised the caller. Whatever is unusual (a position
-// outside the buffer, a value that does not fit) is left to those methods, so that results and errors are theirs.
+// Fast big-endian integer access for code that runs on every request or batch. Node's Buffer methods validate their
+// arguments in three extra calls, which cost more than the read until V8 optimizes the caller. Out-of-range positions
+// and values are delegated to those methods, so results and errors are identical.
 
 const twoTo32 = 0x1_0000_0000;
 
@@ -51,7 +51,7 @@ export function putInt32(buffer: Buffer, position: number, value: number): void 
 export function int64At(buffer: Buffer, position: number): number {
   const high = int32At(buffer, position);
   const low = int32At(buffer, position + 4);
-  // Most fit in 32 bits. A product would be a number on the heap, and so would every offset that is computed from it.
+  // Most values fit in 32 bits. Multiplying would produce a heap number, and so would every offset computed from it.
   return high === low >> 31 ? low : high * twoTo32 + (low >>> 0);
 }
 

@@ -1,6 +1,6 @@
 // Converts bytes from and to Base64, hex and UTF-8. Fast enough for records of many megabytes. Pure.
 
-/** What String.fromCharCode takes at once without running out of stack. */
+/** The number of arguments that String.fromCharCode can take without overflowing the stack. */
 const charactersAtOnce = 8192;
 
 export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
@@ -10,7 +10,7 @@ export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** What younger browsers do by themselves, in a tenth of the time. */
+/** Newer browsers have a native encoder that is ten times faster. */
 type SelfEncoding = { toBase64?(): string };
 
 export function base64Of(bytes: Uint8Array & SelfEncoding): string {
@@ -29,8 +29,8 @@ export function hexOf(bytes: Uint8Array): string {
 const wholeTexts = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * null when the bytes are not UTF-8. A byte-order mark is a character like others, so that the bytes can come back. Where
- * the bytes are cut off the end of a longer text (`isCut`), a character that the cut went through is left out.
+ * Decodes UTF-8, or returns null if it is invalid. A byte-order mark is kept, so that the text round-trips. With
+ * `isCut`, the bytes are a truncated prefix, and an incomplete last character is dropped.
  */
 export function utf8Of(bytes: Uint8Array, isCut = false): string | null {
   try {
@@ -50,8 +50,9 @@ export function bytesOfUtf8(text: string): Uint8Array<ArrayBuffer> {
 const controls = /[\u0000-\u0008\u000e-\u001f]/g;
 
 /**
- * UTF-8 that a person can read, else null. Text may hold some control characters: FIX separates its fields with them,
- * logs carry colours. A few bytes with one among them are a number, and so is what holds a zero.
+ * Returns the bytes as text if they are readable UTF-8, and null otherwise. Some control characters are allowed,
+ * because FIX uses them as separators and logs contain color codes. Short values with a control character, and any
+ * value with a zero byte, count as binary.
  */
 export function readableText(bytes: Uint8Array, isCut = false): string | null {
   const text = utf8Of(bytes, isCut);

@@ -1,4 +1,4 @@
-// The message of anything that was thrown. Pure.
+// Returns the message of any thrown value. Pure.
 
 export function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);

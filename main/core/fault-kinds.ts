@@ -1,5 +1,5 @@
-// The one table of fault kinds. Schemas, options of the command line, help, steps of drills, limits, texts and the table in
-// docs/FAULTS.md derive from it. Pure.
+// The table of fault kinds. Validation schemas, command-line options, help, drill steps, limits, descriptions and the
+// table in docs/FAULTS.md are all derived from it. Pure.
 
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from './faults.ts';
 
@@ -8,20 +8,23 @@ type FaultOf<K extends FaultKind> = Extract<Fault, { kind: K }>;
 type Amounts<F extends Fault> = Omit<F, 'kind' | keyof Place>;
 
 type Common<T> = {
-  /** Of the command line, without its dashes. */
+  /** The command-line option, without leading dashes. */
   readonly option: string;
-  /** In the step of a drill. */
+  /** The key in a drill step. */
   readonly setting: string;
-  /** When it is left out; undefined: it must be given. */
+  /** The default value, or undefined if the parameter is required. */
   readonly otherwise?: T;
 };
 export type NumberAmount = Common<number> & {
   readonly form: 'number';
-  /** Drills write milliseconds as durations, `10s`. People write shares of 1 in percent. */
+  /**
+   * Drills write 'ms' values as durations such as `10s`. 'percent' values are entered in percent and stored as
+   * fractions.
+   */
   readonly unit: 'ms' | 'percent' | 'bytes' | 'times';
   readonly least: number;
   readonly most: number;
-  /** In the error about a value that is out of range. */
+  /** How out-of-range errors name the parameter. */
   readonly name: string;
 };
 type TextAmount<T> = Common<T> & { readonly form: 'text'; readonly placeholder: string };
@@ -36,37 +39,37 @@ type AmountFor<T> = [T] extends [number]
       ? TextAmount<T>
       : WordAmount<T>;
 
-/** As code sees it that does not know the kind. */
+/** A parameter of any fault kind. */
 export type Amount = NumberAmount | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
 
-/** Whom a step of a drill is about, in words. */
+/** The phrases that describe the target of a drill step. */
 type StepWords = {
   readonly broker: string;
   readonly others: string;
-  /** `what broker 1 sends to its clients`. */
+  /** The affected traffic, such as `what broker 1 sends to its clients`. */
   readonly traffic: string;
   readonly isBothWays: boolean;
 };
 
 type Row<F extends Fault> = {
-  /** What is broken. Links and messages have another end, links a direction. */
+  /** The fault's target. Link and message faults have a peer, and link faults also have a direction. */
   readonly on: F extends { direction: FaultDirection }
     ? 'link'
     : F extends { peer: FaultPeer }
       ? 'message'
       : 'disk' | 'clock';
-  /** What happens, for the help and docs/FAULTS.md. */
+  /** Describes the effect, for the help text and docs/FAULTS.md. */
   readonly does: string;
   readonly amounts: { readonly [Name in keyof Amounts<F>]-?: AmountFor<Amounts<F>[Name]> };
-  /** One of the amounts at least must be given. */
+  /** Whether at least one parameter must be given. */
   readonly needsOne?: boolean;
-  /** After the name of the broker or link: `broker 1 ↔ broker 2 cut`. */
+  /** Describes the active fault. Follows the name of the broker or link, as in `broker 1 ↔ broker 2 cut`. */
   state(amounts: Amounts<F>): string;
-  /** What a drill's step says that it does. */
+  /** Describes the fault as a drill step. */
   step(amounts: Amounts<F>, words: StepWords): string;
 } & (F extends { direction: FaultDirection }
   ? {
-      /** In a cell of the network's matrix. */
+      /** A short label for a cell of the network matrix. */
       cell(amounts: Amounts<F>): string;
     }
   : unknown);
@@ -96,7 +99,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
   flap: {
     on: 'link',
     does: 'cut and restored alternately every N ms, cut first',
-    // Shorter turns are noise that timers make anyway.
+    // Shorter intervals would be indistinguishable from timer jitter.
     amounts: { everyMs: ms('ms', 'every', 'the turns of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
     step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${timeText(everyMs)}`,
@@ -123,7 +126,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
         option: 'percent',
         setting: 'percent',
         least: 0,
-        // Every segment lost is a cut, which says so.
+        // For 100 % loss, use a cut.
         most: 0.99,
         name: 'the share of lost segments',
       },
@@ -238,7 +241,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
 
 export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
-/** For code that treats all kinds alike. */
+/** A row of the table with its kind erased, for generic code. */
 export type AnyRow = {
   readonly on: 'link' | 'message' | 'disk' | 'clock';
   readonly does: string;
@@ -252,7 +255,7 @@ export function rowOf(kind: FaultKind): AnyRow {
   return faultKinds[kind] as unknown as AnyRow;
 }
 
-/** `amounts` as the table has them: what is only known at run time can't be typed. */
+/** Builds a fault from parameters known only at run time. The caller must ensure that they match the kind. */
 export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Record<string, unknown>>): Fault {
   const { brokerId, peer, direction } = place;
   const { on } = faultKinds[kind];
@@ -265,12 +268,12 @@ export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Recor
   } as unknown as Fault;
 }
 
-/** The other end when none is named. */
+/** The default peer for a fault kind. */
 export function usualPeer(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 
-/** What is wrong with the amounts of a fault, in words; null when nothing is. */
+/** Returns an error message if a fault's parameters are invalid, or null. */
 export function amountProblem(fault: Fault): string | null {
   for (const [name, amount] of Object.entries(rowOf(fault.kind).amounts)) {
     const value = (fault as Readonly<Record<string, unknown>>)[name];
@@ -278,7 +281,7 @@ export function amountProblem(fault: Fault): string | null {
       return `a ${fault.kind} needs at least one of ${amount.words.join(', ')}`;
     if (amount.form !== 'number') continue;
     const { least, most } = amount;
-    // Of a value that is no number neither holds.
+    // The negated form also rejects NaN and undefined.
     if (!((value as number) >= least && (value as number) <= most))
       return `${amount.name} must be ${least} to ${most}, not ${String(value)}`;
   }
@@ -298,7 +301,7 @@ function bytesText(count: number): string {
   return count >= 1000 ? `${tidy(count / 1000)} kB` : `${count} B`;
 }
 
-/** At most two places after the point. */
+/** Rounds to at most two decimal places. */
 function tidy(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

@@ -4,7 +4,7 @@ import { faultKinds, rowOf } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';
 import type { LinkAmounts } from './link-conditions.ts';
 
-/** With what a hold has caught. */
+/** Describes an active fault, including the message that a hold has caught. */
 export function describeActive({ fault, held }: ActiveFault): string {
   return fault.kind === 'hold' && held !== undefined ? `${describeHeld(fault, held)} held` : describeFault(fault);
 }
@@ -13,18 +13,18 @@ export function describeFault(fault: Fault): string {
   return `${subjectOf(fault)} ${rowOf(fault.kind).state(fault)}`;
 }
 
-/** In a cell of the network's matrix. */
+/** A short label for a cell of the network matrix. */
 export function cellText(fault: LinkAmounts): string {
   const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkAmounts): string };
   return cell(fault);
 }
 
-/** What a hold waits for. */
+/** Describes the message that a hold is waiting for. */
 export function describeWanted(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }
 
-/** What was caught, and whose it is. */
+/** Describes a held message and its sender. */
 export function describeHeld(fault: MessageHold, { from, clientId, subject }: HeldMessage): string {
   const whose = from === 'clients' ? (clientId ?? 'a client') : `broker ${from}`;
   return `${messageText(fault, whose)}${subject === '' ? '' : ` for ${subject}`}`;
@@ -35,7 +35,7 @@ function messageText({ api, message, brokerId }: MessageHold, whose: string): st
   return message === 'request' ? asked : `answer to ${asked}`;
 }
 
-/** What is broken: `broker 1 ↔ clients`. */
+/** Describes a fault's target, such as `broker 1 ↔ clients`. */
 export function subjectOf(fault: Fault): string {
   if (fault.kind === 'hold') return describeWanted(fault);
   const broker = `broker ${fault.brokerId}`;

@@ -1,10 +1,10 @@
-// The faults that a broker can be given while it runs, as JSON has them. fault-kinds.ts says how people write them;
-// link-conditions.ts and main/cluster/faults/ turn them into what each broker must do.
+// The JSON form of the faults that can be injected into a running broker. fault-kinds.ts defines their options and
+// descriptions. link-conditions.ts and main/cluster/faults/ turn them into instructions for each broker.
 
-/** Whom a network fault of a broker concerns: one other broker, all others, its clients, or all of them. */
+/** The other end of a broker's network fault: one broker, all other brokers, its clients, or all of these. */
 export type FaultPeer = number | 'brokers' | 'clients' | 'everyone';
 
-/** As the faulty broker sees it: `out` is what it sends, `in` is what it would receive. */
+/** Relative to the faulty broker: `out` is the traffic it sends, and `in` the traffic it receives. */
 export type FaultDirection = 'both' | 'in' | 'out';
 
 type LinkFault = {
@@ -13,21 +13,21 @@ type LinkFault = {
   readonly direction: FaultDirection;
 };
 
-/** What is meant of a request: itself, or its answer. */
+/** Selects the request itself or its response ('answer'). */
 export type MessagePart = 'request' | 'answer';
 
 /**
- * The next request of one kind that the broker is sent, or its answer, stops on its way, and what follows on the same
- * connection waits behind it. Cleared, it goes on; at the latest when it was held for `forMs`.
+ * Holds the next matching request to the broker, or its response. Later messages on the same connection queue behind
+ * it. The message is released when the fault is cleared, or after `forMs` at the latest.
  */
 export type MessageHold = {
   readonly kind: 'hold';
   readonly brokerId: number;
-  /** Who asks the broker. */
+  /** The sender of the request. */
   readonly peer: FaultPeer;
-  /** Of the client that asks; null: any. */
+  /** The sender's client id, or null to match any. */
   readonly clientId: string | null;
-  /** Kafka's name: `Fetch`. */
+  /** The Kafka API name, such as `Fetch`. */
   readonly api: string;
   readonly message: MessagePart;
   readonly forMs: number;
@@ -36,19 +36,22 @@ export type MessageHold = {
 export type DiskOperation = 'read' | 'write' | 'sync';
 
 export type Fault =
-  /** Bytes wait and nobody is told: no reset, no refusal; new connections time out. They flow again once it is cleared. */
+  /**
+   * Traffic stalls silently, without a reset or refusal, and new connections time out. It resumes when the fault is
+   * cleared.
+   */
   | ({ readonly kind: 'cut' } & LinkFault)
-  /** Cut and whole in turns, `everyMs` each, cut first. */
+  /** Alternates between cut and connected every `everyMs`, starting with cut. */
   | ({ readonly kind: 'flap'; readonly everyMs: number } & LinkFault)
-  /** Every byte comes later, in order; `jitterMs` is added or taken at random, evenly. */
+  /** Delays all traffic without reordering it. The delay varies uniformly by ±`jitterMs`. */
   | ({ readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs: number } & LinkFault)
-  /** Share of TCP segments that are lost, 0 to 1. A lost one is sent again: applications see it late, never missing. */
+  /** Loses a fraction (0 to 1) of TCP segments. They are retransmitted, so applications see delays and never gaps. */
   | ({ readonly kind: 'loss'; readonly share: number } & LinkFault)
   | ({ readonly kind: 'bandwidth'; readonly bytesPerSecond: number } & LinkFault)
   | MessageHold
-  /** Files can't grow once `freeBytes` more were written. */
+  /** Files cannot grow after another `freeBytes` have been written. */
   | { readonly kind: 'disk-full'; readonly brokerId: number; readonly freeBytes: number }
-  /** Each sync and each write takes so much longer. */
+  /** Adds latency to each sync and each write. */
   | { readonly kind: 'slow-disk'; readonly brokerId: number; readonly syncMs: number; readonly writeMs: number }
   /** The operations fail with an I/O error, on all files or on those whose path contains `path`. */
   | {
@@ -57,39 +60,39 @@ export type Fault =
       readonly operations: readonly DiskOperation[];
       readonly path: string | null;
     }
-  /** The broker's wall clock is off by `offsetMs` and runs `rate` times as fast from now on. */
+  /** The broker's wall clock is shifted by `offsetMs` and runs `rate` times as fast from now on. */
   | { readonly kind: 'clock-skew'; readonly brokerId: number; readonly offsetMs: number; readonly rate: number };
 
 export type FaultKind = Fault['kind'];
 
-/** What a hold has caught. */
+/** The message that a hold has caught. */
 export type HeldMessage = {
   readonly sinceWallMs: number;
   readonly sinceMonotonicMs: number;
-  /** Who asked: a broker, or a client. */
+  /** The sender of the request: a broker id, or 'clients'. */
   readonly from: number | 'clients';
   readonly clientId: string | null;
   readonly apiVersion: number;
   readonly bytes: number;
-  /** What it is about: partitions, a group, topics; empty: it does not say. */
+  /** The partitions, group or topics that the request concerns, or '' if unknown. */
   readonly subject: string;
-  /** After so long its sender closed the connection, and looks elsewhere; null: it waits. */
+  /** How long the sender waited before closing the connection, or null if it is still waiting. */
   readonly givenUpAfterMs: number | null;
 };
 
 export type ActiveFault = {
-  /** `fault-3`: never used again within one run of the cluster. */
+  /** An id like `fault-3`, unique within one run of the cluster. */
   readonly id: string;
   readonly fault: Fault;
   readonly sinceWallMs: number;
   /** On the machine's monotonic clock, which all brokers share. */
   readonly sinceMonotonicMs: number;
-  /** Of a hold, once there is one. */
+  /** Set once a hold has caught a message. */
   readonly held?: HeldMessage;
 };
 
-/** How a power loss treats what was not synced. */
+/** How a power loss treats unsynced data. */
 export type PowerLoss = {
-  /** Some of the unsynced pages reached the device, others did not; otherwise all of them are gone. */
+  /** If true, only some of the unsynced pages are lost. If false, all of them are. */
   readonly torn: boolean;
 };

@@ -1,4 +1,4 @@
-// Lists by what their elements have in common; `Map.groupBy` for the oldest Node that we run on.
+// A replacement for `Map.groupBy`, which Node 20 lacks.
 
 export function groupBy<T, Key>(list: Iterable<T>, keyOf: (each: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();

@@ -1,5 +1,5 @@
-// Names of headers are UTF-8 by agreement, any bytes in fact. A byte that belongs to no character stands in the text as one of
-// U+DC80 to U+DCFF, which UTF-8 can't hold (Python's "surrogateescape"), so that every name comes back as the bytes it was.
+// Header names are UTF-8 by convention, but can be arbitrary bytes. Each invalid byte is mapped to a lone surrogate
+// from U+DC80 to U+DCFF, which valid UTF-8 cannot contain (Python's "surrogateescape"), so that every name round-trips.
 // Pure.
 
 import { bytesOfUtf8, utf8Of } from './bytes.ts';
@@ -35,7 +35,7 @@ export function bytesOfName(name: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(parts.flat());
 }
 
-/** For people: such a byte as \xff. */
+/** Formats a name for display, with invalid bytes as escapes like \xff. */
 export function shownName(name: string): string {
   return name.replace(escaped, (byte) => `\\x${(byte.charCodeAt(0) - 0xdc00).toString(16)}`);
 }

@@ -1,4 +1,4 @@
-// The name or address of a machine, without a port. Pure.
+// Validates a host name or IP address without a port. Pure.
 
 const form = /^[A-Za-z0-9](?:[A-Za-z0-9.:-]*[A-Za-z0-9])?$|^::1$/;
 

@@ -1,5 +1,5 @@
-// Types for ids, offsets and epochs. Offsets are numbers, not bigints: 2^53 offsets last 285 years at a million records
-// per second. Only protocol/wire-reader.ts sees 64 bits.
+// Branded types for ids, offsets and epochs. Offsets are numbers, not bigints: 2^53 offsets last 285 years at a million
+// records per second.
 
 import { AssertionFailure } from './assert.ts';
 
@@ -12,7 +12,7 @@ export type BrokerId = number & Brand<'BrokerId'>;
 export type PartitionId = number & Brand<'PartitionId'>;
 /** Position of a record in a partition, ≥ 0. End offsets are exclusive. */
 export type Offset = number & Brand<'Offset'>;
-/** Counts the leaders a partition (or the metadata quorum) has had, ≥ 0; −1 where Kafka says "unknown". */
+/** The leader epoch of a partition or the metadata quorum, ≥ 0, or −1 if unknown. */
 export type LeaderEpoch = number & Brand<'LeaderEpoch'>;
 /** Topic id: 22 characters of url-safe base64, as Kafka prints it. */
 export type TopicId = string & Brand<'TopicId'>;
@@ -48,9 +48,9 @@ export function toTopicId(value: string): TopicId {
 
 export const zeroOffset = 0 as Offset;
 export const unknownLeaderEpoch = -1 as LeaderEpoch;
-/** The "no id" uuid of the protocol. */
+/** The protocol's zero UUID, which means "no topic id". */
 export const zeroTopicId = 'AAAAAAAAAAAAAAAAAAAAAA' as TopicId;
-/** Id that Kafka gives `__cluster_metadata`. */
+/** Kafka's fixed topic id for `__cluster_metadata`. */
 export const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId;
 export const metadataTopicName = '__cluster_metadata';
 
@@ -64,7 +64,7 @@ export function maxOffset(a: Offset, b: Offset): Offset {
 
 export type TopicPartition = { readonly topic: string; readonly partition: PartitionId };
 
-/** `topic-3`: the name of the partition's directory and the key of maps. */
+/** Returns a name like `topic-3`, used for the partition's directory and as a map key. */
 export function partitionName(topic: string, partition: number): string {
   return `${topic}-${partition}`;
 }

@@ -1,11 +1,11 @@
-// Addresses as bytes and as Java prints them, which is how access control lists name hosts: IPv4 with dots, IPv6 as
-// eight groups without zeros left out. An IPv4 address inside an IPv6 one is the IPv4 address.
+// Converts IP addresses to bytes and to Java's text form, which ACLs use for hosts: dotted IPv4, or IPv6 as eight
+// groups without zero compression. An IPv4-mapped IPv6 address becomes the IPv4 address.
 
 const ipv4Bytes = 4;
 const ipv6Bytes = 16;
 const mappedPrefix = '::ffff:';
 
-/** Null when the bytes are no address. */
+/** Returns null unless there are 4 or 16 bytes. */
 export function addressFromBytes(bytes: Buffer): string | null {
   if (bytes.length === ipv4Bytes) return [...bytes].join('.');
   if (bytes.length !== ipv6Bytes) return null;
@@ -17,17 +17,17 @@ export function addressFromBytes(bytes: Buffer): string | null {
   return groups.join(':');
 }
 
-/** IPv4 with dots or IPv6; not a name. */
+/** Whether the text is an IPv4 or IPv6 literal, as opposed to a host name. */
 export function isIpAddress(text: string): boolean {
   return (parseIpv4(text) ?? parseIpv6(text)) !== null;
 }
 
-/** What is no address (a simulated host) is passed as the loopback of IPv6. */
+/** Anything that is not an IP address, such as a simulated host name, is encoded as the IPv6 loopback. */
 export function addressToBytes(address: string): Buffer {
   return parseIpv4(address) ?? parseIpv6(address) ?? parseIpv6('::1') ?? Buffer.alloc(ipv6Bytes);
 }
 
-/** As Java prints it; what is no address stays as it is. */
+/** Formats an address as Java does. Other text is returned unchanged. */
 export function javaAddress(address: string): string {
   const bytes = parseIpv4(address) ?? parseIpv6(address);
   return (bytes === null ? null : addressFromBytes(bytes)) ?? address;

@@ -1,12 +1,12 @@
-// Moments as ISO 8601 and back. The clock comes from the Runtime; this only converts numbers, so it may use Date. Pure.
+// Converts between epoch milliseconds and ISO 8601. It may use Date because it never reads the clock. Pure.
 
-/** null where no calendar reaches. */
+/** Returns null outside the range of dates. */
 export function isoTime(wallMs: number): string | null {
   const date = new Date(wallMs);
   return Number.isNaN(date.getTime()) ? null : date.toISOString();
 }
 
-/** null for what does not begin with a date: Date.parse alone finds a month in "order-5". */
+/** Returns null unless the text starts with an ISO date. Date.parse alone would read "order-5" as a date. */
 export function timeOfIso(text: string): number | null {
   const wallMs = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\d/.test(text) ? Date.parse(text) : Number.NaN;
   return Number.isNaN(wallMs) ? null : wallMs;

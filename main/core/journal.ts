@@ -1,17 +1,17 @@
-// Every event of the journal. Each state change that matters is an event with its cause. The timeline, the narrator,
-// the verdict, the simulation trace and the tests read these same events.
+// The journal's event types. Every significant state change is an event with its cause. The timeline, the narrator, the
+// verdict, the simulation trace and the tests all read these events.
 
 import type { Fault, HeldMessage, MessageHold } from './faults.ts';
 
-/** `source:sequence`, e.g. `broker-1:42`: names an event for ever. */
+/** A unique event id of the form `source:sequence`, such as `broker-1:42`. */
 export type EventId = string;
 
-/** `observer`: a client that asks a cluster elsewhere again and again, and found a difference. */
+/** `observer` is the client that polls an external cluster and reports changes. */
 export type EventSource = `broker-${number}` | 'supervisor' | 'workload' | 'observer';
 
-/** What happened. Numbers are Kafka's own: ids, epochs, offsets. */
+/** The payload of an event. Ids, epochs and offsets are Kafka's own values. */
 export type JournalEntry =
-  // the metadata quorum (raft)
+  // The metadata quorum (Raft).
   | { readonly kind: 'quorum.prospective'; readonly epoch: number; readonly reason: string }
   | { readonly kind: 'quorum.candidate'; readonly epoch: number }
   | {
@@ -33,22 +33,22 @@ export type JournalEntry =
   | { readonly kind: 'quorum.leaderElected'; readonly epoch: number; readonly leader: number }
   | { readonly kind: 'quorum.following'; readonly epoch: number; readonly leader: number }
   | { readonly kind: 'quorum.resigned'; readonly epoch: number; readonly reason: string }
-  /** This node's disk is so slow or its machine so busy, or no more, that the quorum's time limits were fitted to it. */
+  /** The quorum's timeouts were adapted because this node's disk or machine became slow, or recovered. */
   | {
       readonly kind: 'quorum.timeoutsFitted';
       readonly syncMs: number;
-      /** How late messages and timers come; 0: no later than on any machine. */
+      /** The observed delay of messages and timers, or 0 if it is normal. */
       readonly waitMs: number;
       readonly fetchTimeoutMs: number;
     }
-  /** Who votes, as this node's log says, and how that differs from before (KIP-853). */
+  /** The voter set in this node's log changed (KIP-853). */
   | {
       readonly kind: 'quorum.votersChanged';
       readonly voters: readonly number[];
       readonly added: readonly number[];
       readonly removed: readonly number[];
     }
-  // the active controller
+  // The active controller.
   | { readonly kind: 'controller.active'; readonly epoch: number }
   | { readonly kind: 'controller.inactive'; readonly epoch: number }
   | { readonly kind: 'broker.registered'; readonly brokerId: number; readonly brokerEpoch: number }
@@ -67,7 +67,7 @@ export type JournalEntry =
       readonly kind: 'partition.leaderElected';
       readonly topic: string;
       readonly partition: number;
-      /** −1: the partition is offline. */
+      /** −1 if the partition is offline. */
       readonly leader: number;
       readonly previousLeader: number;
       readonly leaderEpoch: number;
@@ -82,7 +82,7 @@ export type JournalEntry =
       readonly inSyncReplicas: readonly number[];
       readonly leaderEpoch: number;
     }
-  // one broker's replicas
+  // One broker's replicas.
   | {
       readonly kind: 'replica.leading';
       readonly topic: string;
@@ -112,21 +112,24 @@ export type JournalEntry =
       readonly truncatedBytes: number;
       readonly detail: string;
     }
-  /** Native code could not be loaded: this broker does the same with more CPU time. */
+  /** A native library could not be loaded. The broker uses a fallback that needs more CPU time. */
   | { readonly kind: 'library.missing'; readonly library: string; readonly problem: string }
   | { readonly kind: 'log.directoryFailed'; readonly directory: string; readonly reason: string }
-  /** Over a certificate or a login. `peer`: whom this node wanted to reach; null: somebody who wanted to reach this one. */
+  /**
+   * A TLS or authentication failure. `peer` is the node that this one tried to reach, or null for an incoming
+   * connection.
+   */
   | {
       readonly kind: 'node.refused';
       readonly listener: string;
       readonly peer: number | null;
       readonly reason: string;
     }
-  // groups
+  // Groups.
   | {
       readonly kind: 'group.rebalancing';
       readonly groupId: string;
-      /** The next one. */
+      /** The generation that the rebalance will produce. */
       readonly generation: number;
       readonly reason: string;
     }
@@ -137,7 +140,7 @@ export type JournalEntry =
       readonly members: number;
       readonly protocol: string;
     }
-  /** Its last member is gone: nobody waits for anything. */
+  /** The group's last member has left. */
   | { readonly kind: 'group.empty'; readonly groupId: string; readonly generation: number }
   | {
       readonly kind: 'group.memberJoined';
@@ -145,20 +148,22 @@ export type JournalEntry =
       readonly memberId: string;
       readonly clientId: string;
       readonly protocol: 'classic' | 'consumer' | 'share' | 'streams';
-      /** The id under which a static member was here before; its partitions go on with it. */
+      /** The previous member id of a static member, whose partitions this member takes over. */
       readonly replaces: string | null;
     }
-  /** What a member holds from now on, as its coordinator knows it; told when that changed. */
+  /** A member's partitions changed, as seen by its coordinator. */
   | {
       readonly kind: 'group.memberHolds';
       readonly groupId: string;
       readonly memberId: string;
       readonly clientId: string;
-      /** The generation of a classic group, the member epoch of the newer protocols. */
+      /** The generation in a classic group, or the member epoch in the newer protocols. */
       readonly epoch: number;
       /**
-       * rejoined: a classic member came back and said what it did not give up · assigned: the classic leader's
-       * assignment was handed out · reconciled: a newer protocol's coordinator gave or took, heartbeat by heartbeat.
+       * How the coordinator learned of the change:
+       * - rejoined: a classic member rejoined and reported the partitions it kept
+       * - assigned: the classic group leader's assignment was distributed
+       * - reconciled: a heartbeat in a newer protocol assigned or revoked partitions
        */
       readonly told: 'rejoined' | 'assigned' | 'reconciled';
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
@@ -169,7 +174,7 @@ export type JournalEntry =
       readonly memberId: string;
       readonly reason: string;
     }
-  // transactions, as their coordinator has them on its log
+  // Transactions, as recorded in their coordinator's log.
   | {
       readonly kind: 'transaction.began' | 'transaction.partitionsAdded';
       readonly transactionalId: string;
@@ -178,20 +183,27 @@ export type JournalEntry =
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
     }
   | {
-      /** prepared: the decision is on the log, come what may · completed: so are all its markers. */
+      /**
+       * 'prepared' means that the decision is in the log and final. 'completed' means that all markers are written too.
+       */
       readonly kind: 'transaction.prepared' | 'transaction.completed';
       readonly transactionalId: string;
       readonly producerId: number;
       readonly producerEpoch: number;
       readonly decision: 'commit' | 'abort';
-      /** client: EndTxn · successor: another process took the transactional id · timeout: open for too long. */
+      /**
+       * The trigger: the client's EndTxn, a successor that took over the transactional id, or the transaction timeout.
+       */
       readonly by: 'client' | 'successor' | 'timeout';
       readonly startedWallMs: number;
       readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
-      /** Committed ones of this transactional id since the last that was told: too many to tell each. */
+      /**
+       * The number of commits for this transactional id since the last event that were too frequent to record
+       * individually.
+       */
       readonly untold: number;
     }
-  /** A new process has the transactional id: whoever had the epoch before may not write any more. */
+  /** A new producer took over the transactional id, so the previous epoch can no longer write. */
   | {
       readonly kind: 'transaction.fenced';
       readonly transactionalId: string;
@@ -206,7 +218,7 @@ export type JournalEntry =
       readonly records: number;
       readonly tookMs: number;
     }
-  // processes, as the supervisor sees them
+  // Broker processes, as seen by the supervisor.
   | { readonly kind: 'process.started'; readonly brokerId: number; readonly pid: number }
   | {
       readonly kind: 'process.exited';
@@ -221,7 +233,7 @@ export type JournalEntry =
       readonly brokerId: number;
       readonly pid: number;
     }
-  /** What was not synced is gone with the process; counts are null when the broker could not tell any more. */
+  /** Unsynced data was lost with the process. The counts are null if the broker could not report them. */
   | {
       readonly kind: 'process.powerLost';
       readonly brokerId: number;
@@ -231,9 +243,9 @@ export type JournalEntry =
       readonly lostBytes: number | null;
     }
   | { readonly kind: 'cluster.ready'; readonly readyMs: number }
-  // faults that were given to brokers (core/faults.ts)
+  // Injected faults (core/faults.ts).
   | { readonly kind: 'fault.added' | 'fault.cleared'; readonly faultId: string; readonly fault: Fault }
-  /** What a hold waited for stopped on its way; went on; never arrives, and its connection broke. */
+  /** A hold caught a message, released it, or dropped it and closed its connection. */
   | {
       readonly kind: 'message.held' | 'message.released' | 'message.dropped';
       readonly faultId: string;
@@ -241,11 +253,11 @@ export type JournalEntry =
       readonly held: HeldMessage;
       readonly heldMs: number;
     }
-  // a drill's step that does something to the cluster or its clients (waits are not recorded)
-  /** An assistant used one of its tools (`highwater mcp`). */
+  // Actions of assistants and drills. Drill steps that only wait are not recorded.
+  /** An assistant called a tool of `highwater mcp`. */
   | { readonly kind: 'assistant.called'; readonly tool: string; readonly subject: string }
   | { readonly kind: 'drill.step'; readonly drill: string; readonly step: number; readonly text: string }
-  // the built-in workload, as clients see it
+  // The built-in workload, as seen by its clients.
   | { readonly kind: 'client.error'; readonly client: string; readonly error: string; readonly detail: string }
   | { readonly kind: 'client.recovered'; readonly client: string; readonly unavailableMs: number };
 
@@ -254,17 +266,17 @@ export type JournalKind = JournalEntry['kind'];
 export type JournalEvent = {
   readonly id: EventId;
   readonly source: EventSource;
-  /** Rises by one per source. */
+  /** Increases by one with each event of the source. */
   readonly sequence: number;
   readonly wallMs: number;
-  /** Monotonic clock of the source's machine; one machine hosts all sources, so they compare. */
+  /** The machine's monotonic clock. All sources run on one machine, so their times are comparable. */
   readonly monotonicMs: number;
-  /** The event, request or verb that led to this one; null where there is none. */
+  /** The event, request or command that caused this event, or null. */
   readonly cause: EventId | string | null;
   readonly entry: JournalEntry;
 };
 
 export type Journal = {
-  /** Adds an event and returns its id, to be passed on as the cause of what follows. Never throws, never waits. */
+  /** Records an event and returns its id, for use as the cause of later events. Never throws or blocks. */
   record(entry: JournalEntry, cause?: EventId | string | null): EventId;
 };

@@ -4,21 +4,21 @@ import type { ActiveFault, Fault, FaultDirection, FaultPeer } from './faults.ts'
 
 export type LinkEnd = number | 'clients';
 
-/** Cut and whole in turns, cut first. */
+/** A link that alternates between cut and connected, starting with cut. */
 export type Flapping = {
   readonly everyMs: number;
-  /** On the machine's monotonic clock: both ends of a link turn together. */
+  /** On the machine's monotonic clock, so that both ends of the link switch together. */
   readonly sinceMonotonicMs: number;
 };
 
-/** One direction of a link. Several faults on one link add up to one of these. */
+/** The combined condition of one direction of a link. */
 export type LinkCondition = {
   readonly isCut: boolean;
   readonly delayMs: number;
   readonly jitterMs: number;
-  /** Share of segments lost, 0 to 1. */
+  /** The fraction of segments lost, from 0 to 1. */
   readonly loss: number;
-  /** null: as fast as it goes. */
+  /** Null for no limit. */
   readonly bytesPerSecond: number | null;
   readonly flapping: readonly Flapping[];
 };
@@ -38,14 +38,14 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
   return 'direction' in fault;
 }
 
-/** Whether a fault does something to what `from` sends to `to`. */
+/** Whether a fault affects the traffic from `from` to `to`. */
 export function actsOn({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
   if (brokerId === from) return direction !== 'in' && touches(peer, to);
-  // The same fault seen from its other end: what goes out there comes in here.
+  // The fault may instead be set on the receiving broker.
   return brokerId === to && direction !== 'out' && touches(peer, from);
 }
 
-/** Of what `from` sends to `to`; `clearLink` itself when no fault is on it. */
+/** Returns the condition of the traffic from `from` to `to`, or the `clearLink` object itself if no fault applies. */
 export function linkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
     (link, active) =>
@@ -61,10 +61,10 @@ export function touches(peer: FaultPeer, other: LinkEnd): boolean {
   return peer === 'brokers' && other !== 'clients';
 }
 
-/** A fault without its place. */
+/** A link fault's kind and parameters, without its broker, peer and direction. */
 export type LinkAmounts = { [K in LinkKind]: Omit<FaultOf<K>, keyof Place> }[LinkKind];
 
-/** What is laid on a link: the faults that would make it so. */
+/** Returns the faults that would produce this link condition. */
 export function faultsOn(link: LinkCondition): readonly LinkAmounts[] {
   return linkKinds.flatMap((kind) =>
     effects[kind].read(link).map((amounts) => ({ kind, ...amounts }) as unknown as LinkAmounts),
@@ -79,7 +79,7 @@ type Effect<K extends LinkKind> = {
   read(link: LinkCondition): readonly Omit<FaultOf<K>, 'kind' | keyof Place>[];
 };
 
-/** What each kind does to a link, and how it is found there again. */
+/** For each kind, `lay` applies the fault to a link condition and `read` recovers it. */
 const effects: { readonly [K in LinkKind]: Effect<K> } = {
   cut: {
     lay: (link) => ({ ...link, isCut: true }),

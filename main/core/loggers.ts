@@ -1,7 +1,7 @@
-// What a broker writes into its log, by loggers with names and levels (KIP-412). A logger without a level has that of the
-// nearest one above it, by the dots in its name, and `root` is above all.
+// Named broker loggers with adjustable levels (KIP-412). A logger without its own level inherits that of its nearest
+// ancestor in the dotted name, and finally that of `root`.
 
-/** The worst first. */
+/** Ordered from most to least severe. */
 export const logLevels = ['FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
@@ -12,7 +12,7 @@ export const rootLogger = 'root';
 export class Logger {
   readonly name: string;
   readonly #write: (text: string) => void;
-  /** What is below it is not written. Kept here, so that asking costs a comparison. */
+  /** The rank of the effective level, cached so that `isOn` is a single comparison. */
   #limit = ranks.INFO;
 
   constructor(name: string, write: (text: string) => void) {
@@ -20,7 +20,7 @@ export class Logger {
     this.#write = write;
   }
 
-  /** To ask before a text is made that few want to read. */
+  /** Check this before building an expensive log message. */
   isOn(level: LogLevel): boolean {
     return ranks[level] <= this.#limit;
   }
@@ -38,10 +38,10 @@ export class Logger {
 
 export class Loggers {
   readonly #loggers: ReadonlyMap<string, Logger>;
-  /** Those that have one of their own. */
+  /** The levels that were set explicitly. */
   readonly #levels: Map<string, LogLevel>;
 
-  /** `levels`: of the start; `names`: those that have none. */
+  /** `levels` holds the initial levels, and `names` lists further loggers that inherit theirs. */
   constructor(names: readonly string[], levels: Readonly<Record<string, LogLevel>>, write: (text: string) => void) {
     this.#levels = new Map([[rootLogger, 'INFO'], ...Object.entries(levels)]);
     const all = [...new Set([...this.#levels.keys(), ...names])].sort();
@@ -53,12 +53,12 @@ export class Loggers {
     return this.#loggers.get(name) ?? null;
   }
 
-  /** Of each logger, by name: the one that holds for it. */
+  /** Returns the effective level of each logger. */
   levels(): ReadonlyMap<string, LogLevel> {
     return new Map([...this.#loggers.keys()].map((name) => [name, this.#levelOf(name)]));
   }
 
-  /** Null: that of the one above. */
+  /** Null makes the logger inherit its level. */
   setLevel(name: string, level: LogLevel | null): void {
     if (level === null) this.#levels.delete(name);
     else this.#levels.set(name, level);

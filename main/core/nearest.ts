@@ -1,6 +1,6 @@
-// Finds the known name that is closest to a misspelt one. Pure.
+// Finds the known name that is closest to a misspelled one. Pure.
 
-/** Null when none is close: at most a third of the letters may differ. */
+/** Returns null if no name is close enough. The edit distance may be up to a third of the length. */
 export function nearest(written: string, names: readonly string[]): string | null {
   let best: string | null = null;
   let least = Math.max(1, Math.floor(written.length / 3)) + 1;
@@ -13,7 +13,7 @@ export function nearest(written: string, names: readonly string[]): string | nul
   return best;
 }
 
-/** Letters to add, drop or change. */
+/** The Levenshtein distance. */
 function distanceOf(one: string, other: string): number {
   let row = Array.from({ length: other.length + 1 }, (_, index) => index);
   for (const [index, letter] of [...one].entries()) {

@@ -8,7 +8,7 @@ export function isOwnClientId(clientId: string | null): boolean {
 
 const rehearsals = /^(drill-|highwater-(trial|lab)-|lab-(compaction|retention)$)/;
 
-/** Topics and groups of drills, labs and measurements. */
+/** Whether a topic or group belongs to a drill, lab or measurement. */
 export function isOfRehearsal(name: string): boolean {
   return rehearsals.test(name);
 }

@@ -20,7 +20,7 @@ function counts(all: readonly (readonly number[])[], place?: number): readonly n
   );
 }
 
-test('replicas and first places are spread evenly, with as few copies as that takes', () => {
+test('spreads replicas and preferred leaders evenly with the fewest copies', () => {
   const before = placed([1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2], [1, 2]);
   const moves = planEven(before, brokers);
   expect(counts(after(before, moves))).toEqual([4, 4, 4, 4]);
@@ -32,7 +32,7 @@ test('replicas and first places are spread evenly, with as few copies as that ta
   expect(planEven(placed([1, 2], [2, 3], [3, 4], [4, 1]), brokers)).toEqual([]);
 });
 
-test('replicas that are in different racks stay in different ones', () => {
+test('keeps a partition’s replicas in different racks', () => {
   const racks = brokers.map(({ id }) => ({ id, rack: id <= 2 ? 'a' : 'b' }));
   const before = placed([1, 3], [1, 3], [1, 3], [1, 3]);
   const all = after(before, planEven(before, racks));
@@ -40,7 +40,7 @@ test('replicas that are in different racks stay in different ones', () => {
   expect(all.every((replicas) => replicas.some((id) => id <= 2) && replicas.some((id) => id > 2))).toBe(true);
 });
 
-test('more replicas go to whoever has least, fewer leave the leader', () => {
+test('adds replicas on the least loaded brokers, and keeps the leader when removing replicas', () => {
   expect(planReplicationFactor(placed([1, 2], [1, 2]), 3, brokers).map(({ replicas }) => replicas)).toEqual([
     [1, 2, 3],
     [1, 2, 4],

@@ -1,15 +1,15 @@
-// Which replicas move so that brokers have even shares, or so that partitions have more or fewer copies. Pure.
+// Plans replica moves that balance brokers or change the replication factor. Pure.
 
 import { isRackNew, ledFairly, Loads, type PlacedPartition, type SpreadBroker } from './replica-spread.ts';
 
-/** Evens out how many of these replicas each broker has, and how many of them come first. Gives those that change. */
+/** Balances replicas and preferred leaders across the brokers. Returns only the partitions that change. */
 export function planEven(
   partitions: readonly PlacedPartition[],
   brokers: readonly SpreadBroker[],
 ): readonly PlacedPartition[] {
   const loads = new Loads(partitions);
   const placed = [...partitions];
-  // Each step makes the shares more even, so that there is a last one.
+  // Each move reduces the imbalance, so the loop terminates.
   while (moveOne(placed, brokers, loads));
   for (let isChanged = true; isChanged;) {
     isChanged = false;
@@ -23,7 +23,7 @@ export function planEven(
   return changed(partitions, placed);
 }
 
-/** From whoever has most to whoever has least, as far as a partition can move between the two. */
+/** Moves one replica from the most to the least loaded broker that allows a move. Returns false if there is none. */
 function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], loads: Loads): boolean {
   const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {
@@ -41,7 +41,7 @@ function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], lo
   return false;
 }
 
-/** Replicas in different racks stay in different ones. */
+/** A move must not reduce the number of racks that the partition spans. */
 function canMove(
   replicas: readonly number[],
   from: SpreadBroker,
@@ -53,7 +53,9 @@ function canMove(
   return isRackNew(to, staying, brokers) || !isRackNew(from, staying, brokers);
 }
 
-/** Gives each partition so many replicas. New ones go to whoever has least, in racks of their own where there are any. */
+/**
+ * Changes each partition's replication factor. New replicas go to the least loaded brokers, preferably in unused racks.
+ */
 export function planReplicationFactor(
   partitions: readonly PlacedPartition[],
   factor: number,
@@ -61,7 +63,7 @@ export function planReplicationFactor(
 ): readonly PlacedPartition[] {
   const loads = new Loads(partitions);
   const placed = partitions.map((partition) => {
-    // The first one leads, and stays.
+    // Always keep the first replica, which is the preferred leader.
     const replicas = partition.replicas.slice(0, Math.max(1, factor));
     while (replicas.length < factor) {
       const free = brokers.filter(({ id }) => !replicas.includes(id));

@@ -4,7 +4,7 @@ import { planJoining, planLeaving, type PlacedPartition } from './replica-spread
 const brokers = (ids: readonly number[], rackOf: (id: number) => string | null = () => null) =>
   ids.map((id) => ({ id, rack: rackOf(id) }));
 
-/** As Kafka lays out a topic: each partition begins with the next broker. */
+/** Assigns replicas round-robin, as Kafka does. */
 function topic(name: string, count: number, ids: readonly number[], factor = 3): PlacedPartition[] {
   return Array.from({ length: count }, (_, partition) => ({
     topic: name,
@@ -25,8 +25,8 @@ function counts(partitions: readonly PlacedPartition[], ids: readonly number[]) 
   return { replicas: of((replicas, id) => replicas.includes(id)), firsts: of((replicas, id) => replicas[0] === id) };
 }
 
-describe('a broker that comes', () => {
-  test('takes over its part of the replicas and of the first places, and nothing else moves', () => {
+describe('planJoining', () => {
+  test('moves exactly the new broker’s share of replicas and preferred leaders', () => {
     const before = [...topic('orders', 12, [1, 2, 3]), ...topic('payments', 4, [1, 2, 3])];
     const moves = planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3]));
     expect(moves).toHaveLength(12);
@@ -35,19 +35,19 @@ describe('a broker that comes', () => {
     expect(result.every(({ replicas }) => new Set(replicas).size === 3)).toBe(true);
   });
 
-  test('gets its part of many small topics, too', () => {
+  test('gives the new broker its share across many small topics', () => {
     const before = Array.from({ length: 40 }, (_, index) => topic(`t${index}`, 1, [1, 2, 3])).flat();
     const result = after(before, planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3])));
     expect(counts(result, [4])).toEqual({ replicas: [30], firsts: [10] });
   });
 
-  test('has its part already when it is asked again', () => {
+  test('plans no moves for a broker that already has its share', () => {
     const before = topic('orders', 12, [1, 2, 3]);
     const result = after(before, planJoining(before, { id: 4, rack: null }, brokers([1, 2, 3])));
     expect(planJoining(result, { id: 4, rack: null }, brokers([1, 2, 3]))).toEqual([]);
   });
 
-  test('leaves every partition in as many racks as it was in', () => {
+  test('keeps the number of racks that each partition spans', () => {
     const rackOf = (id: number) => ['a', 'b', 'c', 'a'][id - 1] ?? null;
     const before = topic('orders', 12, [1, 2, 3]);
     const moves = planJoining(before, { id: 4, rack: 'a' }, brokers([1, 2, 3], rackOf));
@@ -56,15 +56,15 @@ describe('a broker that comes', () => {
   });
 });
 
-describe('a broker that goes', () => {
-  test('leaves its replicas to the others, evenly', () => {
+describe('planLeaving', () => {
+  test('spreads the leaving broker’s replicas evenly over the others', () => {
     const before = topic('orders', 12, [1, 2, 3, 4]);
     const { moves, stuck } = planLeaving(before, 4, brokers([1, 2, 3]));
     expect(stuck).toEqual([]);
     expect(counts(after(before, moves), [1, 2, 3, 4])).toEqual({ replicas: [12, 12, 12, 0], firsts: [4, 4, 4, 0] });
   });
 
-  test('says which partitions need it', () => {
+  test('reports partitions that cannot move off the leaving broker', () => {
     const before = [...topic('orders', 2, [1, 2, 3, 4], 4), ...topic('payments', 1, [4, 1])];
     const { moves, stuck } = planLeaving(before, 4, brokers([1, 2, 3]));
     expect(stuck.map(({ topic: name }) => name)).toEqual(['orders', 'orders']);

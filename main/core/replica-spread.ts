@@ -1,4 +1,4 @@
-// Which replicas move when a broker is added or removed: as few as possible, with an even share for each broker. Pure.
+// Plans the fewest replica moves that give each broker an even share when a broker is added or removed. Pure.
 
 import { groupBy } from './group-by.ts';
 
@@ -10,7 +10,7 @@ export type PlacedPartition = {
 };
 export type SpreadBroker = { readonly id: number; readonly rack: string | null };
 
-/** How many replicas each broker has, and how many of them come first. */
+/** Counts each broker's replicas and preferred leaderships ("firsts"). */
 export class Loads {
   readonly #replicas = new Map<number, number>();
   readonly #firsts = new Map<number, number>();
@@ -29,7 +29,7 @@ export class Loads {
     return this.#firsts.get(id) ?? 0;
   }
 
-  /** Who has least of what lies at this place comes first. */
+  /** Orders brokers by ascending load. For replica position 0, preferred leaderships are compared first. */
   compare(a: number, b: number, place: number): number {
     const firsts = place === 0 ? this.firsts(a) - this.firsts(b) : 0;
     return firsts || this.replicas(a) - this.replicas(b) || a - b;
@@ -56,8 +56,8 @@ export class Loads {
 }
 
 /**
- * Takes every replica off a broker. Each goes to one of the others that does not have the partition yet, in another rack
- * than the partition's other replicas where there is one. `stuck`: partitions that need as many brokers as there are.
+ * Moves every replica off a broker, each to a broker that does not have the partition yet, preferably in a rack that
+ * the partition does not use. `stuck` lists the partitions for which no such broker exists.
  */
 export function planLeaving(
   partitions: readonly PlacedPartition[],
@@ -84,7 +84,10 @@ export function planLeaving(
   return { moves, stuck };
 }
 
-/** Where the leader goes, any of the others may lead, and nothing has to be copied for it: who leads least does. */
+/**
+ * If the preferred leader is being replaced (`place` is 0), puts the replica that leads the fewest partitions first.
+ * Reordering copies no data.
+ */
 export function ledFairly(replicas: readonly number[], place: number, loads: Loads): readonly number[] {
   const [first, ...others] = replicas;
   if (place > 0 || first === undefined) return replicas;
@@ -94,7 +97,7 @@ export function ledFairly(replicas: readonly number[], place: number, loads: Loa
   return [least, ...others.map((id) => (id === least ? first : id))];
 }
 
-/** Gives a broker as many replicas as the others have on average, and as many first places, of each topic its part. */
+/** Gives a new broker an average share of replicas and preferred leaderships, drawn proportionally from each topic. */
 export function planJoining(
   partitions: readonly PlacedPartition[],
   joining: SpreadBroker,
@@ -103,7 +106,7 @@ export function planJoining(
   const loads = new Loads(partitions);
   const brokers = [...others, joining];
   const moves: PlacedPartition[] = [];
-  // What rounding leaves of one topic the next one makes up for.
+  // Running totals carry the rounding remainder of one topic over to the next.
   const total = { replicas: 0, firsts: 0 };
   const given = { replicas: 0, firsts: 0 };
   for (const ofTopic of groupBy(partitions, ({ topic }) => topic).values()) {
@@ -129,7 +132,7 @@ export function planJoining(
   return moves;
 }
 
-/** The replica to take over: from whoever has most, of the first places or of the others. */
+/** Picks the replica to take from the most loaded broker: a preferred leader if `isFirst`, and otherwise a follower. */
 function chooseDonor(
   partitions: readonly PlacedPartition[],
   joining: SpreadBroker,
@@ -153,7 +156,7 @@ function brokerOf(brokers: readonly SpreadBroker[], id: number): SpreadBroker {
   return brokers.find((each) => each.id === id) ?? { id, rack: null };
 }
 
-/** None of these replicas is in the broker's rack. Where nobody says a rack, all are. */
+/** Whether none of the replicas is in the broker's rack. Always false for a broker without a rack. */
 export function isRackNew(
   { rack }: SpreadBroker,
   replicas: readonly number[],

@@ -1,10 +1,10 @@
-// Which settings are secret: those that Kafka calls sensitive, for all listeners or for one, and unknown ones with
-// similar names. Their values are never shown, and leave this machine only in an export that asks for them.
+// Identifies secret settings: those that Kafka marks as sensitive, with or without a listener prefix, and unknown ones
+// with similar names. Their values are never displayed, and are exported only on explicit request.
 
 const pattern =
   /(?:password|passphrase|secret|token|credentials?|jaas\.config|\.key|certificate\.chain|truststore\.certificates)$/i;
 
-/** What stands in the place of such a value; Kafka's word. */
+/** The placeholder that Kafka shows for a secret value. */
 export const hiddenValue = '[hidden]';
 
 type Configs = Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ export function withoutSecrets(configs: Configs): Record<string, string> {
   return Object.fromEntries(Object.entries(configs).filter(([name]) => !isSecretSetting(name)));
 }
 
-/** Puts values that were hidden back where they are known; `unknown` says what is done with the others. */
+/** Replaces hidden placeholders with the values in `known`. `unknown` supplies the value for any that is missing. */
 export function withKnownValues(configs: Configs, known: Configs, unknown: (name: string) => string): Configs {
   const isHidden = (name: string, value: string) => value === hiddenValue && isSecretSetting(name);
   return mapped(configs, (name, value) => (isHidden(name, value) ? (known[name] ?? unknown(name)) : value));

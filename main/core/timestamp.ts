@@ -1,9 +1,9 @@
-// The timestamp of a record: milliseconds since 1970 by convention, but producers can write any 64 bits. Pure.
+// A record timestamp. By convention it is epoch milliseconds, but producers can write any 64-bit value. Pure.
 
-/** The digits as a text where a number would change them: beyond 2^53. */
+/** A decimal string for values beyond 2^53, which a number would round. */
 export type Timestamp = number | string;
 
-/** null when 64 bits do not hold it. */
+/** Returns null if the value does not fit in 64 bits. */
 export function timestampOf(digits: string): Timestamp | null {
   const number = Number(digits);
   if (Number.isSafeInteger(number)) return number;
@@ -11,7 +11,7 @@ export function timestampOf(digits: string): Timestamp | null {
   return BigInt.asIntN(64, exact) === exact ? String(exact) : null;
 }
 
-/** a − b, of 64 bits like both of them. */
+/** Returns a − b, wrapping around at 64 bits. */
 export function timeBetween(a: Timestamp, b: Timestamp): number | bigint {
   const difference = typeof a === 'number' && typeof b === 'number' ? a - b : NaN;
   return Number.isSafeInteger(difference) ? difference : BigInt.asIntN(64, BigInt(a) - BigInt(b));

@@ -1,4 +1,4 @@
-// What the other broker settings do. What topics and groups inherit is told with theirs.
+// Descriptions of general broker settings. The broker defaults for topic and group settings are described with those.
 
 export const brokerTexts: Readonly<Record<string, string>> = {
   'add.partitions.to.txn.retry.backoff.max.ms':
@@ -240,6 +240,9 @@ export const brokerTexts: Readonly<Record<string, string>> = {
   'transactional.id.expiration.ms': 'How long an unused transactional id is remembered.',
 };
 
-/** Kafka's threads, classes of a user's own, the Java machine's affairs: taken, described, and not used here. */
+/**
+ * Matches settings that Highwater accepts and describes but ignores, such as thread counts, plug-in classes and JVM
+ * options.
+ */
 export const unused: RegExp =
   /threads|^num\.replica\.fetchers|^remote\.|purgatory|\.policy\.class|^sasl\.(kerberos|login|client)|^sasl\.oauthbearer\.(assertion|client|jwt|scope|token)|^ssl\.(provider|engine|keymanager|trustmanager|secure)|^(security|config)\.providers|^principal\.builder|^client\.quota\.callback|reporters$|^metrics\.|^kafka\.metrics|^socket\.(connection|listen|receive|send)|^replica\.socket\.receive|^controlled\.shutdown\.enable|^early\.start|^queued\.max\.requests$|^local\.retention|^log\.local\.retention|append\.linger|cached\.buffer|^follower\.fetch\.last\.tiered|two\.phase|^log\.cleaner\.(io\.buffer|dedupe)|rebalance\.protocols$/;

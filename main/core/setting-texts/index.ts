@@ -1,5 +1,5 @@
-// Every text on settings, by the resource that has them: in our own words, for DescribeConfigs (KIP-569) and the screens.
-// Nothing here imports anything else, so that a broker loads it only when somebody asks.
+// Descriptions of all settings by resource type, for DescribeConfigs (KIP-569) and the screens. This folder imports
+// nothing else, so that a broker can load it on demand.
 
 import { brokerTexts, unused } from './brokers.ts';
 import { securityTexts } from './security.ts';

@@ -1,4 +1,4 @@
-// What the broker settings do that begin with sasl, ssl, security and the like.
+// Descriptions of the broker's security settings: SASL, TLS and authorization.
 
 export const securityTexts: Readonly<Record<string, string>> = {
   'authorizer.class.name':

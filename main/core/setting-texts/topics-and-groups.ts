@@ -1,4 +1,4 @@
-// What the settings of topics, groups and client metrics subscriptions do.
+// Descriptions of the settings of topics, groups and client metrics subscriptions.
 
 export const topicTexts: Readonly<Record<string, string>> = {
   'cleanup.policy':
