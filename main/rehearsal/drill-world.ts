@@ -1,5 +1,5 @@
-// The cluster that a drill runs against, as the runner sees it. The engine gives one of real processes; whatever can
-// do the verbs and tell its view can give another.
+// The interface through which a drill controls and observes its cluster. The engine implements it with real broker
+// processes.
 
 import type { ClusterDelta, ClusterView, JournalEntry } from '../contract/views.ts';
 import type { ClusterControl } from '../cluster/supervisor/cluster-control.ts';
@@ -10,7 +10,7 @@ import type { RequestDetails, RequestsPush } from '../contract/request-views.ts'
 import type { Programs } from '../runtime/programs.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 
-/** The requests of clients, as the brokers report them while somebody follows. */
+/** Client requests, which the brokers report while there is a subscriber. */
 export type RequestSource = {
   follow(receive: (push: RequestsPush) => void): () => void;
   details(id: number): RequestDetails;
@@ -20,16 +20,16 @@ export type DrillWorld = {
   readonly runtime: Pick<Runtime, 'clock' | 'network'>;
   readonly control: ClusterControl;
   readonly bootstrap: readonly NodeEndpoint[];
-  /** Starts a person's own programs. */
+  /** Starts the user's programs. */
   readonly programs: Programs;
   readonly requests: RequestSource;
-  /** Stands before the names of the drill's topics and groups, so that they meet no others. */
+  /** Prepended to the drill's topic and group names to avoid collisions. */
   readonly prefix: string;
   view(): ClusterView;
-  /** Keeps from the screens what an incident does to the cluster. */
+  /** Hides an incident's faults from the screens. */
   readonly veil: Pick<Veil, 'over' | 'lift'>;
-  /** The view as of the last delta; deltas from there on come to `receive`. Returns the end of the subscription. */
+  /** Returns the current view and passes later deltas to `receive` until `end` is called. */
   follow(receive: (delta: ClusterDelta) => void): { readonly snapshot: ClusterView; end(): void };
-  /** Puts a step of the drill into the cluster's journal. */
+  /** Records a drill step in the cluster's journal. */
   record(entry: JournalEntry): EventId;
 };

@@ -1,4 +1,4 @@
-// What a registry that starts anew would know: the schemas topic, read from its first record.
+// Rebuilds the registry's state from the start of the schemas topic, as a restarted registry would.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
@@ -8,7 +8,7 @@ import type { Clock } from '../../runtime/runtime.ts';
 import { readTopic } from './read-topic.ts';
 import type { Registrar } from './registrar.ts';
 
-/** Tells each of them which of its schemas are lost. Throws ClusterError when the topic can't be read. */
+/** Sets `lost` on each registrar. Throws ClusterError if the topic cannot be read. */
 export async function findLostSchemas(
   client: ClusterClient,
   clock: Clock,

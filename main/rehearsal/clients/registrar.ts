@@ -1,5 +1,5 @@
-// A program of a drill that registers new versions of its schema, one after another, as serializers do when their program was
-// changed. One that is refused or not answered is sent again: a registry gives the same schema the same id.
+// A drill client that keeps registering new versions of a schema, as serializers do after a deployment. A failed
+// registration is retried, which is safe because the registry returns the same id for the same schema.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { ClientMark } from '../../contract/drill-views.ts';
@@ -23,18 +23,18 @@ export type Registration = {
 };
 
 const retryMs = 100;
-/** Longer than a registration takes while its topic has a leader. */
+/** Longer than a registration takes while the schemas topic has a leader. */
 const slowFromMs = 250;
-/** What is not answered by then is given up, so that a run ends. */
+/** How long a pending registration is retried after `stop`, so that a run always ends. */
 const closeMs = 30_000;
 
 export class Registrar {
   readonly acknowledged: Registration[] = [];
-  /** Acknowledged, and not in the topic in the end; null until it was read. */
+  /** Acknowledged registrations that are missing from the schemas topic. Null until the topic has been read. */
   lost: readonly Registration[] | null = null;
   readonly #options: RegistrarOptions;
   readonly #client: RegistryClient;
-  /** Of no other run, so that each version is a new one. */
+  /** Unique to this run, so that every registered version is new. */
   readonly #firstNumber: number;
   #untilMs = Infinity;
   #isStopped = false;
@@ -56,14 +56,14 @@ export class Registrar {
     this.#done = this.#work();
   }
 
-  /** The longest time in which it had no answer, after a moment. */
+  /** Returns the longest wait for a registration, counting only the time after `sinceMs`. */
   unansweredMs(sinceMs: number): number {
     return this.acknowledged
       .filter(({ endMs }) => endMs > sinceMs)
       .reduce((most, { sentMs, endMs }) => Math.max(most, endMs - Math.max(sentMs, sinceMs)), 0);
   }
 
-  /** Resolves when what was begun is answered. */
+  /** Resolves when the pending registration has completed or timed out. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#untilMs = this.#options.clock.monotonicMs() + closeMs;
@@ -105,7 +105,7 @@ export class Registrar {
   }
 }
 
-/** Compatible with every other one, in the form that registries keep. */
+/** Returns a schema in canonical form that is compatible with those of all other numbers. */
 function schemaText(number: number): string {
   const fields = [
     { name: 'amount', type: 'long' },

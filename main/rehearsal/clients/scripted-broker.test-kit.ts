@@ -1,4 +1,4 @@
-// A broker of a simulated world that answers what a test has written down: who leads, and what becomes of each batch.
+// A simulated broker whose responses are scripted by a test: the partition leader and the result of each batch.
 
 import { expect } from 'vitest';
 import { createApiVersionsHandler } from '../../wire/net/api-versions-handler.ts';
@@ -14,15 +14,15 @@ import { recordsOf } from '../../wire/records/record.ts';
 import type { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 
 export type ArrivedBatch = { partition: number; sequence: number; epoch: number; values: string[]; atMs: number };
-/** What the broker says to the n-th batch: an error, or null to append it. */
+/** Returns the error code for the n-th batch, or null to append it. */
 export type Script = (number: number, batch: ArrivedBatch) => number | null;
 
 export type ScriptedBrokerOptions = {
   readonly node: number;
-  /** All that metadata names; each listens where {@link addressOf} says. */
+  /** The nodes listed in metadata. Each listens on its {@link addressOf}. */
   readonly nodes: readonly number[];
   readonly script?: Script;
-  /** Before that the broker does not know the topic yet. */
+  /** The broker reports the topic as unknown until this time. */
   readonly learnsTopicAtMs?: number;
   readonly leader?: () => { readonly leaderId: number; readonly leaderEpoch: number };
 };
@@ -33,7 +33,9 @@ export function addressOf(node: number): { host: string; port: number } {
   return { host: '127.0.0.1', port: 9091 + node };
 }
 
-/** Serves topic `orders` with three partitions; what it was sent and asked stands in the lists. */
+/**
+ * Serves the topic `orders` with three partitions. Returns live lists of the batches and metadata requests it receives.
+ */
 export async function startScriptedBroker(world: SimulatedWorld, options: ScriptedBrokerOptions) {
   const { node, nodes, script = () => null } = options;
   const leader = options.leader ?? (() => ({ leaderId: node, leaderEpoch: 3 }));

@@ -1,4 +1,4 @@
-// The checker must find what is wrong: a sound history, and one breach of each promise.
+// Tests the checker with a valid history and with one violation of each guarantee.
 
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
@@ -75,14 +75,14 @@ const rules = (each: History): HistoryRule[] => checkHistory(each).violations.ma
 const soundEvents = [sent(0), sent(1), acknowledged(0, 0), acknowledged(1, 1), read([stored(0, 0), stored(1, 1)])];
 const soundLog = log(stored(0, 0), stored(1, 1));
 
-it('finds nothing in a sound history, and counts', () => {
+it('reports no violations for a valid history, and counts its events', () => {
   const group = { ...read([stored(0, 0), stored(1, 1)]), group: 'g' } as HistoryEvent;
   const report = checkHistory(history([...soundEvents, group, commit(10, 1), commit(20, 2)], soundLog));
   expect(report.violations).toEqual([]);
   expect(report.counts).toMatchObject({ sent: 2, acknowledged: 2, read: 4, commits: 2, lost: { all: 0, leader: 0 } });
 });
 
-describe('breaches that must be found', () => {
+describe('violations', () => {
   const sentTwo = [sent(0), sent(1)];
   const breaches: [HistoryRule, string, History][] = [
     ['lost', 'an acknowledged record is gone', history([...soundEvents.slice(0, 4)], log(stored(0, 0)))],
@@ -129,24 +129,24 @@ describe('breaches that must be found', () => {
   });
 });
 
-describe('what nobody promised is counted, not blamed', () => {
-  it('acks=1 may lose, a plain producer may double', () => {
+describe('behavior that no guarantee forbids', () => {
+  it('counts losses with acks=1 and duplicates without idempotence, but does not report them as violations', () => {
     const events = [sent(0, 'fast'), sent(0, 'plain'), acknowledged(0, 0, 'fast'), acknowledged(0, 0, 'plain')];
     const report = checkHistory(history(events, log(stored(0, 0, 'plain'), stored(1, 0, 'plain'))));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lost: { all: 0, leader: 1 }, duplicated: 1, duplicatedIdempotent: 0 });
   });
 
-  it('retention takes records from the front', () => {
+  it('allows retention to delete records at the start of the log', () => {
     const final = { ...log(stored(1, 1)), logStartOffset: 1 };
     expect(rules(history(soundEvents, final))).toEqual([]);
   });
 
-  it('a new leader may begin with an older high watermark', () => {
+  it('allows a new leader to start with a lower high watermark', () => {
     expect(rules(history([read([], 5, 0), read([], 4, 1)], log()))).toEqual([]);
   });
 
-  it('overlapping commits have no order', () => {
+  it('allows concurrent commits in either order', () => {
     const slow = { ...commit(1, 2), atMs: 9 } as HistoryEvent;
     expect(rules(history([slow, commit(5, 1)], log()))).toEqual([]);
   });
@@ -171,7 +171,7 @@ describe('losses after power losses', () => {
     expect(report.counts.lostExcused).toBe(1);
   });
 
-  it('leave the other copy of what a plain producer sent twice, which is not moved', () => {
+  it('do not make the surviving copy of a non-idempotent duplicate count as moved', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 6, broker: 2 },
@@ -183,7 +183,7 @@ describe('losses after power losses', () => {
     expect(rules(history(twice('plain'), log(stored(0, 0, 'plain')), { ...facts, diskLosses: [] }))).toEqual(['moved']);
   });
 
-  it('leave what an idempotent producer had sent to an older leader, and only that', () => {
+  it('excuse a surviving copy of an idempotent record only if it is from an older leader epoch', () => {
     const diskLosses = [
       { atMs: 15, broker: 1 },
       { atMs: 16, broker: 2 },
@@ -200,12 +200,12 @@ describe('losses after power losses', () => {
     expect(rules(history(twice, log(stored(5, 0, 'safe', 0)), facts))).toEqual(['moved']);
   });
 
-  it('are not while one survives', () => {
+  it('are violations while one in-sync replica keeps its disk', () => {
     const diskLosses = [{ atMs: 5, broker: 1 }];
     expect(rules(history(events, log(), { inSync: [inSync(0, 1, 1, 2)], diskLosses }))).toEqual(['lost']);
   });
 
-  it('are not when a replica that came into the ISR since holds it', () => {
+  it('are violations if a replica that joined the ISR later holds the record', () => {
     const diskLosses = [
       { atMs: 5, broker: 1 },
       { atMs: 7, broker: 2 },
@@ -215,18 +215,18 @@ describe('losses after power losses', () => {
   });
 });
 
-it('what a leader that has been replaced shows is lost with it where a topic asks for unclean elections', () => {
+it('excuses records read from a deposed leader if the topic allows unclean elections', () => {
   const elected = { ...orders, atMs: 2, leader: 3, leaderEpoch: 2, isUnclean: true, inSyncReplicas: [3] };
   const inSync = [{ ...orders, atMs: 0, leader: 1, leaderEpoch: 0, inSyncReplicas: [1] }, elected];
   const shown = (leaderEpoch: number) => history([read([stored(0, 0)], 10, leaderEpoch)], log(), { inSync });
   const uncleanTopics = [orders.topic];
-  // Read at 3 ms: after the election, but from the leader before.
+  // The read happens at 3 ms, after the election, but is served by the previous leader.
   expect(rules({ ...shown(0), uncleanTopics })).toEqual([]);
   expect(rules({ ...shown(2), uncleanTopics })).toEqual(['read-changed']);
   expect(rules(shown(0))).toEqual(['read-changed']);
 });
 
-describe('losses that Kafka itself gives up (KIP-966)', () => {
+describe('losses that Kafka accepts (KIP-966)', () => {
   const events = [sent(0), acknowledged(0, 0)];
   const fact = (atMs: number, leader: number, isUnclean: boolean, ...inSyncReplicas: number[]) => ({
     ...orders,
@@ -241,42 +241,43 @@ describe('losses that Kafka itself gives up (KIP-966)', () => {
   const inSync = [
     fact(0, 1, false, 1, 2, 3),
     fact(6, 2, false, 2, 3),
-    // 3 came back after an unclean end, then 2; then 1, the last known leader, is elected without its records.
+    // Brokers 3 and 2 return after unclean shutdowns. Then broker 1, the last known leader, is elected without its
+    // records.
     fact(8, 2, false, 2),
     fact(10, -1, false),
     fact(12, 1, true, 1),
   ];
   const uncleanEnds = [end(7, 3), end(9, 2), end(11, 1)];
 
-  it('are told apart: a disk still held it, and all that were in sync had ended uncleanly', () => {
+  it('are counted as given up when a disk still held the record but all in-sync replicas shut down uncleanly', () => {
     const report = checkHistory(history(events, log(), { inSync, diskLosses, uncleanEnds }));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lostGivenUp: 1, lostExcused: 0 });
   });
 
-  it('are broken promises while one of them had not', () => {
+  it('are violations if one in-sync replica did not shut down uncleanly', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     const stays = [...inSync.slice(0, 3), fact(12, 1, true, 1)];
     expect(rules(history(events, log(), { inSync: stays, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('are broken promises when the ISR only forgot the last of them', () => {
+  it('are violations if the last trusted replica left the ISR without an unclean shutdown', () => {
     const but2 = uncleanEnds.filter(({ broker }) => broker !== 2);
     expect(rules(history(events, log(), { inSync, diskLosses, uncleanEnds: but2 }))).toEqual(['lost']);
   });
 
-  it('are broken promises without an unclean election', () => {
+  it('are violations without an unclean election', () => {
     expect(rules(history(events, log(), { inSync: inSync.slice(0, 4), diskLosses, uncleanEnds }))).toEqual(['lost']);
   });
 
-  it('are nobody’s fault once no disk holds it, though an ISR was left', () => {
+  it('are excused once no disk holds the record, even if the ISR is not empty', () => {
     const all = [...diskLosses, end(6, 2), end(7, 3)];
     const report = checkHistory(history(events, log(), { inSync, diskLosses: all, uncleanEnds }));
     expect(report.violations).toEqual([]);
     expect(report.counts).toMatchObject({ lostGivenUp: 0, lostExcused: 1 });
   });
 
-  it('that a topic’s unclean election took are told, and only of that topic', () => {
+  it('are excused after an unclean election only for topics that allow it', () => {
     const unclean = { inSync: [fact(0, 1, false, 1, 2), fact(6, 3, true, 3)], diskLosses: [], uncleanEnds: [] };
     expect(rules(history(events, log(), unclean))).toEqual(['lost']);
     const report = checkHistory(history(events, log(), { ...unclean, uncleanTopics: ['orders'] }));
@@ -285,22 +286,22 @@ describe('losses that Kafka itself gives up (KIP-966)', () => {
   });
 });
 
-describe('topics beside the plain ones', () => {
+describe('deleted records, compaction and group ownership', () => {
   const deleted = { type: 'recordsDeleted', startMs: 1, atMs: 2, ...orders, lowWatermark: 5 } as const;
   const begins = (logStartOffset: number): HistoryEvent => ({ ...read([], 10), logStartOffset }) as HistoryEvent;
   const inSync = (eligibleOnly: number[]) => [{ ...orders, atMs: 0, leader: 2, inSyncReplicas: [2, 1], eligibleOnly }];
 
-  it('a log’s start stays where DeleteRecords was told', () => {
+  it('reports a log start offset below an acknowledged DeleteRecords', () => {
     expect(rules(history([deleted, begins(4)], log()))).toEqual(['log-start-fell']);
     expect(rules(history([deleted, begins(5)], log()))).toEqual([]);
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([]) }))).toEqual(['log-start-fell']);
   });
 
-  it('but on a replica that was away then', () => {
+  it('allows an older log start offset on a replica that was outside the ISR during DeleteRecords', () => {
     expect(rules(history([deleted, begins(4)], log(), { inSync: inSync([1]) }))).toEqual([]);
   });
 
-  it('the latest of each key outlives compaction', () => {
+  it('reports compaction that removes the latest record of a key', () => {
     const keyed = (number: number, offset: number, key: string) => ({ ...acknowledged(number, offset), key });
     const events = [sent(0), sent(1), sent(2), keyed(0, 0, 'a'), keyed(1, 1, 'a'), keyed(2, 2, 'b')];
     const compacted = (...records: StoredRecord[]): FinalLog => ({ ...log(...records), isCompacted: true });
@@ -314,7 +315,7 @@ describe('topics beside the plain ones', () => {
     expect(rules(history(events as HistoryEvent[], compacted(second)))).toEqual(['latest-of-key-lost']);
   });
 
-  it('a partition has one owner an epoch', () => {
+  it('reports two owners of a partition in the same epoch', () => {
     const owned = (member: string, epoch: number): HistoryEvent => ({
       type: 'owned',
       atMs: 1,
@@ -327,11 +328,11 @@ describe('topics beside the plain ones', () => {
     expect(rules(history([owned('a', 1), owned('a', 1), owned('b', 2)], log()))).toEqual([]);
     const committed = { type: 'committed', startMs: 0, atMs: 0, ...orders, group: 'g', offset: 0 } as const;
     expect(rules(history([committed, owned('a', 1), owned('b', 1)], log()))).toEqual(['owned-twice']);
-    // Without offsets an empty group is deleted: this may be another one.
+    // An empty group without offsets is deleted, so this may be a new group with the same id.
     expect(rules(history([owned('a', 1), owned('b', 1)], log()))).toEqual([]);
   });
 
-  it('a partition is given to nobody while another member holds it, as the same coordinator knows', () => {
+  it('reports a partition that a coordinator assigns while another member still holds it', () => {
     const place = { ...orders, group: 'g', coordinator: 1 };
     const owned = (member: string, epoch: number, atMs: number): HistoryEvent => {
       return { type: 'owned', atMs, ...place, member, epoch };
@@ -351,7 +352,7 @@ describe('topics beside the plain ones', () => {
   });
 });
 
-it('a record names itself in its value', () => {
+it("nameFromText parses the name that nameToText puts in a record's value", () => {
   expect(nameFromText(`${nameToText({ producer: 'p', number: 12 })}padding`)).toEqual({ producer: 'p', number: 12 });
   expect(nameFromText('something else')).toBeNull();
 });

@@ -1,7 +1,7 @@
-// Computes from a history what the cluster did to its clients: lost, doubled, moved, shown too early. Pure: the same
-// history gives the same report. The rules are Kafka's promises; each names what it takes as given.
+// Checks a client history against Kafka's guarantees, and finds records that were lost, duplicated, moved or exposed
+// too early. The same history always produces the same report.
 //
-// A topic's name stands for one topic: a run that deletes one and makes it anew uses a new name.
+// The checker assumes that a topic name identifies one topic, so a run that recreates a topic must use a new name.
 
 import { groupBy } from '../../core/group-by.ts';
 import type {
@@ -24,7 +24,7 @@ export const violationCountMax = 100;
 
 const offsetsTopic = '__consumer_offsets';
 
-/** What was read at an offset, and when it was read first. */
+/** The record read at an offset, and when it was first read. */
 type Seen = { readonly name: string; readonly atMs: number; readonly leaderEpoch: number | null };
 type Partition = { readonly topic: string; readonly partition: number };
 
@@ -92,7 +92,7 @@ class HistoryCheck {
     this.#violations.push({ rule, topic, partition, message });
   }
 
-  // ── what stands in the logs ──
+  // Checks a final log for unsent, duplicated and reordered records, and for decreasing leader epochs.
 
   #checkLog(log: FinalLog, sent: ReadonlySet<string>): void {
     const offsets = new Map<string, number>();
@@ -132,7 +132,7 @@ class HistoryCheck {
     }
   }
 
-  // ── what producers were told ──
+  // Checks each acknowledgement and rejection against the final log.
 
   #checkAnswers(): void {
     const answered = this.#history.events.filter((event) => event.type === 'acknowledged' || event.type === 'failed');
@@ -161,15 +161,16 @@ class HistoryCheck {
     if (acks === 'none') return;
     if (copies.length > 0) {
       const { offset } = event;
-      // A record that only its leader held may be lost and then sent again by hand: its place is no promise.
+      // Without acks=all, a record may be lost and sent again, so its offset is not guaranteed.
       if (acks !== 'all' || offset === null || copies.some((copy) => copy.offset === offset)) return;
-      // Sent twice, and the copy that was acknowledged is lost as much as it may be: the other one outlived it.
+      // The record was written twice. The acknowledged copy was excusably lost, and the other copy survived.
       if (this.#mayStandTwice(event, copies) && this.#verdictOn(event) !== 'broken-promise') return;
       const places = copies.map((copy) => copy.offset).join(', ');
       this.#violation('moved', log, `${nameOf(event)} was acknowledged at offset ${offset} and stands at ${places}`);
       return;
     }
-    // Retention or DeleteRecords may have taken it; where nobody knows its offset, only a whole log is proof.
+    // Retention, DeleteRecords or compaction may have removed the record. If its offset is unknown, only a log that
+    // starts at 0 proves a loss.
     if ((event.offset ?? 0) < log.logStartOffset || log.isCompacted) return;
     this.#counts.lost[acks]++;
     if (acks !== 'all') return;
@@ -180,8 +181,9 @@ class HistoryCheck {
   }
 
   /**
-   * A plain producer's record may; an idempotent one's only if its other copies are of leaders before the one that
-   * acknowledged: that one did not know of them, and only disks that forgot what it had truncated there have them still.
+   * Whether a record may have been written twice. This is always possible without idempotence. With idempotence, the
+   * other copies must be from epochs before that of the acknowledging leader: that leader did not know them, and they
+   * survive only on disks that lost their truncation.
    */
   #mayStandTwice(event: EventOf<'acknowledged'>, copies: readonly StoredRecord[]): boolean {
     if (this.#producers.get(event.producer)?.isIdempotent !== true) return true;
@@ -202,13 +204,14 @@ class HistoryCheck {
     return verdict !== 'broken-promise';
   }
 
-  /** The epoch under which a record was written stands in the log: all acknowledgements of one epoch are of one leader. */
+  /** Checks that a single leader sent all acknowledgements of a leader epoch, using the epochs stored in the log. */
   #checkLeaders(log: FinalLog, acknowledged: readonly EventOf<'acknowledged'>[]): void {
     const epochs = new Map(log.records.map((record) => [record.offset, record]));
     const leaders = new Map<number, number>();
     for (const event of acknowledged) {
       const record = event.offset === null ? undefined : epochs.get(event.offset);
-      // A duplicate is answered by a later leader than the one that wrote it: only offsets tell nothing then.
+      // Skip records whose epoch or leader is unknown. Idempotent producers are exempt below, because a later leader
+      // may acknowledge their duplicate.
       if (record === undefined || record.leaderEpoch === null || event.leader === null) continue;
       if (nameOf(record) !== nameOf(event)) continue;
       const known = leaders.get(record.leaderEpoch);
@@ -220,7 +223,7 @@ class HistoryCheck {
     }
   }
 
-  // ── what readers were shown ──
+  // Checks what consumers read against each other and against the final log.
 
   #checkReads(): void {
     const reads = this.#history.events.filter((event) => event.type === 'read');
@@ -250,7 +253,7 @@ class HistoryCheck {
     }
   }
 
-  /** What was below the high watermark when it was read was promised as much as an acknowledged record. */
+  /** A record that was read below the high watermark has the same guarantee as an acknowledged one. */
   #checkRead(event: EventOf<'read'>, seen: Map<number, Seen>): void {
     let previous = -1;
     for (const record of event.records) {
@@ -282,7 +285,10 @@ class HistoryCheck {
     }
   }
 
-  /** A new leader may begin with an older high watermark; one leader's only grows. Answers to one reader are in order. */
+  /**
+   * Checks that an offset reported by one leader in one epoch never decreases. A new leader may start lower. Each
+   * reader is checked separately, because only its own responses are ordered.
+   */
   #checkRises(event: EventOf<'read'>, rule: HistoryRule, told: number | null, known: Map<string, number>): void {
     if (told === null || event.leader === null || event.leaderEpoch === null) return;
     const key = `${event.reader} ${event.leader} ${event.leaderEpoch}`;
@@ -294,7 +300,7 @@ class HistoryCheck {
     known.set(key, told);
   }
 
-  // ── what groups committed ──
+  // Checks that a group's committed offsets never go backwards.
 
   #checkCommits(): void {
     const commits = this.#history.events.filter(
@@ -303,13 +309,13 @@ class HistoryCheck {
     const reads = this.#history.events.filter((event) => event.type === 'read');
     const readsByGroup = groupBy(reads, (event) => `${event.group ?? ''} ${keyOf(event)}`);
     for (const [key, events] of groupBy(commits, (event) => `${event.group} ${keyOf(event)}`)) {
-      // Only what had been acknowledged before a request began binds the answer to it.
+      // A request is constrained only by commits that were acknowledged before it started.
       const acknowledged: EventOf<'committed'>[] = [];
       for (const event of events) {
         if (event.type === 'committed') this.#counts.commits++;
         const bound = acknowledged.findLast((each) => each.atMs < event.startMs);
         const isBelow = bound !== undefined && (event.offset ?? -1) < bound.offset;
-        // Where the group's own partition is not known by its number, any of its topic stands for it.
+        // If the group's partition of the offsets topic is unknown, use any partition of that topic.
         const partition = this.#history.groupPartitions?.get(event.group) ?? null;
         if (isBelow && !isLossExcused({ topic: offsetsTopic, partition, atMs: bound.startMs }, this.#history)) {
           const did = event.type === 'committed' ? 'committed' : 'was told';
@@ -323,7 +329,7 @@ class HistoryCheck {
     }
   }
 
-  /** A group that committed an offset has been given every record below it. */
+  /** Checks that a group received every record below its committed offset. */
   #checkGroupReads(commit: EventOf<'committed'>, reads: readonly EventOf<'read'>[]): void {
     const log = this.#logs.get(keyOf(commit));
     if (log === undefined) return;

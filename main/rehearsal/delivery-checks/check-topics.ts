@@ -1,6 +1,6 @@
-// What is promised beyond plain logs: a log's start stays where DeleteRecords was told to have put it, compaction keeps the
-// latest record of each key, and no partition is given to two members of a group at one epoch, or while another still
-// holds it (KIP-848). Pure.
+// Checks three further guarantees: the log start offset never falls below an acknowledged DeleteRecords, compaction
+// keeps the latest record of each key, and a partition is never assigned to two members in one epoch or while another
+// member holds it (KIP-848).
 
 import type { EventOf, FinalLog, History, ReportViolation } from './history.ts';
 import { isLossExcused } from './loss-excuse.ts';
@@ -17,7 +17,7 @@ export function checkTopics(history: History, report: ReportViolation): void {
   checkHolders(history, report);
 }
 
-/** Only what was acknowledged before a fetch began binds its answer. */
+/** A fetch is constrained only by deletions that were acknowledged before it started. */
 function checkLogStarts(history: History, report: ReportViolation): void {
   const deleted = new Map<string, EventOf<'recordsDeleted'>[]>();
   for (const event of history.events) {
@@ -38,14 +38,17 @@ function checkLogStarts(history: History, report: ReportViolation): void {
   }
 }
 
-/** DeleteRecords waits for those in sync only: who is away, though it may be elected (KIP-966), is not waited for. */
+/**
+ * Whether the broker that served a read took part in the deletion. DeleteRecords waits only for the ISR, not for
+ * eligible leader replicas (KIP-966).
+ */
 function wasAsked({ leader }: EventOf<'read'>, deleted: EventOf<'recordsDeleted'>, { inSync }: History): boolean {
   const then = inSync.findLast((fact) => placeOf(fact) === placeOf(deleted) && fact.atMs <= deleted.startMs);
   if (then === undefined || leader === null) return true;
   return then.inSyncReplicas.includes(leader) && then.eligibleOnly?.includes(leader) !== true;
 }
 
-/** Of each key the newest acknowledged record is there, or a newer one. */
+/** Checks that each key's latest acknowledged record, or a newer one, is in the log. */
 function checkKeys(log: FinalLog, history: History, report: ReportViolation): void {
   const newest = new Map<string, number>();
   for (const { key, offset } of log.records) {
@@ -90,14 +93,18 @@ function checkOwners(history: History, report: ReportViolation): void {
   }
 }
 
-/** An empty group without offsets is deleted with the next look at what has expired; its epochs begin anew. */
+/**
+ * Whether the group may have been recreated. An empty group without offsets is deleted by the next expiration check,
+ * which resets its epochs.
+ */
 function mayBeAnew({ group, atMs }: EventOf<'owned'>, { events }: History): boolean {
   return !events.some((event) => event.type === 'committed' && event.group === group && event.atMs < atMs);
 }
 
 /**
- * A coordinator gives a partition away only once its holder has let go of it, or is no member any more: then it does not
- * accept that one's heartbeats. Another broker that still believes to coordinate the group may.
+ * A coordinator reassigns a partition only after its holder has revoked it or left the group, and it rejects the
+ * heartbeats of a former member. A stale coordinator may still accept them, so only events of the same coordinator are
+ * compared.
  */
 function checkHolders(history: History, report: ReportViolation): void {
   const owners = new Map<string, EventOf<'owned'>[]>();
@@ -105,7 +112,7 @@ function checkHolders(history: History, report: ReportViolation): void {
     if (event.type !== 'owned') continue;
     const key = `${event.group} ${placeOf(event)}`;
     const before = owners.get(key) ?? [];
-    // The answer of a frozen coordinator tells of a time that is over.
+    // Ignore a late response from a frozen coordinator, which describes an older epoch.
     const isLate = event.epoch < (before.at(-1)?.epoch ?? 0) && !mayBeAnew(event, history);
     if (!isLate) owners.set(key, [...before, event]);
   }

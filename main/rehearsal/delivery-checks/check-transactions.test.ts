@@ -1,4 +1,4 @@
-// The rules of transactions must find what is wrong: a sound history, and one breach of each promise.
+// Tests the transaction rules with a valid history and with one violation of each guarantee.
 
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from './check-history.ts';
@@ -110,13 +110,13 @@ const soundLogs = [
   log(1, [stored(0, 1)]),
 ];
 
-it('finds nothing in a sound history, and counts', () => {
+it('reports no violations for a valid history, and counts its transactions', () => {
   const report = checkHistory(history([...sound, read(3, [stored(0, 0)]), read(6, []), told(3)], soundLogs));
   expect(report.violations).toEqual([]);
   expect(report.counts.transactions).toEqual({ committed: 1, aborted: 1, unknown: 1 });
 });
 
-describe('breaches that must be found', () => {
+describe('violations', () => {
   const [whole] = sound;
   const events = whole === undefined ? [] : [whole];
   const breaches: [HistoryRule, string, History][] = [
@@ -161,12 +161,12 @@ describe('breaches that must be found', () => {
   });
 });
 
-it('an unknown end may be either, and where a partition gave up what it held nothing is blamed', () => {
+it('accepts either result for an unknown outcome, and excuses partitions that lost their disks', () => {
   expect(rules(history([transaction('unknown', [copy(0, 0)], 1)], [log(0, [])]))).toEqual([]);
   const inSync = [{ ...copies(), atMs: 0, leader: 1, inSyncReplicas: [1] }];
   const more = { inSync, diskLosses: [{ atMs: 5, broker: 1 }] };
   expect(rules(history([transaction('committed', [copy(0, 0)], 1)], [log(0, [])], more))).toEqual([]);
-  // A marker that is lost leaves its transaction open, and the next one's marker ends both.
+  // A lost marker leaves its transaction open, and the next transaction's marker ends both.
   const shown = [transaction('aborted', [copy(0, 0)], 1), read(5, [stored(0, 0)])];
   expect(rules(history(shown, [log(0, [stored(0, 0)])], more))).toEqual([]);
 });

@@ -1,5 +1,5 @@
-// What transactions promise: all of one's records are shown to readers of committed records, or none; none of an aborted
-// one, ever; and the offsets that were committed with them move exactly with what was written. Pure.
+// Checks the guarantees of transactions: read_committed consumers see all records of a transaction or none, they never
+// see an aborted one, and the committed offsets match exactly what was written.
 
 import type { FinalLog, History, RecordName, ReportViolation, TransactionEvent, TransactionRecord } from './history.ts';
 import { isLossExcused, mayHaveLost } from './loss-excuse.ts';
@@ -35,7 +35,7 @@ type Facts = {
 };
 
 function checkOne(event: TransactionEvent, { history, logs, visible, report }: Facts): void {
-  // A partition that is not known in the end tells nothing.
+  // Ignore partitions that have no final log.
   const records = event.records.filter((record) => logs.has(placeOf(record)));
   const shown = records.filter((record) => visible.has(nameOf(record)));
   const missing = records.filter((record) => !visible.has(nameOf(record)));
@@ -48,7 +48,8 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
   const isExcused = missing.every(({ topic, partition }) =>
     isLossExcused({ topic, partition, atMs: event.startMs }, history),
   );
-  // Where a partition gave up what it held, the other's records still stand; and so where the decision itself is gone.
+  // A partial transaction is acceptable if the partition excusably lost its records, or if the coordinator may have
+  // lost the decision.
   if (isExcused || mayHaveLost(transactionsTopic, history)) return;
   if (first !== undefined && event.outcome !== 'aborted') {
     const what = `of one transaction ${nameOf(first)} is shown in ${placeOf(first)}, and ${nameOf(gone)} is not`;
@@ -59,16 +60,19 @@ function checkOne(event: TransactionEvent, { history, logs, visible, report }: F
 }
 
 /**
- * Where a marker or a decision is gone with the disks, its transaction stays open in the partition, and what the producer
- * writes next joins it unasked: whichever marker comes then ends both.
+ * If a marker or a decision is lost with the disks, the transaction stays open in the partition. The producer's next
+ * writes become part of it, and the next marker ends both.
  */
 function mayStayOpen(topic: string, history: History): boolean {
   return mayHaveLost(topic, history) || mayHaveLost(transactionsTopic, history);
 }
 
-/** A new life under a transactional id gets an epoch that nobody had: else the life before is not fenced by it. */
+/**
+ * Checks that each new producer instance of a transactional id gets an unused epoch. Otherwise its predecessor is not
+ * fenced.
+ */
 function checkEpochs(history: History, report: ReportViolation): void {
-  // A coordinator that lost what it had decided counts from where it was.
+  // A coordinator that lost part of its log may reuse epochs.
   if (mayHaveLost(transactionsTopic, history)) return;
   const holders = new Map<string, string>();
   for (const event of history.events) {
@@ -84,7 +88,7 @@ function checkEpochs(history: History, report: ReportViolation): void {
   }
 }
 
-/** What a reader of committed records was shown at any time is of no aborted transaction. */
+/** Checks that no read_committed consumer ever saw a record of an aborted transaction. */
 function checkReads(history: History, transactions: readonly TransactionEvent[], report: ReportViolation): void {
   const aborted = new Set<string>();
   for (const { outcome, records } of transactions) {
@@ -99,12 +103,12 @@ function checkReads(history: History, transactions: readonly TransactionEvent[],
   }
 }
 
-/** Below the group's last offset each input was copied once; at and above it none was. */
+/** Checks that each input below the group's final offset was copied exactly once, and no later input was copied. */
 function checkExactlyOnce(group: string, transactions: readonly TransactionEvent[], facts: Facts): void {
   const { history, visible, report } = facts;
   const records = transactions.flatMap((each) => each.records);
   const topics = new Set(records.flatMap((record) => [record.topic, record.source.topic]));
-  // Offsets of what was given up are handed out again: then nothing can be told from them.
+  // The offsets of lost records are reused, so they no longer identify an input.
   if ([...topics, offsetsTopic, transactionsTopic].some((topic) => mayHaveLost(topic, history))) return;
   const copies = new Map<string, Map<number, TransactionRecord>>();
   for (const record of records) {

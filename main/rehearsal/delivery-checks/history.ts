@@ -1,7 +1,9 @@
-// What the clients of a run were told, in the order in which they were told, and what the logs held in the end. Plain
-// data, from which check-history.ts computes what was lost, doubled, reordered or seen too early. No opinion in here.
+// The history of a run: the responses that its clients received, in order, and the final contents of the logs. This is
+// plain data, which check-history.ts checks.
 
-/** Each record names itself in its value: the producer, and a number that rises with each record that it sends. */
+/**
+ * Identifies a record. The value contains the producer's name and a number that increases with each record it sends.
+ */
 export type RecordName = { readonly producer: string; readonly number: number };
 
 export type ProducerFacts = {
@@ -12,18 +14,18 @@ export type ProducerFacts = {
 
 type InPartition = { readonly topic: string; readonly partition: number };
 
-/** Every event carries the time of one clock that all clients of the run share. */
+/** All event times are on one clock that the clients of a run share. */
 export type HistoryEvent =
   | (RecordName & InPartition & { readonly type: 'sent'; readonly atMs: number })
   | (RecordName &
       InPartition & {
         readonly type: 'acknowledged';
         readonly atMs: number;
-        /** When the request left; needed only where disks lose data. */
+        /** When the request was sent. Needed only if disks lose data. */
         readonly startMs?: number;
-        /** Null when the broker answered "a duplicate" without saying where the first one stands. */
+        /** Null if the broker reported a duplicate without the original offset. */
         readonly offset: number | null;
-        /** The broker that answered; null where the client library does not say. */
+        /** The broker that responded, or null if the client library does not report it. */
         readonly leader: number | null;
         readonly key?: string;
       })
@@ -32,31 +34,33 @@ export type HistoryEvent =
         readonly type: 'failed';
         readonly atMs: number;
         readonly error: string;
-        /** The cluster said that it did not write the record, at every attempt; otherwise nobody knows. */
+        /** Whether every attempt was definitely rejected. If false, the record may have been written. */
         readonly isRefused: boolean;
       })
   | (InPartition & {
       readonly type: 'read';
       readonly atMs: number;
-      /** When the request left; needed only where disks lose data. */
+      /** When the request was sent. Needed only if disks lose data. */
       readonly startMs?: number;
       readonly reader: string;
-      /** The group for which the reader reads; null for a reader that commits nothing. */
+      /** The reader's group, or null for a reader that does not commit offsets. */
       readonly group: string | null;
       readonly isolation: 'read_uncommitted' | 'read_committed';
-      /** The broker that answered and the leader epoch that the reader knew; null where the library does not say. */
+      /**
+       * The broker that responded and the leader epoch known to the reader. Null if the library does not report them.
+       */
       readonly leader: number | null;
       readonly leaderEpoch: number | null;
       readonly highWatermark: number | null;
-      /** Of readers of committed records, where they are told. */
+      /** Present for read_committed readers whose library reports it. */
       readonly lastStableOffset?: number | null;
       readonly logStartOffset?: number | null;
-      /** In the order of their offsets. Offsets in between may hold control records. */
+      /** Sorted by offset. Gaps may be control records. */
       readonly records: readonly StoredRecord[];
     })
   | (InPartition & {
       readonly type: 'committed';
-      /** When the commit was asked for, and when it was acknowledged. */
+      /** When the commit was requested. `atMs` is when it was acknowledged. */
       readonly startMs: number;
       readonly atMs: number;
       readonly group: string;
@@ -67,28 +71,28 @@ export type HistoryEvent =
       readonly startMs: number;
       readonly atMs: number;
       readonly group: string;
-      /** Null: the group has none. */
+      /** Null if the group has no committed offset. */
       readonly offset: number | null;
     })
   | (InPartition & {
-      /** DeleteRecords was acknowledged: the log begins there or later, on every replica that is in sync. */
+      /** DeleteRecords was acknowledged: every in-sync replica starts at `lowWatermark` or later. */
       readonly type: 'recordsDeleted';
       readonly startMs: number;
       readonly atMs: number;
       readonly lowWatermark: number;
     })
   | (InPartition & {
-      /** A heartbeat's answer (KIP-848) gave the partition to the member at this epoch. */
+      /** A heartbeat response (KIP-848) assigned the partition to the member in this epoch. */
       readonly type: 'owned';
       readonly atMs: number;
       readonly group: string;
       readonly member: string;
       readonly epoch: number;
-      /** The broker that answered. */
+      /** The broker that responded. */
       readonly coordinator: number;
     })
   | (InPartition & {
-      /** A member said in a heartbeat that it still holds the partition, and the coordinator had nothing against it. */
+      /** The coordinator accepted a heartbeat in which the member reported that it still holds the partition. */
       readonly type: 'held';
       readonly startMs: number;
       readonly atMs: number;
@@ -97,30 +101,30 @@ export type HistoryEvent =
       readonly coordinator: number;
     })
   | {
-      /** InitProducerId, or the end of a transaction (KIP-890), gave the life of a program its epoch. */
+      /** A producer instance received an epoch from InitProducerId or at the end of a transaction (KIP-890). */
       readonly type: 'epochGiven';
       readonly startMs: number;
       readonly atMs: number;
-      /** The life: another one under the same transactional id has another name. */
+      /** The producer instance. Instances that share a transactional id have different names. */
       readonly producer: string;
       readonly producerId: number;
       readonly producerEpoch: number;
-      /** A new life begins with it. */
+      /** Whether this is the instance's first epoch. */
       readonly isInitial: boolean;
     }
   | TransactionEvent;
 
-/** A record that a transaction wrote, and what it was made of. */
+/** A record written in a transaction, with the position of its input record. */
 export type TransactionRecord = RecordName &
   InPartition & { readonly source: InPartition & { readonly offset: number } };
 
-/** A transaction that its producer is done with. */
+/** A transaction that its producer has finished or abandoned. */
 export type TransactionEvent = {
   readonly type: 'transaction';
   readonly startMs: number;
   readonly atMs: number;
   readonly producer: string;
-  /** Aborted: as asked for, or because nobody ever asked for a commit. Unknown: a commit was asked for, without an answer. */
+  /** `aborted`: the producer aborted or never requested a commit. `unknown`: the commit request got no response. */
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly records: readonly TransactionRecord[];
   readonly group: string;
@@ -129,55 +133,57 @@ export type TransactionEvent = {
 
 export type StoredRecord = RecordName & {
   readonly offset: number;
-  /** Of the leader that wrote it; null where the library does not say. */
+  /** The epoch of the leader that wrote the record, or null if the library does not report it. */
   readonly leaderEpoch: number | null;
-  /** Needed only where compaction goes by it. */
+  /** Needed only for compacted topics. */
   readonly key?: string;
 };
 
-/** A partition as its leader hands it out once everything is whole again. A deleted topic has none. */
+/** The contents of a partition, read from its leader after the cluster has recovered. Deleted topics have none. */
 export type FinalLog = InPartition & {
   readonly logStartOffset: number;
   readonly highWatermark: number;
-  /** Compaction may have taken records away: their absence proves nothing. */
+  /** If true, a missing record does not prove a loss. */
   readonly isCompacted: boolean;
   readonly records: readonly StoredRecord[];
-  /** Those that a reader of committed records is shown. Absent where no transaction writes. */
+  /** The records visible to a read_committed consumer. Absent for topics without transactions. */
   readonly committed?: readonly StoredRecord[];
 };
 
-/** What the metadata said from then on. */
+/** A partition's leader and ISR according to the metadata, from `atMs` on. */
 export type InSyncFact = InPartition & {
   readonly atMs: number;
   readonly leader: number;
-  /** Absent where nobody noted it. */
+  /** Absent if not recorded. */
   readonly leaderEpoch?: number;
   /** The ISR, with the eligible leader replicas (KIP-966) where there are any. */
   readonly inSyncReplicas: readonly number[];
-  /** Of those the ones that are not in the ISR: they may be away. Absent where nobody told them apart. */
+  /**
+   * The members of `inSyncReplicas` that are only eligible leader replicas and may be offline. Absent if not recorded.
+   */
   readonly eligibleOnly?: readonly number[];
-  /** All that host it: another one deletes what it had. Absent where nobody noted them. */
+  /** The assigned replicas. Any other broker deletes its copy. Absent if not recorded. */
   readonly replicas?: readonly number[];
-  /** The leader was elected outside the ISR: acknowledged records may go. */
+  /** The leader was elected from outside the ISR, so acknowledged records may be lost. */
   readonly isUnclean?: boolean;
 };
 
-/** A broker's disk lost what was not synced (power loss). A process that is only killed loses nothing. */
+/** A power loss, in which a broker's disk lost its unsynced data. Killing a process loses no data. */
 export type DiskLoss = { readonly atMs: number; readonly broker: number };
 
-/** A broker registers again without the mark of an orderly stop: KIP-966 takes it out of ISR and ELR, whatever its disk holds. */
+/** A broker registered after an unclean shutdown. KIP-966 removes it from the ISR and ELR, whatever its disk holds. */
 export type UncleanEnd = { readonly atMs: number; readonly broker: number };
 
 export type History = {
   readonly producers: readonly ProducerFacts[];
   readonly events: readonly HistoryEvent[];
   readonly logs: readonly FinalLog[];
-  /** In order of time. Needed only to excuse losses: without disk losses both may be empty. */
+  /** In chronological order. Used to excuse losses, so it may be empty if there are no disk losses. */
   readonly inSync: readonly InSyncFact[];
   readonly diskLosses: readonly DiskLoss[];
-  /** With these the in-sync facts must be complete: all that the metadata said of the partitions, in order. */
+  /** If present, `inSync` must list every metadata change of the partitions, in order. */
   readonly uncleanEnds?: readonly UncleanEnd[];
-  /** Topics that ask for unclean elections: what those lose is told, not blamed. */
+  /** Topics that allow unclean elections. The resulting losses are counted but are not violations. */
   readonly uncleanTopics?: readonly string[];
   /** The partition of `__consumer_offsets` that holds a group, where known. */
   readonly groupPartitions?: ReadonlyMap<string, number>;
@@ -217,21 +223,23 @@ export type HistoryCounts = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** Acknowledged and not in the final log, whatever was promised: by the producer's acks. */
+  /** Acknowledged records missing from the final log, excused or not, by the producer's acks setting. */
   readonly lost: { readonly all: number; readonly leader: number };
-  /** Of the acks=all ones: no in-sync replica's disk survived, so nobody promised more. */
+  /** Lost acks=all records for which no in-sync replica's disk survived. Kafka does not guarantee these. */
   readonly lostExcused: number;
   /**
-   * Of the acks=all ones: a disk still held it, but everyone who was in sync had ended uncleanly, and Kafka (KIP-966)
-   * elected the last known leader, which had lost it. Kafka gives these up; so must we.
+   * Lost acks=all records that a disk still held, but all in-sync replicas shut down uncleanly and the last known
+   * leader, which had lost them, was elected (KIP-966). Apache Kafka loses these too.
    */
   readonly lostGivenUp: number;
-  /** Of the acks=all ones: an unclean election that the topic asks for took it. */
+  /** Lost acks=all records that were removed by an unclean election that the topic allows. */
   readonly lostToUnclean: number;
-  /** Copies beyond the first in the final log; of any producer, then of the idempotent ones. */
+  /** Extra copies in the final log. The next field counts only those of idempotent producers. */
   readonly duplicated: number;
   readonly duplicatedIdempotent: number;
-  /** Records that stand behind one that their producer sent later; of any producer, then of the idempotent ones. */
+  /**
+   * Records stored after one that their producer sent later. The next field counts only those of idempotent producers.
+   */
   readonly reordered: number;
   readonly reorderedIdempotent: number;
   readonly read: number;
@@ -241,7 +249,7 @@ export type HistoryCounts = {
 
 export type EventOf<Type extends HistoryEvent['type']> = Extract<HistoryEvent, { type: Type }>;
 
-/** Notes a broken promise. */
+/** Reports a violated guarantee. */
 export type ReportViolation = (
   rule: HistoryRule,
   place: { readonly topic: string; readonly partition: number },
@@ -250,12 +258,12 @@ export type ReportViolation = (
 
 export type HistoryReport = {
   readonly counts: HistoryCounts;
-  /** The first `violationCountMax`; `violationCount` is how many there are. */
+  /** The first `violationCountMax` violations. `violationCount` is the total. */
   readonly violations: readonly HistoryViolation[];
   readonly violationCount: number;
 };
 
-/** The text that a record's value begins with, and its way back; null when it is none of ours. */
+/** Returns the prefix of a record's value that identifies it. `nameFromText` parses it. */
 export function nameToText({ producer, number }: RecordName): string {
   return `${producer}#${number};`;
 }

@@ -1,25 +1,28 @@
-// When a lost record was lost by nobody's fault: no replica that was in sync and held it kept its disk, or Kafka itself
-// gives it up (KIP-966). Everything else is a broken promise.
+// Decides whether the loss of a record is excusable: no in-sync replica that held it kept its disk, Kafka accepts the
+// loss (KIP-966), or the topic allowed an unclean election. Any other loss violates Kafka's guarantees.
 
 import type { DiskLoss, History, InSyncFact } from './history.ts';
 
 type Promised = {
   readonly topic: string;
-  /** Null: any of the topic. */
+  /** Null means any partition of the topic. */
   readonly partition: number | null;
   readonly atMs: number;
-  /** Of the leader that promised, where it is known: one that has been replaced goes on answering until it hears of it. */
+  /**
+   * The epoch of the leader that responded, if known. A deposed leader keeps responding until it learns of its
+   * successor.
+   */
   readonly leaderEpoch?: number | null;
 };
 
 export type LossVerdict =
-  /** At least one replica that was in sync still had it and was to be trusted. */
+  /** At least one trusted in-sync replica still had the record. */
   | 'broken-promise'
   /** No in-sync replica's disk survived. */
   | 'no-disk-left'
-  /** Disks survived, but all in-sync replicas ended uncleanly, and an unclean election followed. */
+  /** Disks survived, but all in-sync replicas shut down uncleanly and an unclean election followed. */
   | 'given-up'
-  /** The topic asks for unclean elections, and there was one. */
+  /** The topic allows unclean elections, and one took place. */
   | 'unclean-election';
 
 type Facts = Pick<History, 'inSync' | 'diskLosses' | 'uncleanEnds' | 'uncleanTopics'>;
@@ -47,7 +50,7 @@ export function judgeLoss(promise: Promised, facts: Facts): LossVerdict {
   return 'broken-promise';
 }
 
-/** Whether a partition of the topic may have given up anything that it had promised at any time. */
+/** Whether any partition of the topic could have excusably lost records at any time. */
 export function mayHaveLost(topic: string, facts: Facts): boolean {
   const isExcused = ({ partition, atMs }: InSyncFact): boolean => isLossExcused({ topic, partition, atMs }, facts);
   return facts.inSync.some((fact) => fact.topic === topic && isExcused(fact));
@@ -61,9 +64,9 @@ function inOrder(promise: Promised, facts: readonly InSyncFact[], ends: readonly
 }
 
 /**
- * Follows the disks that surely hold what was promised: of those in sync then, and of later ones that came into the ISR
- * under a leader that held it; less those that lost what was not synced. Where facts are incomplete, who left the ISR
- * counts as gone; where they are complete, who left the ISR still has it, unless it hosts the partition no more.
+ * Tracks the disks that certainly hold the record: the ISR at the time of the write, plus replicas that later joined
+ * the ISR under a leader that held it, minus disks that lost unsynced data. With incomplete facts, a replica that
+ * leaves the ISR no longer counts. With complete facts, it counts until it is removed from the assignment.
  */
 function areAllDisksLost(then: InSyncFact, steps: readonly Step[], areComplete: boolean): boolean {
   const holders = new Set(then.inSyncReplicas);
@@ -80,9 +83,9 @@ function areAllDisksLost(then: InSyncFact, steps: readonly Step[], areComplete: 
 }
 
 /**
- * Follows those whom Kafka trusts with it: members of ISR and ELR since, less those that registered after an unclean
- * end. Only once none is left may the last known leader be elected. That the ISR forgets the last of them without such
- * an end is no excuse.
+ * Tracks the replicas that Kafka trusts to hold the record: the ISR and ELR members since the write, minus those that
+ * registered after an unclean shutdown. The last known leader may be elected only when none is left. If the last
+ * trusted replica leaves the ISR without an unclean shutdown, the loss is not excused.
  */
 function isGivenUp(then: InSyncFact, steps: readonly Step[]): boolean {
   const trusted = new Set(then.inSyncReplicas);

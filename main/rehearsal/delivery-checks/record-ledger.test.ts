@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { RecordLedger } from './record-ledger.ts';
 
-it('lost, doubled, reordered and secretly written records are told apart', () => {
+it('counts lost, duplicated, reordered and failed-but-written records separately', () => {
   const ledger = new RecordLedger(10);
   for (let sent = 0; sent < 6; sent++) ledger.next();
   for (const number of [0, 1, 2, 3]) ledger.acknowledged(number);
   ledger.failed(4);
   ledger.failed(5);
-  // Partition 0 holds 1 before 0 and 1 again; partition 1 holds 3 and the failed 4. Record 2 is nowhere.
+  // Partition 0 holds records 1, 0, 1. Partition 1 holds 3 and the failed 4. Record 2 is missing.
   for (const number of [1, 0, 1]) ledger.found(0, number);
   for (const number of [3, 4]) ledger.found(1, number);
   expect(ledger.count()).toEqual({
@@ -23,7 +23,7 @@ it('lost, doubled, reordered and secretly written records are told apart', () =>
   });
 });
 
-it('a record that was never sent is none of ours', () => {
+it('ignores records that were never sent', () => {
   const ledger = new RecordLedger(2);
   ledger.next();
   ledger.found(0, 1);

@@ -1,19 +1,19 @@
-// What became of every record of a run: what its sender was told, set against what stands in the log. Exact counts,
-// two bytes a record. Pure.
+// Compares the outcome reported for each record of a run with the contents of the log. Counts are exact and take two
+// bytes per record.
 
 export type LedgerCounts = {
   readonly sent: number;
   readonly acknowledged: number;
   readonly failed: number;
-  /** Copies in the log, all together. */
+  /** The total number of copies in the log. */
   readonly inLog: number;
   /** Acknowledged and not in the log. */
   readonly lost: number;
   /** Copies beyond the first. */
   readonly duplicated: number;
-  /** First copies that stand behind a record that was sent later to the same partition. */
+  /** First copies stored after a record that was sent later to the same partition. */
   readonly reordered: number;
-  /** Reported as failed and in the log all the same. */
+  /** Records reported as failed that are nevertheless in the log. */
   readonly failedButInLog: number;
   /** Numbers of the first few lost records, as evidence. */
   readonly lostExamples: readonly number[];
@@ -42,7 +42,7 @@ export class RecordLedger {
     return this.#sent >= this.recordsMax;
   }
 
-  /** Gives the next record its number. */
+  /** Returns the number for the next record. */
   next(): number {
     return this.#sent++;
   }
@@ -55,7 +55,7 @@ export class RecordLedger {
     this.#told[number] = told.failed;
   }
 
-  /** A record found in a partition's log; call in the order of offsets. */
+  /** Counts a record found in a partition's log. Must be called in offset order. */
   found(partition: number, number: number): void {
     if (!(number >= 0 && number < this.#sent)) return;
     this.#inLog += 1;

@@ -1,4 +1,4 @@
-// Carries out a step on the cluster or the clients, and returns the result in a sentence.
+// Performs a step on the cluster or the clients, and returns a short description of the result.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -15,14 +15,14 @@ import { runTrial } from '../program/trial.ts';
 
 export type Done = { readonly detail: string; readonly brokerId: number | null };
 
-/** Steps that need no waiting on conditions. */
+/** Actions that do not wait for a condition or a duration. */
 export type ImmediateAction = Exclude<Action, { kind: 'wait' | 'pause' | 'rollingRestart' }>;
 
 export type ActionContext = {
   readonly world: RunWorld;
   readonly client: ClusterClient;
   readonly clients: DrillClients;
-  /** Throws ClusterError when nobody has the role just now. */
+  /** Throws ClusterError if no broker currently has the role. */
   resolve(role: Role): number;
 };
 
@@ -163,7 +163,7 @@ async function actOnProgram(action: ProgramAction, clients: DrillClients): Promi
       return 'it works';
     case 'disturb': {
       const { moment, isAtStart } = action;
-      // What is under way would count as older than the disturbance.
+      // Wait for in-flight records first, so that they are not attributed to the time before the disturbance.
       await program.rest();
       const { counts, struckMs, stoodStill } = await runTrial(program, moment, isAtStart);
       if (struckMs === null) return `it sent no ${moment.api}`;
@@ -187,7 +187,10 @@ async function actOnCopier(
   return process.name;
 }
 
-/** Makes the topics; their ids by the names of the plan. `onMade` is told each at once: the next may fail. */
+/**
+ * Creates the topics and returns their ids by plan name. `onMade` is called after each topic, because the next creation
+ * may fail.
+ */
 export async function makeTopics(
   plan: DrillPlan,
   { world, client, resolve }: Pick<ActionContext, 'world' | 'client' | 'resolve'>,

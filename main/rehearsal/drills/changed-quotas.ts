@@ -1,12 +1,13 @@
-// The quotas that a run has changed, with what they were. Faults end with the processes, but a quota is part of the cluster's
-// metadata: it is noted in a file first, so that the start after a killed app can set it back.
+// Tracks the quotas that a run has changed and their original values. Unlike faults, quotas are stored in the cluster's
+// metadata and outlive the processes. Each change is therefore written to a file first, so that the next start can
+// restore it if the app is killed.
 
 import * as v from 'valibot';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { quotaOf, setQuota } from './drill-admin.ts';
 import { NoteFile, type NotePlace } from './note-file.ts';
 
-/** Bytes a second; null: no limit of its own. */
+/** Bytes per second, or null if the client id has no quota of its own. */
 const quotaSchema = v.nullable(v.number());
 const changeSchema = v.object({ clientId: v.string(), before: quotaSchema, given: v.array(quotaSchema) });
 
@@ -15,7 +16,7 @@ type Change = v.InferOutput<typeof changeSchema>;
 export class ChangedQuotas {
   readonly #changes: NoteFile<Change>;
 
-  /** `place` null: the cluster ends with the run. */
+  /** Pass null for a temporary cluster, which needs no file. */
   constructor(place: NotePlace | null = null) {
     this.#changes = new NoteFile(place, 'changed-quotas.json', changeSchema);
   }
@@ -24,7 +25,7 @@ export class ChangedQuotas {
     return this.#changes.all.length === 0;
   }
 
-  /** Before the quota is set. */
+  /** Records a change. Call it before setting the quota. */
   async note(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     const now = await quotaOf(client, clientId);
     const { before, given } = this.#changes.all.find((each) => each.clientId === clientId) ?? {
@@ -34,12 +35,12 @@ export class ChangedQuotas {
     this.#changes.write([...this.#without(clientId), { clientId, before, given: [...given, bytesPerSecond] }]);
   }
 
-  /** At the end of the run. */
+  /** Restores all quotas at the end of a run. */
   takeBack(client: ClusterClient): Promise<void> {
     return this.#takeBack(client, () => Promise.resolve(true));
   }
 
-  /** Of a run that never ended. A quota that somebody has changed since stays as it is. */
+  /** Restores the quotas of an interrupted run, except those that were changed again since. */
   takeBackLeft(client: ClusterClient): Promise<void> {
     return this.#takeBack(client, async ({ clientId, given }) => given.includes(await quotaOf(client, clientId)));
   }

@@ -1,10 +1,10 @@
-// Which incident of the library it is to be: the seed's choice, so that a colleague can be given the same. Pure.
+// Picks an incident from the library by seed, so that the same incident can be repeated.
 
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
-/** `level` null: any. Throws ClusterError when there is none. */
+/** A null `level` matches any level. Throws ClusterError if no incident matches. */
 export function chooseIncident(plans: readonly DrillPlan[], level: string | null, seed: number): DrillPlan {
   const fitting = plans.filter((plan) => plan.incident !== null && (level === null || plan.level === level));
   const chosen = fitting[seededRandom(seed, 'incident').below(Math.max(1, fitting.length))];

@@ -3,7 +3,7 @@
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
 import type { ClusterDelta, JournalEvent } from '../../contract/views.ts';
 
-/** Older news come from a broker that was silent; they do not date what else is told. */
+/** Events older than this come from a broker that was unreachable, and are not used to date a delta. */
 const telemetryMsMax = 400;
 const deltasMax = 6000;
 const eventsMax = 20_000;
@@ -11,7 +11,7 @@ const eventsMax = 20_000;
 export class ClusterRecording {
   readonly deltas: DrillRunRecord['deltas'][number][] = [];
   readonly events: JournalEvent[] = [];
-  /** Monotonic time: `atMs` of everything counts from it. */
+  /** The monotonic time to which all `atMs` values are relative. */
   readonly originMs: number;
 
   constructor(originMs: number) {
@@ -28,7 +28,9 @@ export class ClusterRecording {
     return this.events.map((event) => ({ ...event, atMs: Math.round(event.monotonicMs - this.originMs) }));
   }
 
-  /** When what a delta tells came to be: telemetry brings it up to a tenth of a second later. Never falls. */
+  /**
+   * Estimates when a delta's changes happened, since telemetry arrives up to 100 ms late. The result never decreases.
+   */
   #momentOf(delta: ClusterDelta, nowMs: number): number {
     let happenedMs = nowMs;
     for (const { monotonicMs } of delta.events ?? []) {

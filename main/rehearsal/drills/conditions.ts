@@ -29,11 +29,11 @@ export type Facts = {
   group(name: string): GroupFacts | null;
   copier(name: string): CopierFacts | null;
   registrar(name: string): RegistrarFacts | null;
-  /** When the last fault (or repair) was given, and how things stood just before. */
+  /** The time of the last fault or repair, and the cluster's state just before it. */
   readonly turn: Turn;
   /** Counts at the moment when the wait began. */
   readonly baseline: Baseline;
-  /** Journal events since the turn, oldest first. */
+  /** Journal events since the last fault or repair, oldest first. */
   readonly events: readonly JournalEvent[];
 };
 
@@ -60,7 +60,7 @@ export function turnOf(view: ClusterView, atMs: number): Turn {
   return { atMs, leaders, quorumEpoch: view.quorum.epoch };
 }
 
-/** For conditions that are looked at all the time: everything since the beginning counts. */
+/** The baseline for conditions that are checked continuously, which count from the start of the run. */
 export const noBaseline: Baseline = { acknowledged: 0, failed: 0, refused: 0, consumed: 0, copied: 0, registered: 0 };
 
 export function baselineOf(wait: Wait, facts: Pick<Facts, 'producer' | 'group' | 'copier' | 'registrar'>): Baseline {
@@ -239,7 +239,7 @@ function partitionOf({ view, roles }: Facts, name: PartitionName): PartitionView
   return view.partitions.find((each) => each.topic === topic && each.partition === name.partition);
 }
 
-/** `40 of 300`, and `302` when that is enough. */
+/** Returns `40 of 300`, or just `302` once the target is reached. */
 function progress(count: number, wanted: number): string {
   return count < wanted ? `${formatCount(count)} of ${formatCount(wanted)}` : formatCount(count);
 }

@@ -1,4 +1,4 @@
-// What a drill changes in the cluster over the wire: its topics, their configs, elections.
+// The admin requests that a drill sends: topics, configs, groups, quotas and elections.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { requireOk } from '../../cluster/cluster-error.ts';
@@ -18,7 +18,6 @@ const setOperation = 0;
 const writeQuota = 'producer_byte_rate';
 const exactMatch = 0;
 
-/** Removes a topic of that name, with its records. */
 export async function removeTopicIfThere(client: ClusterClient, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
@@ -26,7 +25,10 @@ export async function removeTopicIfThere(client: ClusterClient, name: string): P
   requireOk(deleted.responses[0]?.errorCode, deleted.responses[0]?.errorMessage ?? null);
 }
 
-/** `replicas` null: Kafka places them. Answers its id. Throws ClusterError, also where it is there already. */
+/**
+ * Returns the topic id. With null `replicas`, the controller places them. Throws ClusterError, also if the topic
+ * exists.
+ */
 export async function createTopic(
   client: ClusterClient,
   name: string,
@@ -46,13 +48,16 @@ export async function createTopic(
   return created.topics[0]?.topicId ?? '';
 }
 
-/** By their ids, so that nobody's topic of the same name is meant. Those that are gone already are no failure. */
+/**
+ * Deletes topics by id, so that a user's topic with the same name is never affected. Ignores topics that no longer
+ * exist.
+ */
 export async function removeTopics(client: ClusterClient, ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
   await client.sendToAny(deleteTopicsApi, { topics: ids.map((topicId) => ({ topicId })), timeoutMs });
 }
 
-/** One that has members again, or is gone, is left alone. */
+/** Does nothing if the group has members or no longer exists. */
 export async function removeGroupIfEmpty(client: ClusterClient, groupId: string): Promise<void> {
   const coordinator = await client.coordinatorOf(groupId);
   await client.send(coordinator, deleteGroupsApi, { groupsNames: [groupId] });
@@ -70,7 +75,7 @@ export async function setTopicConfigs(
   requireOk(answer.responses[0]?.errorCode, answer.responses[0]?.errorMessage ?? null);
 }
 
-/** What clients of this id may write in a second; null: they have no limit of their own. */
+/** Returns the client id's producer_byte_rate, or null if it has no quota of its own. */
 export async function quotaOf(client: ClusterClient, clientId: string): Promise<number | null> {
   const components = [{ entityType: 'client-id', matchType: exactMatch, match: clientId }];
   const answer = await client.sendToAny(describeClientQuotasApi, { components, strict: true });
@@ -78,7 +83,7 @@ export async function quotaOf(client: ClusterClient, clientId: string): Promise<
   return answer.entries?.[0]?.values.find(({ key }) => key === writeQuota)?.value ?? null;
 }
 
-/** As `quotaOf` answers it. */
+/** Sets the client id's producer_byte_rate, or removes it if null. */
 export async function setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
   const entity = [{ entityType: 'client-id', entityName: clientId }];
   const ops = [{ key: writeQuota, value: bytesPerSecond ?? 0, remove: bytesPerSecond === null }];

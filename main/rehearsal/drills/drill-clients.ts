@@ -1,4 +1,4 @@
-// The clients of one run: producers and groups by name, their history and their marks in the timeline.
+// Owns the clients of one run, their shared history and their timeline marks.
 
 import type { ClientMark, DrillSample, TopicSample } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
@@ -12,7 +12,7 @@ import { Subject } from '../program/subject.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';
 
-/** The same said again within this time is one mark with a count. */
+/** Identical marks within this interval are merged into one mark with a count. */
 const sameMarkMs = 1000;
 const marksMax = 2000;
 const producerCloseMs = 35_000;
@@ -31,7 +31,7 @@ export class DrillClients {
   readonly #originMs: number;
   readonly #marks: ClientMark[] = [];
   #marksTaken = 0;
-  /** Of those that were taken. */
+  /** Indexes of already published marks whose count has increased since. */
   readonly #countedOn = new Set<number>();
 
   constructor(plan: DrillPlan, world: DrillWorld, seed: number, originMs: number) {
@@ -45,7 +45,7 @@ export class DrillClients {
     return this.#marks;
   }
 
-  /** Marks that were not taken before, and those that were counted on since; see joinMarks. */
+  /** Returns the marks that are new or whose count has increased since the last call. See `joinMarks`. */
   newMarks(): readonly ClientMark[] {
     const again = [...this.#countedOn].flatMap((index) => this.#marks[index] ?? []);
     const fresh = this.#marks.slice(this.#marksTaken);
@@ -90,7 +90,7 @@ export class DrillClients {
     for (let count = 0; count < plan.members; count++) group.addMember();
   }
 
-  /** Another process of the program; the first call makes the program. */
+  /** Starts another process of a copier and returns its name. */
   startCopier(name: string): string {
     const plan = this.#plan.copiers.find((each) => each.name === name);
     if (plan === undefined) return '';
@@ -111,7 +111,7 @@ export class DrillClients {
     return load.startProcess();
   }
 
-  /** Resolves when it is ready. Throws SubjectError. */
+  /** Resolves when the program is ready. Throws SubjectError. */
   async startProgram(name: string): Promise<void> {
     const plan = this.#plan.programs.find((each) => each.name === name);
     if (plan === undefined) return;
@@ -145,12 +145,12 @@ export class DrillClients {
     await Promise.all([...this.programs.values()].map((each) => each.stop()));
   }
 
-  /** From the first thing that is done to a cluster or a group on, what its rebalances cost counts. */
+  /** Starts counting rebalances. Called before each step that affects the cluster or a group. */
   countRebalances(): void {
     for (const group of this.groups.values()) group.countFromNow();
   }
 
-  /** New processes of a client take over from those that are there. */
+  /** Replaces a client's processes with new ones. */
   async restart(name: string): Promise<void> {
     if (this.copiers.has(name)) this.startCopier(name);
     await this.programs.get(name)?.restart();
@@ -158,7 +158,7 @@ export class DrillClients {
     await this.groups.get(name)?.restart();
   }
 
-  /** Back to what its plan says. */
+  /** Restores a client's rate, keys and processing time from its plan. */
   rollBack(name: string): void {
     const producer = this.producers.get(name);
     producer?.setRate(producer.plan.rate);
@@ -167,7 +167,7 @@ export class DrillClients {
     group?.setWork(group.plan.workPerRecordMs);
   }
 
-  /** What was done to the groups themselves ends, so that they can read on. */
+  /** Undoes all faults injected into the groups, so that they can finish reading. */
   async recover(): Promise<void> {
     for (const [name, group] of this.groups) {
       this.rollBack(name);
@@ -176,7 +176,7 @@ export class DrillClients {
     }
   }
 
-  /** Something that somebody said or did, in a lane of its own. */
+  /** Adds a mark to the timeline lane of `mark.client`. */
   note(mark: Omit<ClientMark, 'count' | 'untilMs'>): void {
     this.#tell(mark);
   }
@@ -202,7 +202,7 @@ export class DrillClients {
     for (const producer of this.producers.values()) producer.stop();
   }
 
-  /** Every record is settled after this. */
+  /** Resolves when every record is acknowledged or has failed. */
   async closeProducers(): Promise<void> {
     await Promise.all([...this.producers.values()].map((producer) => producer.close(producerCloseMs)));
   }
@@ -215,7 +215,7 @@ export class DrillClients {
     await Promise.all([...this.groups.values()].map((group) => group.stop()));
   }
 
-  /** Of a run that could not be settled: no client goes on, and no process of a person's program is left. */
+  /** Stops all clients and user programs after a run that failed to settle. */
   async end(): Promise<void> {
     for (const group of this.groups.values()) {
       for (let member = group.takeFirst(); member !== null; member = group.takeFirst()) member.crash();

@@ -18,7 +18,7 @@ steps:
 `;
 const plan = (text: string) => planDrill(text, 'mine.yaml');
 
-test('topics may have every name that Kafka takes', () => {
+test('accepts topic names with dots, underscores and capitals, and rejects invalid ones', () => {
   const { topics, producers, steps } = plan(drill.replaceAll('orders', 'shop.Orders_v1'));
   expect([topics[0]?.name, producers[0]?.topic]).toEqual(['shop.Orders_v1', 'shop.Orders_v1']);
   expect(steps[0]).toMatchObject({ action: { who: { topic: 'shop.Orders_v1', partition: 0 } } });
@@ -33,19 +33,19 @@ test('merge keys share settings between topics', () => {
   ]);
 });
 
-test('long numbers keep their digits', () => {
+test('preserves integers beyond the safe range', () => {
   const { topics } = plan(drill.replace('min.insync.replicas: 2', 'retention.ms: 9223372036854775807'));
   expect(topics[0]?.configs).toEqual({ 'retention.ms': '9223372036854775807' });
 });
 
-test('line ends of old Macs and a copied block are read; tabs and no-break spaces are named', () => {
+test('accepts CR line endings and Markdown fences, and reports tabs and no-break spaces', () => {
   expect(plan(drill.replaceAll('\n', '\r')).name).toBe('my-drill');
   expect(plan(`\`\`\`yaml\n${drill}\`\`\`\n`).name).toBe('my-drill');
   expect(() => plan(drill.replace('  orders:', '\torders:'))).toThrow(/line [56]: there is a tab in the indentation/);
   expect(() => plan(drill.replace('teaches: ', 'teaches:\u00a0'))).toThrow(/line [34]: there is a no-break space/);
 });
 
-test('UTF-16 is read, and a text that needs quotes is named with its line', () => {
+test('reads UTF-16, and reports the line of a string that needs quotes', () => {
   expect(plan(textOfFile(Buffer.from(`\ufeff${drill}`, 'utf16le'))).title).toBe('The leader dies: Zürich');
   expect(() => plan(drill.replace('teaches: What', 'teaches: Cost: what'))).toThrow(
     'line 3: a text with ": " in it must be in quotes',
@@ -63,7 +63,7 @@ describe('a hostile drill file', () => {
     ['nesting without end', '['.repeat(20_000) + ']'.repeat(20_000), 'nested too deep'],
     ['nesting without an end', '['.repeat(20_000), 'line 1: '],
     ['a very long text', 'a'.repeat(100_000), '65536 are allowed'],
-  ])('%s is refused in words', (_, text, words) => {
+  ])('rejects %s with a readable error', (_, text, words) => {
     expect(() => parseDrillFile(text, 'mine.yaml')).toThrow(DrillFileError);
     expect(() => parseDrillFile(text, 'mine.yaml')).toThrow(words);
   });

@@ -1,5 +1,5 @@
-// The format of a drill file: YAML, checked against this schema, from which docs/drill.schema.json is generated. Errors
-// name the line and the solution. plan-drill.ts checks the names of topics and roles.
+// The schema and parser of YAML drill files. docs/drill.schema.json is generated from the schema. Errors give the line
+// and a fix. plan-drill.ts checks references to topics and roles.
 
 import * as v from 'valibot';
 import { nearest } from '../../core/nearest.ts';
@@ -10,7 +10,7 @@ import { disturbSchema, programSchema } from './program-schema.ts';
 import { causeKinds } from '../../contract/incident-views.ts';
 import { LineCounter, parseDocument, visit, type Document } from 'yaml';
 
-/** As Kafka takes them; the run's own name stands in front. */
+/** Kafka's rules for topic names, with a lower length limit that leaves room for the run's prefix. */
 const topicName = v.pipe(
   v.string(),
   v.regex(/^(?!\.{1,2}$)[A-Za-z0-9._-]{1,200}$/, 'a topic name has letters, digits, ".", "_" and "-", at most 200'),
@@ -26,7 +26,7 @@ const keys = v.union([
     hot: v.optional(
       v.array(v.strictObject({ key: v.string(), share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)) })),
     ),
-    /** Spreads each hot key over so many composite keys. */
+    /** Spreads each hot key over this many composite keys. */
     suffixes: v.optional(count),
   }),
 ]);
@@ -34,9 +34,9 @@ const keys = v.union([
 const topic = v.strictObject({
   partitions: v.optional(count, 1),
   replicationFactor: v.optional(count, 3),
-  /** Who leads its partitions at first: `active controller`, `other voter`, `broker N`. */
+  /** The initial leader of all partitions: `active controller`, `other voter` or `broker N`. */
   leadBy: v.optional(role),
-  /** Who holds no replica of it. */
+  /** A broker that gets no replica of the topic. */
   without: v.optional(role),
   configs: v.optional(v.record(v.string(), setting), {}),
 });
@@ -48,28 +48,28 @@ const producer = v.strictObject({
   rate: v.optional(v.pipe(v.number(), v.minValue(1), v.maxValue(20_000)), 200),
   keys: v.optional(keys, 100),
   valueBytes: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_536)), 100),
-  /** False: begins with a `startProducer` step. */
+  /** If false, the producer is started by a `startProducer` step. */
   atStart: v.optional(v.boolean(), true),
 });
 
 const group = v.strictObject({
   topic: topicName,
   members: v.optional(count, 1),
-  /** `consumer` is KIP-848: the coordinator assigns, and its configs say when a session ends. */
+  /** `consumer` is KIP-848, where the coordinator computes the assignment and its configs set the session timeout. */
   protocol: v.optional(v.picklist(['classic', 'consumer']), 'classic'),
   assignor: v.optional(v.picklist(['range', 'cooperative-sticky']), 'range'),
   sessionTimeout: v.optional(duration, '6s'),
-  /** What one record costs a member: its ceiling is 1 s divided by this. */
+  /** The processing time per record, which limits a member's throughput. */
   workPerRecord: v.optional(duration, 0),
-  /** `read_committed` waits where a transaction is open. */
+  /** `read_committed` does not read past an open transaction. */
   isolation: v.optional(v.picklist(['read_uncommitted', 'read_committed']), 'read_uncommitted'),
-  /** `auto.offset.reset`: where the group begins without a committed offset. */
+  /** `auto.offset.reset`: where the group starts without a committed offset. */
   offsetReset: v.optional(v.picklist(['earliest', 'latest']), 'earliest'),
-  /** Another thread does the work, while poll and auto-commit go on. */
+  /** Processes records on another thread, while polling and auto-commit continue. */
   background: v.optional(v.boolean(), false),
-  /** `max.poll.interval.ms`: a member that works longer on what one poll returned leaves its group. */
+  /** `max.poll.interval.ms`: a member that takes longer to process one poll leaves its group. */
   maxPollInterval: v.optional(duration),
-  /** The topic for records that the members can't handle; used from a `sendDeadLetters` step on. */
+  /** The topic for unprocessable records, used after a `sendDeadLetters` step. */
   deadLetters: v.optional(topicName),
 });
 
@@ -79,16 +79,16 @@ const copier = v.strictObject({
   to: topicName,
   mode: v.picklist(['at-most-once', 'at-least-once', 'exactly-once']),
   batch: v.optional(v.pipe(count, v.maxValue(500)), 50),
-  /** `transaction.timeout.ms`: after it the coordinator aborts what is still open. */
+  /** `transaction.timeout.ms`: the coordinator aborts a transaction that is open for longer. */
   transactionTimeout: v.optional(duration, '60s'),
-  /** False: begins with a `startCopier` step. */
+  /** If false, the copier is started by a `startCopier` step. */
   atStart: v.optional(v.boolean(), true),
 });
 
-/** Registers new versions of its schema. */
+/** A client that keeps registering new versions of a schema. */
 const registrar = v.strictObject({
   subject: v.pipe(v.string(), v.minLength(1), v.maxLength(200)),
-  /** Versions a second. */
+  /** Versions per second. */
   rate: v.optional(v.pipe(v.number(), v.minValue(0.1), v.maxValue(100)), 5),
 });
 
@@ -130,7 +130,7 @@ const wait = v.strictObject({
 
 /** Each step has exactly one of these, and may have `as` and `note`. */
 const actions = {
-  /** A condition, or a time. */
+  /** Waits for a condition or a duration. */
   wait: valueOrSettings(duration, wait),
   kill: role,
   stop: role,
@@ -140,9 +140,9 @@ const actions = {
   resume: role,
   rollingRestart: v.strictObject({ between: v.optional(wait) }),
   ...faultSteps,
-  /** A message; earlier files have `hold: 10s` for `wait: 10s`. */
+  /** Holds a message. In older files, `hold: 10s` means `wait: 10s`. */
   hold: valueOrSettings(duration, faultSteps.hold),
-  /** What `hold` has caught never arrives. */
+  /** Drops the messages that `hold` has caught. */
   dropMessages: v.literal(true),
   powerLoss: role,
   heal: v.optional(v.nullable(role)),
@@ -154,7 +154,7 @@ const actions = {
   stopMember: name,
   crashMember: name,
   hangMember: name,
-  /** The next record that this group gets is one that its members can't handle: they crash, one after the other. */
+  /** Makes the group's next record unprocessable, so that every member that receives it crashes. */
   poison: name,
   sendDeadLetters: name,
   work: v.strictObject({ of: name, perRecord: duration }),
@@ -164,13 +164,13 @@ const actions = {
   crashCopier: name,
   freezeCopier: name,
   thawCopier: name,
-  /** Something happens to a program at one of its requests; done when it works again. */
+  /** Disturbs a program at one of its requests, and waits until the program works again. */
   disturb: disturbSchema,
   killProgram: name,
-  /** Done when it handles new records of every partition again. */
+  /** Waits until the program processes new records from every partition. */
   programWorks: name,
   config: v.strictObject({ topic: topicName, set: v.record(v.string(), setting) }),
-  /** Null: none. */
+  /** A null `bytesPerSecond` removes the quota. */
   quota: v.strictObject({ of: name, bytesPerSecond: v.nullable(count) }),
   electPreferred: partition,
   electUnclean: partition,
@@ -183,18 +183,18 @@ const optionalActions = Object.fromEntries(
 
 const step = v.strictObject({ ...optionalActions, as: v.optional(name), note: v.optional(v.string()) });
 
-/** Makes the drill an incident: its steps break something in secret, and whoever is on call finds out what. */
+/** Makes the drill an incident: its steps are hidden, and the person on call has to find the cause. */
 const incident = v.strictObject({
   cause: v.strictObject({
     kind: v.picklist(causeKinds),
-    /** A role, a topic or a client, as the kind has it; several where each is right. */
+    /** A role, topic or client, depending on the kind of cause. In a list, each entry is a correct answer. */
     at: v.union([v.string(), v.array(v.string())]),
   }),
-  /** Told afterwards: what happened and why it looked like that. */
+  /** The explanation shown afterwards. */
   why: v.string(),
-  /** All of them hold while the clients are well. */
+  /** Conditions that all hold while the clients are healthy. */
   well: v.pipe(v.array(wait), v.minLength(1)),
-  /** Where it stood to be read, and from when. */
+  /** The signs that reveal the cause: when each appears and where it can be seen. */
   signals: v.pipe(
     v.array(
       v.strictObject({
@@ -207,7 +207,7 @@ const incident = v.strictObject({
     ),
     v.minLength(1),
   ),
-  /** Steps that mend it: `drill run` takes them, and the report tells them. */
+  /** The steps that fix the incident. `drill run` performs them. */
   cure: v.pipe(v.array(step), v.minLength(1)),
 });
 
@@ -218,7 +218,7 @@ const bound = v.union([
 
 const question = v.strictObject({
   ask: v.string(),
-  /** From bottom to top: each answer holds up to its bound, the last one beyond. */
+  /** In ascending order. Each answer applies up to its bound, and the last one to everything above. */
   answers: v.pipe(
     v.array(v.strictObject({ say: v.string(), upTo: v.optional(v.number()) })),
     v.minLength(2),
@@ -240,7 +240,7 @@ export const drillSchema = v.pipe(
         brokers: v.optional(v.pipe(count, v.maxValue(9)), 3),
         profile: v.optional(v.picklist(['laptop', 'kafka']), 'laptop'),
         configs: v.optional(v.record(v.string(), setting), {}),
-        /** For programs of your own that work on the cluster meanwhile; a drill with registrars has one in any case. */
+        /** Starts a schema registry for your own programs. A drill with registrars always has one. */
         schemaRegistry: v.optional(v.boolean(), false),
       }),
       {},
@@ -264,20 +264,20 @@ export type FileStep = DrillFile['steps'][number];
 export type FileWait = v.InferOutput<typeof wait>;
 export type Bound = v.InferOutput<typeof bound>;
 
-/** Without old spellings. */
+/** Excludes the legacy step names. */
 export const actionNames = Object.keys(actions);
 export const isActionName = (key: string): boolean => Object.hasOwn(allActions, key);
 
 const problemsShownMax = 20;
 
-/** The file can't be used: each problem names the line, what is wrong and the way out. */
+/** An invalid drill file. Each problem gives the line, the mistake and a fix. */
 export class DrillFileError extends Error {
   override readonly name = 'ClusterError';
   readonly code = 'BAD_DRILL';
   readonly advice = 'docs/DRILLS.md describes the format; docs/drill.schema.json gives editors completion';
   readonly problems: readonly string[];
   constructor(where: string, found: readonly string[]) {
-    // One slip can break the grammar of a line several times.
+    // One typo can produce the same syntax error several times.
     const problems = [...new Set(found)];
     const more = problems.length - problemsShownMax;
     const shown = more <= 0 ? problems : [...problems.slice(0, problemsShownMax), `… and ${more} more`];
@@ -286,18 +286,18 @@ export class DrillFileError extends Error {
   }
 }
 
-/** Where something stands in a drill file: `['steps', 3, 'kill']`. */
+/** The location of a value in a drill file, such as `['steps', 3, 'kill']`. */
 export type FilePath = readonly (string | number)[];
 
 export type LocatedFile = {
   readonly file: DrillFile;
-  /** `line N` of a path in the document. */
+  /** Returns `line N` for a path in the document. */
   at(path: FilePath): string;
 };
 
 const aliasesMax = 100;
 
-/** Parses and checks; `where` names the file in errors. Throws DrillFileError. */
+/** Parses and validates a drill file. `where` names the file in errors. Throws DrillFileError. */
 export function parseDrillFile(source: string, where: string): LocatedFile {
   if (source.length > drillCharactersMax) {
     throw new DrillFileError(where, [`it has ${source.length} characters, ${drillCharactersMax} are allowed`]);
@@ -328,9 +328,9 @@ export function parseDrillFile(source: string, where: string): LocatedFile {
   );
 }
 
-/** In the words of whoever writes a drill, where the library has those of YAML's grammar. */
+/** Translates the YAML library's syntax errors into advice for the author of a drill. */
 function syntaxText({ code, message }: Document['errors'][number], lines: readonly string[]): string {
-  // The library's own report of nesting that it can't follow.
+  // The library reports excessive nesting as a stack overflow.
   if (message.includes('call stack')) return 'nested too deep';
   if (code === 'BLOCK_AS_IMPLICIT_KEY')
     return 'a text with ": " in it must be in quotes, or YAML takes it for a setting';
@@ -339,13 +339,13 @@ function syntaxText({ code, message }: Document['errors'][number], lines: readon
   return message;
 }
 
-/** Without the fence of a block that was copied out of Markdown, and with line ends of today. Lines keep their numbers. */
+/** Strips a Markdown code fence and converts CR line endings, without changing line numbers. */
 function plainYaml(source: string): string {
   const text = source.replaceAll(/\r(?!\n)/g, '\n');
   return /^\s*```/.test(text) ? text.replace(/```.*/, '').replace(/```\s*$/, '') : text;
 }
 
-/** Kafka's longest times are beyond what a number holds exactly: 9223372036854775807 stays as it was written. */
+/** Keeps integers beyond the safe range, such as 9223372036854775807, as strings. */
 function keepDigits(document: Document): void {
   visit(document, {
     Scalar(_, node) {
@@ -356,7 +356,9 @@ function keepDigits(document: Document): void {
   });
 }
 
-/** The YAML library throws plain errors for an alias without an anchor, aliases without end and nesting too deep. */
+/**
+ * Converts the plain errors that the YAML library throws for unresolved aliases, excessive aliases and deep nesting.
+ */
 function orRefuse<T>(where: string, read: () => T): T {
   try {
     return read();
@@ -375,7 +377,7 @@ function lineOf(document: Document, lines: LineCounter, path: readonly (string |
   return 1;
 }
 
-/** What follows the name of the setting. */
+/** Returns the part of an error message that follows the setting's name. */
 function explain(issue: v.BaseIssue<unknown>, path: readonly (string | number)[]): string {
   if (issue.type === 'strict_object' && issue.expected === 'never') {
     const known = settingsAt(drillSchema, path.slice(0, -1));
@@ -390,7 +392,7 @@ function explain(issue: v.BaseIssue<unknown>, path: readonly (string | number)[]
   return `: ${wanted}, not ${issue.received === 'null' ? 'empty' : wordsOf(issue.received)}`;
 }
 
-/** Of the names that the library has for what it expects: those that a person would not use. */
+/** Translates valibot's type descriptions into plain English. */
 function wordsOf(type: string | null): string {
   return (type ?? 'something else')
     .replace('>=', 'at least ')
@@ -410,11 +412,11 @@ type AnySchema = {
   readonly options?: readonly AnySchema[];
 };
 
-/** The settings that may stand at a place of the file. */
+/** Returns the settings allowed at a path in the file. */
 function settingsAt(schema: unknown, path: readonly (string | number)[]): readonly string[] {
   const { entries, wrapped, item, value, options } = schema as AnySchema;
   if (wrapped !== undefined) return settingsAt(wrapped, path);
-  // Of several forms that a setting may have, the one that has settings itself.
+  // For a union, use the first variant that has settings.
   if (Array.isArray(options))
     return options.map((each) => settingsAt(each, path)).find((each) => each.length > 0) ?? [];
   const [key, ...rest] = path;

@@ -1,4 +1,4 @@
-// Drills for the page: the library, one run at a time on the current cluster, saved runs and reports.
+// Implements the drill endpoints: the library, running one drill at a time, saved runs and reports.
 
 import { errorMessage } from '../../core/error-message.ts';
 import { joinMarks } from '../timeline/drill-marks.ts';
@@ -25,12 +25,12 @@ import { junitReport } from './report/junit-report.ts';
 export type DrillHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'disk'>;
   readonly catalogDirectory: string;
-  /** Where the journals of runs are kept. */
+  /** The directory of saved runs. */
   readonly runsDirectory: string;
-  /** Where the moments of probes are kept, which are shown as runs, too. */
+  /** The directory of saved probe trials, which can also be opened as runs. */
   readonly probesDirectory: string;
   world(): DrillWorld;
-  /** For drills that can't run on the cluster at hand. */
+  /** Opens a temporary cluster for drills that cannot run on the current one. */
   readonly openCluster: OpenFreshCluster;
   push(progress: DrillProgress): void;
 };
@@ -38,7 +38,7 @@ export type DrillHostOptions = {
 type DrillEndpoint = Extract<keyof EndpointHandlers, `${'drill' | 'incident'}.${string}`>;
 
 const seedsMax = 1_000_000;
-/** How often another incident is drawn if one of the last few comes up. */
+/** A random incident is drawn again, up to `choicesMax` times, if it is among this many recent ones. */
 const knownIncidents = 4;
 const choicesMax = 20;
 
@@ -46,13 +46,13 @@ export class DrillHost {
   readonly #options: DrillHostOptions;
   readonly #library: DrillLibrary;
   readonly #kept: KeptRuns;
-  /** On the cluster at hand. */
+  /** Topics that drills created on the current cluster. */
   readonly #made: MadeTopics;
   readonly #quotas: ChangedQuotas;
   #current: { readonly runId: string; readonly run: DrillRun; readonly done: Promise<void> } | null = null;
-  /** A cluster is being made for the next run. */
+  /** Set while a temporary cluster is starting for the next run. */
   #starting: Promise<{ readonly runId: string }> | null = null;
-  /** Of the run at hand, from its beginning. */
+  /** The accumulated progress of the current run. */
   #progress: DrillProgress | null = null;
 
   constructor(options: DrillHostOptions) {
@@ -97,7 +97,7 @@ export class DrillHost {
     };
   }
 
-  /** Once the cluster serves: sets back the quotas of a run that the app did not outlive. */
+  /** Restores the quotas of a run that was interrupted when the app ended. Call it once the cluster is ready. */
   async takeBackLeft(): Promise<void> {
     if (this.#quotas.isEmpty || this.#current !== null) return;
     const { runtime, bootstrap } = this.#options.world();
@@ -110,14 +110,14 @@ export class DrillHost {
     }
   }
 
-  /** Ends what runs; resolves when the cluster is healed. */
+  /** Aborts the current run and resolves when its faults are undone. */
   async stop(): Promise<void> {
     await this.#starting?.catch(() => undefined);
     this.#current?.run.abort();
     await this.#current?.done;
   }
 
-  /** Runs a drill of the library, or a file, to its end; an incident mends itself. */
+  /** Runs a library drill or a drill file to completion. An incident is fixed automatically. */
   async run(nameOrFile: string, seed: number): Promise<DrillRunRecord> {
     const { runId } = await this.#start(this.#library.find(nameOrFile).source, seed, { isOnCall: false });
     await this.#current?.done;
@@ -168,7 +168,7 @@ export class DrillHost {
     return this.#starting;
   }
 
-  /** `own`: a cluster that was made for the run; null: it takes the one at hand. */
+  /** `own` is the run's temporary cluster, or null to use the current cluster. */
   #begin(plan: DrillPlan, seed: number | null, how: HowToRun, own: FreshCluster | null): { readonly runId: string } {
     const { clock, random } = this.#options.runtime;
     const isSecret = plan.incident !== null && how.isOnCall === true;
@@ -186,12 +186,12 @@ export class DrillHost {
       onProgress: (told) => {
         const progress = { ...told, isOnOwnCluster };
         this.#progress = joined(this.#progress, progress);
-        // The end is told when the journal can be read.
+        // `#onEnd` publishes the end, once the saved run can be read.
         if (!progress.isOver) this.#options.push(progress);
       },
     });
     const done = run.run().then(async (record) => {
-      // What is left of a cluster that does not end in order is removed at the next start of one.
+      // If the cluster fails to close, its files are removed when the next temporary cluster starts.
       await own?.close().catch(() => undefined);
       this.#onEnd(record);
     });
@@ -236,10 +236,10 @@ export class DrillHost {
 type HowToRun = Pick<DrillRunOptions, 'predictions' | 'isOnCall'>;
 type Started = { readonly runId: string } | Promise<{ readonly runId: string }>;
 
-/** Its name gives nothing away. */
+/** The run id prefix for incidents, which must not reveal the cause. */
 const incidentRun = 'incident-';
 
-/** What was told so far and what is new, as one. */
+/** Merges a progress update into the accumulated progress. */
 function joined(known: DrillProgress | null, added: DrillProgress): DrillProgress {
   if (known?.runId !== added.runId) return added;
   const from = added.steps[0]?.index ?? known.steps.length;
@@ -251,10 +251,13 @@ function joined(known: DrillProgress | null, added: DrillProgress): DrillProgres
   };
 }
 
-/** Throws ClusterError where the cluster at hand would do, if all its brokers ran. */
+/**
+ * Whether the drill needs a temporary cluster. Throws ClusterError if the current one fits but has too few running
+ * brokers.
+ */
 function needsOwnCluster(plan: DrillPlan, world: DrillWorld): boolean {
   const { brokers, schemaRegistryUrl } = world.view();
-  // A program knows its topics by name: they can't have a prefix.
+  // A user's program refers to its topics by name, so they cannot have a prefix.
   const lacksRegistry = plan.registrars.length > 0 && !schemaRegistryUrl?.startsWith('http:');
   if (
     lacksRegistry ||
@@ -272,7 +275,7 @@ function needsOwnCluster(plan: DrillPlan, world: DrillWorld): boolean {
   );
 }
 
-/** A file that somebody sent may bring any command: who runs it has seen it. */
+/** A drill file can run any command, so the user must see and approve it first. */
 function requireNoPrograms({ programs: [program] }: DrillPlan): void {
   if (program === undefined) return;
   throw new ClusterError(

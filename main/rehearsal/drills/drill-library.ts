@@ -1,4 +1,4 @@
-// The drills that come with Highwater, and files of users. Each is planned when it is read, so errors appear at once.
+// Loads the built-in drills and users' drill files. Each is planned on load, so that errors appear immediately.
 
 import type { DrillSummary } from '../../contract/drill-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -8,14 +8,14 @@ import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import type { DrillPlan } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
 
-/** The order of the library: what a newcomer runs first comes first. */
+/** The levels in display order, starting with the drills for newcomers. */
 export const levels: readonly string[] = ['first', 'basic', 'advanced'];
 const fileBytesMax = 262_144;
 
 export class DrillLibrary {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** Reading and checking two dozen files takes a tenth of a second, and those of the catalog never change. */
+  /** Cached, because parsing two dozen files takes 100 ms and the catalog never changes. */
   #plans: readonly DrillPlan[] | null = null;
 
   /** `directory` holds the files of the catalog. */
@@ -24,7 +24,7 @@ export class DrillLibrary {
     this.#directory = directory;
   }
 
-  /** What does as it says. */
+  /** Returns the plans that are not incidents. */
   drills(): readonly DrillPlan[] {
     return this.plans().filter((plan) => plan.incident === null);
   }
@@ -33,7 +33,7 @@ export class DrillLibrary {
     return this.plans().filter((plan) => plan.incident !== null);
   }
 
-  /** Both. */
+  /** Returns both drills and incidents, sorted by level and name. */
   plans(): readonly DrillPlan[] {
     this.#plans ??= this.#disk
       .list(this.#directory)
@@ -43,7 +43,7 @@ export class DrillLibrary {
     return this.#plans;
   }
 
-  /** A drill of the catalog by its name, or the file at that path. */
+  /** Loads a catalog drill by name, or a drill file by path. */
   find(nameOrPath: string): DrillPlan {
     if (/^[a-z0-9][a-z0-9-]*$/.test(nameOrPath)) {
       const path = `${this.#directory}/${nameOrPath}.yaml`;

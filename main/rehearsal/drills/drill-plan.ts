@@ -1,5 +1,4 @@
-// A drill as the runner needs it: durations in milliseconds, each step one discriminated action. Made from a file by
-// plan-drill.ts.
+// The executable form of a drill, produced by plan-drill.ts: durations are in milliseconds and each step is one action.
 
 import type { CauseKind } from '../../contract/incident-views.ts';
 import type { Moment } from '../../contract/probe-views.ts';
@@ -15,7 +14,7 @@ export type Wait =
   | { readonly kind: 'acknowledged' | 'consumed' | 'failed'; readonly by: string; readonly more: number }
   | { readonly kind: 'refused'; readonly by: string; readonly error: string | null; readonly more: number }
   | { readonly kind: 'answered'; readonly by: string; readonly withinMs: number }
-  /** All of these hold, or one does not: the clients of an incident are well, or suffer. */
+  /** `well`: all conditions hold, so an incident's clients are healthy. `unwell`: at least one does not hold. */
   | { readonly kind: 'well' | 'unwell'; readonly all: readonly Wait[] }
   | { readonly kind: 'writesResume'; readonly by: string }
   | { readonly kind: 'writesStall'; readonly by: string; readonly forMs: number }
@@ -46,10 +45,10 @@ export type Action =
       readonly kind: 'fault';
       readonly fault: FaultKind;
       readonly of: Role;
-      /** Empty: who usually is at the other end. */
+      /** If empty, the fault's default peer is used. */
       readonly from: readonly Peer[];
       readonly direction: FaultDirection;
-      /** As the fault has them. */
+      /** The fault's parameters, in the fault's own names and units. */
       readonly amounts: Readonly<Record<string, unknown>>;
     }
   | { readonly kind: 'dropMessages' }
@@ -74,7 +73,7 @@ export type Step = {
   readonly action: Action;
   /** The name that later steps use for the broker of this one. */
   readonly as: string | null;
-  /** A sentence; the file's own note where it has one. */
+  /** The step's description: its `note` from the file, or a generated sentence. */
   readonly text: string;
 };
 
@@ -82,9 +81,9 @@ export type TopicPlan = {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** Its first replica; null: as Kafka places it. */
+  /** The preferred leader, or null to let the controller place the replicas. */
   readonly leadBy: Role | null;
-  /** Holds no replica. */
+  /** A broker that gets no replica. */
   readonly without: Role | null;
   readonly configs: Readonly<Record<string, string>>;
 };
@@ -97,10 +96,10 @@ export type Signal = {
   readonly command: string | null;
 };
 
-/** What the steps of an incident broke, how it shows, and what mends it. */
+/** An incident's cause, its visible signs and the steps that fix it. */
 export type IncidentPlan = {
   readonly cause: CauseKind;
-  /** Roles of brokers; names of topics and clients. */
+  /** The location of the cause: broker roles, or names of topics or clients. */
   readonly at: readonly (Role | string)[];
   readonly why: string;
   readonly well: readonly Wait[];
@@ -117,7 +116,7 @@ export type DrillPlan = {
   readonly tags: readonly string[];
   readonly brokers: number;
   readonly profile: 'laptop' | 'kafka';
-  /** A cluster that is made for the drill gets one. */
+  /** Whether the drill's temporary cluster needs a schema registry. */
   readonly schemaRegistry: boolean;
   readonly configs: Readonly<Record<string, string>>;
   readonly topics: readonly TopicPlan[];
@@ -128,7 +127,7 @@ export type DrillPlan = {
   readonly registrars: readonly RegistrarPlan[];
   readonly questions: DrillFile['predict'];
   readonly steps: readonly Step[];
-  /** Null: a drill, which does what it says. */
+  /** Null for an ordinary drill. */
   readonly incident: IncidentPlan | null;
   readonly expectations: readonly { readonly measure: string; readonly bound: Bound }[];
   readonly source: string;

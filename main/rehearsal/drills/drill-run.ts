@@ -1,5 +1,5 @@
-// One run of a drill: creates topics and clients, takes the steps in order, ends all faults, reads the logs and computes the
-// verdict. Knows clusters only through DrillWorld. Records everything that a replay needs.
+// One run of a drill: creates topics and clients, performs the steps in order, ends all faults, reads the logs and
+// computes the verdict. It accesses the cluster only through DrillWorld, and records everything needed for a replay.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { DrillProgress, DrillRunRecord, DrillVerdict, RunState } from '../../contract/drill-views.ts';
@@ -35,31 +35,31 @@ export type DrillRunOptions = {
   readonly world: DrillWorld;
   readonly runId: string;
   readonly seed: number;
-  /** What the person expected, by question; null where nobody asked. */
+  /** The user's predicted answer to each question, or null if there is none. */
   readonly predictions?: readonly (string | null)[];
-  /** Somebody is on call: an incident is kept secret, and mended by hand. Otherwise it mends itself as its file says. */
+  /** If true, an incident's cause is hidden and the user must fix it. Otherwise the file's `cure` steps fix it. */
   readonly isOnCall?: boolean;
   readonly onProgress?: (progress: DrillProgress) => void;
-  /** On a cluster that outlives the run. Nobody looks at what earlier ones left there any more. */
+  /** Set on a persistent cluster, where the topics and groups of earlier runs are removed first. */
   readonly earlier?: EarlierRuns;
-  /** Where the quotas that it changes are noted, on such a cluster. */
+  /** Records the quota changes on a persistent cluster. */
   readonly quotas?: ChangedQuotas;
-  /** Told the id of each topic that was made. */
+  /** Called with the id of each created topic. */
   readonly onTopicMade?: (topicId: string) => void;
 };
 
 const sampleMs = 100;
 const placementMs = 30_000;
-/** Nobody knows when an incident begins: the seed chooses. */
+/** The range of the seeded random delay before an incident begins. */
 const calmMs = { least: 3000, most: 12_000 };
-/** Who is on call has gone home after this; producers have records for a little longer. */
+/** An incident ends after this time even if it was not closed. Producers reach their record limit slightly later. */
 const onCallMsMax = 1_200_000;
-/** With nobody on call: shorter would be no symptom. */
+/** How long an unattended incident lasts before it is fixed. Anything shorter would not count as a symptom. */
 const sufferingMs = 2500;
-/** Clients that don't end within this time wait for a cluster that is gone. */
+/** Clients that take longer than this to stop are assumed to be waiting for an unavailable cluster. */
 const endingMs = 10_000;
 
-/** The run was ended by hand. */
+/** The user stopped the run. */
 class Aborted extends Error {
   override readonly name = 'Aborted';
 }
@@ -97,7 +97,7 @@ export class DrillRun {
     this.#incident = plan.incident === null ? null : new IncidentWatch(plan.incident, originMs);
     this.onCall = plan.incident !== null && options.isOnCall === true ? this.#callSomebody() : null;
     this.#steps = new StepRunner({
-      // What somebody on call is to find is done in secret.
+      // Hide the steps from the person on call.
       world: this.onCall === null ? world : { ...world, control: world.veil.over(world.control) },
       client: this.#client,
       clients: this.#clients,
@@ -107,12 +107,12 @@ export class DrillRun {
     });
   }
 
-  /** Ends the run at the next look; the cluster is healed all the same. */
+  /** Ends the run at the next poll. Its faults are still undone. */
   abort(): void {
     this.#isAborted = true;
   }
 
-  /** Runs to the end; never throws: what went wrong is in the verdict. */
+  /** Runs the drill to completion. Never throws: failures are reported in the verdict. */
   async run(): Promise<DrillRunRecord> {
     const { world, plan } = this.#options;
     const { snapshot, end } = world.follow((delta) => this.#onDelta(delta));
@@ -132,7 +132,7 @@ export class DrillRun {
       await startLoad(plan, this.#clients);
       this.#say('running');
       if (this.onCall !== null) await this.#clock.pause(calmMs.least + this.#random.below(calmMs.most - calmMs.least));
-      // Who gives up while all is well is not shown anything.
+      // Skip the steps if the incident was closed before it began.
       const steps = this.onCall?.isClosed === true ? [] : plan.steps;
       for (const step of steps) await this.#step(step);
       if (plan.incident !== null && steps.length > 0) await this.#mended(plan.incident);
@@ -216,7 +216,7 @@ export class DrillRun {
     });
   }
 
-  /** Resolves when the incident is closed; with nobody on call it is mended as its file says. */
+  /** Resolves when the incident is closed and its outcome is known. With no one on call, the `cure` steps fix it. */
   async #mended(incident: IncidentPlan): Promise<void> {
     const { world } = this.#options;
     const isTopic = causes[incident.cause].at === 'topic';
@@ -236,7 +236,7 @@ export class DrillRun {
     await this.#incident?.untilDecided(this.#clock, () => onCall?.isRepairing === true);
   }
 
-  /** Whatever the run waits for, this goes on: samples, progress, the abort button. */
+  /** Called during every wait: checks for an abort, takes samples and publishes progress. */
   #look(): void {
     this.#checkAborted();
     const { nowMs } = this.#clock;
@@ -322,7 +322,7 @@ export class DrillRun {
       source: plan.source,
       profile: view.profile ?? '',
       brokers: view.brokers.length,
-      // The events before the run belong to others.
+      // Events from before the run are not part of it.
       snapshot: { ...snapshot, events: [] },
       deltas: this.#recording.deltas,
       events: this.#recording.timedEvents(),

@@ -1,21 +1,21 @@
-// Names of topics in a drill's file and in its cluster. Pure.
+// Maps the topic names in a drill file to those in the cluster.
 
 import type { ClusterView } from '../../contract/views.ts';
 import { schemasTopic } from '../../core/internal-topics.ts';
 import type { DrillPlan } from './drill-plan.ts';
 
-/** `prefix` stands before the names of the drill's own topics. */
+/** Prepends `prefix`, except to the schemas topic. */
 export function topicNameIn(prefix: string, name: string): string {
   return name === schemasTopic ? name : prefix + name;
 }
 
-/** Those that a run shows, by their names in the cluster. */
+/** Returns the cluster names of the topics that a run displays. */
 export function topicsShown(plan: Pick<DrillPlan, 'topics' | 'registrars'>, prefix: string): readonly string[] {
   const own = plan.topics.map(({ name }) => prefix + name);
   return plan.registrars.length === 0 ? own : [...own, schemasTopic];
 }
 
-/** Every partition of the drill has a leader and all its replicas in sync. `ids`: of its topics, by their names in the plan. */
+/** Whether every partition of the drill has a leader and a full ISR. `ids` maps plan names to topic ids. */
 export function arePlaced(
   plan: Pick<DrillPlan, 'topics'>,
   prefix: string,
@@ -24,7 +24,7 @@ export function arePlaced(
 ): boolean {
   return plan.topics.every((topic) => {
     const name = prefix + topic.name;
-    // The view may still show the one of an earlier run, with its offsets.
+    // The view may still show an earlier run's topic of the same name.
     if (topics.find((each) => each.topic === name)?.topicId !== ids.get(topic.name)) return false;
     const mine = partitions.filter((each) => each.topic === name);
     const isWhole = (each: (typeof mine)[number]) =>

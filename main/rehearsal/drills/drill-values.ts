@@ -1,4 +1,4 @@
-// What several settings of a drill file have in common: names, durations, roles.
+// Value schemas shared by several drill file settings: names, durations and roles.
 
 import * as v from 'valibot';
 
@@ -32,7 +32,7 @@ export const role = v.pipe(
   ),
 );
 
-/** Milliseconds of a duration or an offset. */
+/** Converts a duration or an offset to milliseconds. */
 export function durationMs(value: string | number): number {
   if (typeof value === 'number') return value;
   const match = /^([-+]?[\d.]+)(ms|s|m)$/.exec(value);
@@ -41,8 +41,8 @@ export function durationMs(value: string | number): number {
 }
 
 /**
- * One value, or settings. Unlike a union it checks the form that was written, so that errors name the setting that is
- * wrong and not all that could stand there.
+ * A schema for either a single value or an object of settings. Unlike a plain union, it validates only the form that
+ * was written, so errors name the wrong setting instead of listing every alternative.
  */
 export function valueOrSettings<Value extends v.GenericSchema, Settings extends v.GenericSchema>(
   value: Value,

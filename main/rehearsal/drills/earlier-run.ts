@@ -1,5 +1,5 @@
-// On a cluster that people use, the topics and groups of drills begin with `drill-`, and those of earlier runs make room for the
-// next one. What can't be proven to be a drill's stays.
+// Removes the leftovers of earlier runs from a user's cluster, where drill topics and groups start with `drill-`.
+// Anything that cannot be proven to belong to a drill is kept.
 
 import type { ClusterClient, TopicMetadata } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -11,17 +11,17 @@ import { originOf } from '../clients/copier.ts';
 import { nameFromText } from '../delivery-checks/history.ts';
 import { removeGroupIfEmpty, removeTopicIfThere, removeTopics } from './drill-admin.ts';
 
-/** What is known of earlier runs on the cluster at hand. */
+/** What is known about earlier runs on the current cluster. */
 export type EarlierRuns = {
-  /** By id: a drill made this topic. */
+  /** Whether a drill created the topic with this id. */
   isMade(topicId: string): boolean;
-  /** A run whose journal is kept had a topic of this name. */
+  /** Whether a saved run had a topic with this name. */
   hadTopic(name: string): boolean;
-  /** Topics that are on the cluster now. */
+  /** Reports the topics that currently exist, so that the ids of deleted ones can be forgotten. */
   notePresent(topicIds: ReadonlySet<string>): void;
 };
 
-/** Throws ClusterError when it is not a drill's, or nobody can tell. */
+/** Deletes the topic if it exists. Throws ClusterError if it holds other records than a drill's, or cannot be read. */
 export async function removeEarlierTopic(client: ClusterClient, clock: Clock, name: string): Promise<void> {
   await client.refresh([name]);
   if (client.topic(name) === null) return;
@@ -37,8 +37,8 @@ export async function removeEarlierTopic(client: ClusterClient, clock: Clock, na
 }
 
 /**
- * Removes the topics of earlier runs, and the empty groups that have offsets in such topics only. `replaced`: names that the
- * next run takes, whose topics go when theirs are made.
+ * Deletes the topics of earlier runs, and empty groups that have offsets only in such topics. Topics in `replaced` are
+ * skipped, because the next run deletes them when it creates its own.
  */
 export async function removeLeftovers(
   client: ClusterClient,
@@ -61,7 +61,7 @@ export async function removeLeftovers(
   const isDrills = async ({ name, topicId }: TopicMetadata): Promise<boolean> => {
     if (!name.startsWith(prefix)) return false;
     if (earlier.isMade(topicId)) return true;
-    // Highwater 0.1.0 did not note the ids of its topics.
+    // Highwater 0.1.0 did not record the ids of its topics.
     return earlier.hadTopic(name) && (await holdsDrillRecords(client, clock, name));
   };
   const proven = await Promise.all(topics.map(isDrills));
@@ -80,7 +80,7 @@ export async function removeLeftovers(
   );
 }
 
-/** An empty topic may be anybody's, and so may one that can't be read. */
+/** Returns false for an empty or unreadable topic, which might belong to the user. */
 async function holdsDrillRecords(client: ClusterClient, clock: Clock, name: string): Promise<boolean> {
   const messages = await firstMessages(client, clock, name).catch(() => []);
   return messages.length > 0 && messages.every(isDrillRecord);

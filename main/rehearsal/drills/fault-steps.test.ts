@@ -1,4 +1,4 @@
-// Every spelling of the first released version, 0.1, stays readable.
+// Every step name of version 0.1 must remain valid.
 import { expect, test } from 'vitest';
 import type { Action } from './drill-plan.ts';
 import { planDrill } from './plan-drill.ts';
@@ -47,7 +47,7 @@ test.each([
     'hold',
     { api: 'Produce', clientId: null, message: 'request', forMs: 30_000 },
   ],
-])('%s gives the fault that it always gave', (step, fault, amounts) => {
+])('%s produces the same fault as in earlier versions', (step, fault, amounts) => {
   const from = fault === 'hold' ? ['clients'] : [];
   expect(actionOf(step)).toEqual({ kind: 'fault', fault, ...links, from, amounts });
 });

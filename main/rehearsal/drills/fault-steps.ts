@@ -1,16 +1,16 @@
-// The steps of a drill that give brokers faults: one for each kind of fault, with the settings that core/fault-kinds.ts
-// has. Also the names that these steps had in earlier files.
+// The drill steps that inject faults: one per fault kind, with the settings from core/fault-kinds.ts, plus their legacy
+// names.
 
 import * as v from 'valibot';
 import { type Amount, faultKindNames, rowOf } from '../../core/fault-kinds.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
 import { duration, durationMs, offset, role, valueOrSettings } from './drill-values.ts';
 
-/** A fault as the file has it: roles are not looked up yet. */
+/** A fault as written in the file, with roles not yet resolved. */
 export type FaultStep = {
   readonly kind: FaultKind;
   readonly broker: string;
-  /** Empty: who usually is at the other end. */
+  /** If empty, the fault's default peer is used. */
   readonly from: readonly string[];
   readonly direction: FaultDirection;
   readonly amounts: Readonly<Record<string, unknown>>;
@@ -49,7 +49,7 @@ export const oldFaultSteps = {
   ),
 };
 
-/** The settings of a step besides whom it concerns, for docs/FAULTS.md. */
+/** Lists a step's settings, other than its target, for docs/FAULTS.md. */
 export function settingsText(kind: FaultKind): string {
   return Object.values(rowOf(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)
@@ -73,7 +73,7 @@ function stepSchema(kind: FaultKind): StepSchema {
   );
   const needsNone = needsOne !== true && own.every(({ otherwise }) => otherwise !== undefined);
   if (!needsNone) return settings;
-  // `diskFull: leader of payments-0`.
+  // The short form, such as `diskFull: leader of payments-0`.
   const alone = v.pipe(
     role,
     v.transform((broker) => toStep(kind, { of: broker })),
@@ -81,7 +81,7 @@ function stepSchema(kind: FaultKind): StepSchema {
   return valueOrSettings(alone, settings);
 }
 
-/** Of what the file has, in its units. */
+/** Returns the schemas of a fault step's settings, in the file's units. */
 function settingsOf(kind: FaultKind): v.ObjectEntries {
   const { on, amounts } = rowOf(kind);
   const own = Object.values(amounts).map((amount) => {

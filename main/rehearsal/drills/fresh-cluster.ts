@@ -1,4 +1,4 @@
-// A cluster that is made for one drill or probe and gone afterwards, as whoever hosts clusters gives it.
+// The interface of a temporary cluster that the host creates for one drill or probe.
 
 import type { DrillPlan } from './drill-plan.ts';
 import type { DrillWorld } from '../drill-world.ts';

@@ -1,5 +1,5 @@
-// Watches an incident from its clients' side: when they suffered, and from when on each sign could be read. Its report
-// sets beside it what the person on call said and did. Pure.
+// Tracks when an incident affected its clients and when each signal first became visible. The report adds the diagnoses
+// and repairs of the person on call.
 
 import { remedies, type IncidentReport, type OnCallView } from '../../contract/incident-views.ts';
 import { checkWait, type Facts } from './conditions.ts';
@@ -18,7 +18,7 @@ export class IncidentWatch {
   readonly #plan: IncidentPlan;
   readonly #originMs: number;
   readonly #symptoms = new Symptoms();
-  /** When each signal was first there, in their order. */
+  /** When each of the plan's signals first appeared. */
   readonly #seenMs: (number | null)[];
   #brokeMs: number | null = null;
   #places: readonly string[] = [];
@@ -31,7 +31,7 @@ export class IncidentWatch {
     this.#seenMs = plan.signals.map(() => null);
   }
 
-  /** The steps are done: this is broken, since then. */
+  /** Records when and where the incident's steps caused the fault. */
   broke(atMs: number, places: readonly string[]): void {
     this.#brokeMs = atMs;
     this.#places = places;
@@ -93,7 +93,8 @@ export class IncidentWatch {
   #onCall({ noticedAtMs, diagnoses, repairs }: OnCallView): IncidentReport['onCall'] {
     const isRight = ({ cause, place }: OnCallView['diagnoses'][number]) =>
       cause === this.#plan.cause && this.#places.includes(place);
-    // Said again after a detour: from the time when it was said to stay.
+    // Find the start of the final run of correct diagnoses. A correct diagnosis that was later abandoned does not
+    // count.
     const standing = diagnoses.slice(diagnoses.findLastIndex((each) => !isRight(each)) + 1)[0];
     return { noticedAtMs, diagnoses, repairs, diagnosedAtMs: standing?.atMs ?? null };
   }

@@ -22,7 +22,7 @@ const run = (runId: string, startedWallMs: number) =>
     verdict: null,
   }) as unknown as DrillRunRecord;
 
-test('a run that a full disk does not take can be read until the next one ends', () => {
+test('keeps a run in memory until the next one ends when the disk is full', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };
@@ -39,7 +39,7 @@ test('a run that a full disk does not take can be read until the next one ends',
   expect(new KeptRuns(options).list().map(({ runId }) => runId)).toEqual(['full-disk-3', 'full-disk-1']);
 });
 
-test('no older run goes for one that a full disk does not take', () => {
+test('does not delete an older run when the new one cannot be saved', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const options = { disk, runsDirectory: '/drills', probesDirectory: '/probes' };

@@ -1,17 +1,17 @@
-// The runs that a cluster's directory keeps: the newest few drills, and the moments of probes, which are runs, too.
+// Stores the most recent drill runs in a cluster's directory. Also reads probe trials, which are saved as runs.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import type { DrillRunRecord, DrillRunSummary } from '../../contract/drill-views.ts';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
 import { isMomentRun, runFileEnding, runFromText, runToText } from './run-file.ts';
 
-/** The oldest goes first. */
+/** The oldest runs beyond this limit are deleted. */
 const runsKeptMax = 40;
 
 export type KeptRunsOptions = {
   readonly disk: Disk;
   readonly runsDirectory: string;
-  /** Where the moments of probes are. */
+  /** The directory of saved probe trials. */
   readonly probesDirectory: string;
 };
 
@@ -19,9 +19,9 @@ export class KeptRuns {
   readonly #options: KeptRunsOptions;
   /** Newest first; null until the directory was read. */
   #summaries: DrillRunSummary[] | null = null;
-  /** Names of the topics of all these runs, as their clusters had them. */
+  /** The cluster names of the topics of all saved runs. */
   readonly #topics = new Set<string>();
-  /** The last one, where the disk did not take it: its verdict is there until the next run ends. */
+  /** The last run, if it could not be written. It stays readable until the next run ends. */
   #unwritten: DrillRunRecord | null = null;
 
   constructor(options: KeptRunsOptions) {
@@ -36,7 +36,7 @@ export class KeptRuns {
       disk.makeDirectory(runsDirectory);
       disk.writeFileAtomic(this.#path(record.runId), Buffer.from(runToText(record)));
       this.#unwritten = null;
-      // Only for one that is kept in their place.
+      // Delete old runs only after the new one has been saved.
       for (const { runId } of this.#summaries.splice(runsKeptMax)) disk.remove(this.#path(runId));
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
@@ -55,7 +55,7 @@ export class KeptRuns {
         try {
           return [this.#summarized(this.read(file.slice(0, -runFileEnding.length)))];
         } catch {
-          // Another program's file, or one that was cut short: it is not listed, and not touched.
+          // Skip foreign or truncated files, and leave them untouched.
           return [];
         }
       });
@@ -63,14 +63,14 @@ export class KeptRuns {
     return this.#summaries;
   }
 
-  /** One of them had a topic of this name. */
+  /** Whether any saved run had a topic with this name. */
   hadTopic(name: string): boolean {
     this.list();
     return this.#topics.has(name);
   }
 
   #summarized(run: DrillRunRecord): DrillRunSummary {
-    // Nobody has checked what a file holds.
+    // The file's contents are not validated, so the field may be missing.
     const { topics = [] } = run as Partial<DrillRunRecord>;
     for (const topic of topics) this.#topics.add(topic);
     return summaryOfRun(run);

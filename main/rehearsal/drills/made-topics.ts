@@ -1,5 +1,5 @@
-// The topics that drills made on a cluster that people use, by their ids: so the next drill knows them for its own, also after
-// the app was closed or killed. Nobody else's topic ever has such an id.
+// Persists the ids of the topics that drills created on a user's cluster, so that a later drill can identify them even
+// after a restart. Unlike names, ids can never match a user's topic.
 
 import * as v from 'valibot';
 import { NoteFile, type NotePlace } from './note-file.ts';
@@ -19,7 +19,7 @@ export class MadeTopics {
     this.#ids.write([...this.#ids.all, topicId]);
   }
 
-  /** Those that the cluster no longer has are forgotten. */
+  /** Forgets the ids of topics that no longer exist. */
   keepOnly(present: ReadonlySet<string>): void {
     const left = this.#ids.all.filter((id) => present.has(id));
     if (left.length < this.#ids.all.length) this.#ids.write(left);

@@ -1,4 +1,4 @@
-// The names of the figures in a verdict, as expectations and questions use them. Pure.
+// The names of a verdict's measures, as used in expectations and questions.
 
 const perClient = [
   'sent',
@@ -61,7 +61,7 @@ const perRun = [
 
 export const measureNames: readonly string[] = [...perClient, ...perRun];
 
-/** Whether a verdict has this figure: `lost`, or `lost.checkout` for one of the clients. */
+/** Whether `name` is a valid measure, such as `lost`, or `lost.checkout` for a single client. */
 export function isMeasure(name: string, clients: readonly string[]): boolean {
   const [measure = '', client] = name.split('.', 2);
   if (client === undefined) return measureNames.includes(measure);

@@ -1,4 +1,4 @@
-// A list that drills keep beside their journals, so that it is known after the app was closed or killed.
+// A list persisted as a JSON file beside the saved runs, so that it survives a restart or crash of the app.
 
 import * as v from 'valibot';
 import { DiskError, type Disk } from '../../runtime/runtime.ts';
@@ -12,7 +12,7 @@ export class NoteFile<Note> {
   /** Null until the file was read. */
   #notes: readonly Note[] | null = null;
 
-  /** `place` null: in memory only. */
+  /** If `place` is null, the list is kept only in memory. */
   constructor(place: NotePlace | null, name: string, schema: v.GenericSchema<Note>) {
     this.#place = place;
     this.#name = name;
@@ -23,7 +23,7 @@ export class NoteFile<Note> {
     return (this.#notes ??= this.#read());
   }
 
-  /** A full disk does not stop a drill: then they are known until the app is closed. */
+  /** Disk errors do not stop a drill. The list is then kept in memory until the app closes. */
   write(notes: readonly Note[]): void {
     this.#notes = notes;
     if (this.#place === null) return;
@@ -36,7 +36,7 @@ export class NoteFile<Note> {
     }
   }
 
-  /** A file that is missing or can't be read proves nothing. */
+  /** Treats a missing or unreadable file as an empty list. */
   #read(): readonly Note[] {
     if (this.#place === null) return [];
     const { disk, directory } = this.#place;

@@ -12,7 +12,7 @@ type Process = BrokerView['process'];
 
 const slowDisk = (brokerId: number, syncMs: number): Fault => ({ kind: 'slow-disk', brokerId, syncMs, writeMs: 0 });
 
-test('a run takes back what it changed, and nothing that others did', async () => {
+test("takeBack undoes the run's own changes and leaves those of others", async () => {
   const cluster = new SimulatedCluster(3, 1);
   await cluster.startAll();
   const { world } = cluster;
@@ -46,7 +46,7 @@ test('a run takes back what it changed, and nothing that others did', async () =
   await own.control.kill(2);
   await own.control.pause(3);
   expect(own.frozen).toEqual([3]);
-  // By a fault, and by somebody else while the run went on.
+  // A fault crashes broker 1, and a user stops broker 4 during the run.
   processes.set(1, 'crashed').set(4, 'stopped');
   for (const bytes of [100, 200]) await world.settle(own.setQuota(client, 'checkout', bytes));
   await world.settle(own.setQuota(client, 'support', 100));
@@ -60,7 +60,7 @@ test('a run takes back what it changed, and nothing that others did', async () =
   client.close();
 });
 
-test('what an earlier run could not take back does not overwrite a quota that somebody has set since', async () => {
+test("restoring an interrupted run's quotas does not overwrite a quota that was changed since", async () => {
   const cluster = new SimulatedCluster(3, 1);
   await cluster.startAll();
   const { world } = cluster;
@@ -81,7 +81,7 @@ test('what an earlier run could not take back does not overwrite a quota that so
   client.close();
 });
 
-/** Three brokers of which two are a majority. */
+/** Simulates three brokers whose start completes only when a majority is up. */
 function votersUnderControl() {
   const processes = new Map<number, Process>([1, 2, 3].map((id) => [id, 'running']));
   const waiting: (() => void)[] = [];
@@ -109,7 +109,7 @@ function votersUnderControl() {
   return { processes, own, endNow: () => waiting.splice(0).forEach((end) => end()) };
 }
 
-test('a broker that was just being stopped when the run was given up runs again, and nothing else is done to any', async () => {
+test('heal restarts a broker that was still stopping, and rejects further changes', async () => {
   const { processes, own, endNow } = votersUnderControl();
   const restart = own.control.stop(2).then(() => own.control.start(2));
   const healed = own.heal();
@@ -120,7 +120,7 @@ test('a broker that was just being stopped when the run was given up runs again,
   expect(() => own.control.addFault(slowDisk(1, 10))).toThrow('the run is over');
 });
 
-test('brokers that all went down start together: one alone would wait for the others', async () => {
+test('heal starts all brokers concurrently, because each waits for a majority', async () => {
   const { processes, own } = votersUnderControl();
   for (const id of [1, 2, 3]) await own.control.kill(id);
   await own.heal();

@@ -1,5 +1,5 @@
-// What a run changes in a cluster that people use: its faults, the brokers that it takes down, quotas of client ids. Its end
-// takes back exactly that. Faults that others have set stay, and brokers that others have stopped stay down.
+// Tracks what a run changes in a user's cluster (faults, stopped brokers and client quotas) and undoes exactly those
+// changes at the end. Faults that others injected remain, and brokers that others stopped stay down.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -13,20 +13,28 @@ type Broker = Pick<BrokerView, 'id' | 'process'>;
 type Cluster = { readonly control: ClusterControl; view(): { readonly brokers: readonly Broker[] } };
 
 export class OwnChanges {
-  /** The cluster's verbs, until the run takes back what it did. It lists and clears the run's own faults alone. */
+  /**
+   * A ClusterControl that records changes and rejects them after `heal`. It lists and clears only this run's faults.
+   */
   readonly control: ClusterControl;
   readonly #cluster: ClusterControl;
   readonly #view: Cluster['view'];
-  /** Did not run when the run began: somebody wants them so. */
+  /** Brokers that were not running when the run began, which it leaves alone. */
   readonly #idle: ReadonlySet<number>;
-  /** By identity: the cluster keeps the same objects. */
+  /** Compared by identity, since the cluster keeps the same objects. */
   readonly #faults = new Set<Fault>();
-  /** Stopped, killed or frozen by the run. */
+  /** Brokers that the run stopped, killed or froze. */
   readonly #struck = new Set<number>();
-  /** Whoever gives a run up does not wait for the step at hand: a broker may still be ending. */
+  /**
+   * Changes that may still be in progress. An abort does not wait for the current step, so a broker may still be
+   * stopping.
+   */
   readonly #underWay: Promise<void>[] = [];
   readonly #quotas: ChangedQuotas;
-  /** Before its first quota a run takes back what an earlier run left, so that all notes are its own. */
+  /**
+   * Before its first quota change, a run restores those of an interrupted run, so that all recorded changes are its
+   * own.
+   */
   #hasSetQuota = false;
   #isOver = false;
 
@@ -39,19 +47,19 @@ export class OwnChanges {
     this.control = this.#over(cluster.control);
   }
 
-  /** Those that the run may count on and do something to. */
+  /** The brokers that the run may use. */
   get brokerIds(): readonly number[] {
     return this.#view().brokers.flatMap(({ id }) => (this.#idle.has(id) ? [] : [id]));
   }
 
-  /** Frozen by the run. */
+  /** The brokers that the run froze and that are still frozen. */
   get frozen(): readonly number[] {
     return this.#view().brokers.flatMap(({ id, process }) =>
       process === 'paused' && this.#struck.has(id) ? [id] : [],
     );
   }
 
-  /** Others may use the same client id. */
+  /** Sets a quota and records its previous value, because other applications may use the same client id. */
   setQuota(client: ClusterClient, clientId: string, bytesPerSecond: number | null): Promise<void> {
     return this.#noted(this.#changeQuota(client, clientId, bytesPerSecond));
   }
@@ -73,18 +81,18 @@ export class OwnChanges {
     }
   }
 
-  /** Ends faults, and has the brokers run again. From here on the run changes nothing else. */
+  /** Clears the run's faults and restarts its brokers. Any later change is rejected. */
   async heal(): Promise<void> {
     this.#isOver = true;
     await this.control.clearFaults();
     for (const id of this.frozen) await this.#cluster.resume(id);
     await Promise.allSettled(this.#underWay);
-    // A full disk ends a broker, too.
+    // Include crashed brokers, since a fault such as a full disk can crash one.
     const isOurs = ({ id, process }: Broker) => this.#struck.has(id) || process === 'crashed';
     const down = this.#view().brokers.filter(
       (broker) => isOurs(broker) && isDown(broker.process) && !this.#idle.has(broker.id),
     );
-    // Together: one alone would wait for a majority of the voters.
+    // Start them concurrently, because each waits for a majority of the voters.
     await Promise.all(down.map(({ id }) => this.#cluster.start(id)));
   }
 
@@ -128,13 +136,13 @@ export class OwnChanges {
     return change;
   }
 
-  /** Nobody would take back what a step does that was given up half-way. */
+  /** Rejects changes from an abandoned step, which would never be undone. */
   #requireGoingOn(): void {
     if (this.#isOver) throw new ClusterError('RUN_OVER', 'the run is over, and changes nothing any more');
   }
 }
 
-/** The cluster of a run, with what the run changes in it. */
+/** A DrillWorld together with the run's changes to it. */
 export type RunWorld = DrillWorld & { readonly own: OwnChanges };
 
 function isDown(process: Broker['process']): boolean {

@@ -9,7 +9,7 @@ const catalog = fileURLToPath(new URL('./catalog/', import.meta.url));
 describe('the library', () => {
   const files = readdirSync(catalog);
 
-  test('has at least sixteen drills, each planned without a problem under its own name', () => {
+  test('has at least sixteen valid drills, each named after its file', () => {
     expect(files.length).toBeGreaterThanOrEqual(16);
     for (const file of files) {
       const plan = planDrill(readFileSync(`${catalog}${file}`, 'utf8'), file);
@@ -20,7 +20,7 @@ describe('the library', () => {
     }
   });
 
-  test('has incidents of each level, and each cause of theirs is told by one only', () => {
+  test('has incidents of every level, each with a different cause', () => {
     const plans = files.map((file) => planDrill(readFileSync(`${catalog}${file}`, 'utf8'), file));
     const incidents = plans.filter(({ incident }) => incident !== null);
     expect(incidents.length).toBeGreaterThanOrEqual(8);
@@ -74,7 +74,7 @@ ${steps}
       'line 9',
       'there is no client "nobody" (there are checkout)',
     ],
-  ])('%j is refused with its line and what is wrong', (steps, line, named) => {
+  ])('rejects %j with the line and the reason', (steps, line, named) => {
     const problems = problemsOf(file(steps));
     expect(problems).toContain(line);
     expect(problems.toLowerCase()).toContain(named.toLowerCase());
@@ -108,11 +108,11 @@ ${steps}
     ['slowDisk: { of: broker 1, write: 5ms }', 'Slow the disk of broker 1: each write takes 5 ms more'],
     ['diskError: { of: broker 1, on: [sync] }', 'Let every sync fail on the disk of broker 1'],
     ['clockSkew: { of: broker 1, by: -2m }', 'Set the clock of broker 1 back by 120 s'],
-  ])('the fault step %s says what it does', (step, text) => {
+  ])('describes the fault step %s', (step, text) => {
     expect(planDrill(file(`  - ${step}`), 'mine').steps[0]?.text).toBe(text);
   });
 
-  test('settings have Kafka’s names, presets are checked, and idempotence needs acks=all', () => {
+  test("accepts Kafka's setting names, and rejects unknown presets and idempotence without acks=all", () => {
     const hold = '  - wait: 1s';
     const [producer] = planDrill(file(hold, ', settings: { linger.ms: 20, retries: 3 }'), 'mine').producers;
     expect(producer?.settings).toMatchObject({ lingerMs: 20, retries: 3, acks: 'all', requestTimeoutMs: 1500 });

@@ -1,5 +1,5 @@
-// From a checked file to a plan: durations in milliseconds, one action a step, names that exist. Every problem is
-// told with its line. Pure.
+// Converts a drill file into a plan: durations in milliseconds, one action per step, and validated names. Every problem
+// is reported with its line.
 
 import { causes } from '../../contract/incident-views.ts';
 import { DrillFileError, parseDrillFile, type FilePath, type FileWait } from './drill-file.ts';
@@ -39,7 +39,7 @@ export function planDrill(text: string, where: string): DrillPlan {
     programs: planPrograms(planning),
     registrars: Object.entries(registrars).map(([key, each]) => ({ ...each, name: key })),
     questions: predict,
-    // The names that steps give are known to an incident.
+    // Plan the steps first, because the incident may use the names that they define with `as`.
     steps: planSteps(file.steps, ['steps'], planning),
     incident: planIncident(planning),
     expectations: Object.entries(file.expect).map(([measure, bound]) => ({ measure, bound })),

@@ -1,4 +1,4 @@
-// The form of programs in a drill file, and of the step that disturbs one.
+// The schemas of programs in a drill file and of the `disturb` step.
 
 import * as v from 'valibot';
 import { disturbances } from '../../contract/probe-views.ts';
@@ -6,25 +6,31 @@ import { disturbances } from '../../contract/probe-views.ts';
 const text = v.pipe(v.string(), v.minLength(1));
 const command = v.pipe(v.array(v.string()), v.minLength(1));
 
-/** A program of yours. `{bootstrap}` in its command is the cluster's address, also given as HIGHWATER_BOOTSTRAP. */
+/**
+ * A user's program. `{bootstrap}` in its command is replaced by the cluster's address, which is also set as
+ * HIGHWATER_BOOTSTRAP.
+ */
 export const programSchema = v.strictObject({
   command,
   env: v.optional(v.record(v.string(), v.string()), {}),
-  /** Where it runs; where the drill is run when left out. */
+  /** The working directory. Defaults to the directory in which the drill is run. */
   directory: v.optional(text),
-  /** The topic that it reads: numbered records are written there. */
+  /** The input topic, to which the drill writes numbered records. */
   from: text,
-  /** The topic that it writes. */
+  /** The output topic. */
   to: v.optional(text),
-  /** Where a result has the id of its record, like `value.orderId`; its key when left out. */
+  /** Where a result contains the id of its input record, such as `value.orderId`. Defaults to the key. */
   match: v.optional(text),
-  /** Prints the ids of all effects, for results that are not in Kafka. */
+  /** A command that prints the ids of all results, for programs whose results are not in Kafka. */
   check: v.optional(command),
-  /** The value of the records; `{id}` and `{number}` are filled in. */
+  /** The template for record values, in which `{id}` and `{number}` are replaced. */
   record: v.optional(v.string()),
-  /** It is ready once it prints a line with these words; otherwise once it has handled records of every partition. */
+  /**
+   * The program is ready once it prints this text. By default, it is ready once it has processed records from every
+   * partition.
+   */
   ready: v.optional(text),
-  /** False: it stays down when it ends by itself. */
+  /** If false, the program is not restarted when it exits on its own. */
   restarts: v.optional(v.boolean(), true),
 });
 
@@ -34,6 +40,6 @@ export const disturbSchema = v.strictObject({
   when: v.picklist(['before', 'after']),
   /** Kafka's name of the request, like OffsetCommit. */
   request: v.pipe(v.string(), v.regex(/^[A-Z][A-Za-z]+$/, 'a request is written as Kafka does, like OffsetCommit')),
-  /** The program sends this request only when it starts: it is started again for it. */
+  /** Set if the program sends this request only at startup, so that it is restarted to trigger it. */
   atStart: v.optional(v.boolean(), false),
 });

@@ -2,12 +2,15 @@ import { expect, test } from 'vitest';
 import { rebalanceDrill, rebalanceDrillName, rebalanceEvents } from '../labs/models/rebalance-lab.ts';
 import { planDrill } from './plan-drill.ts';
 
-test.each(rebalanceEvents)('the lab’s drill for "$title" is one that runs', (event) => {
-  const plan = planDrill(rebalanceDrill(event), 'the lab');
-  expect(plan.name).toBe(rebalanceDrillName(event.name));
-  expect(plan.groups.map(({ protocol, assignor }) => [protocol, assignor])).toEqual([
-    ['classic', 'range'],
-    ['classic', 'cooperative-sticky'],
-    ['consumer', 'range'],
-  ]);
-});
+test.each(rebalanceEvents)(
+  'the lab’s drill for "$title" is valid and has a group for each rebalance protocol',
+  (event) => {
+    const plan = planDrill(rebalanceDrill(event), 'the lab');
+    expect(plan.name).toBe(rebalanceDrillName(event.name));
+    expect(plan.groups.map(({ protocol, assignor }) => [protocol, assignor])).toEqual([
+      ['classic', 'range'],
+      ['classic', 'cooperative-sticky'],
+      ['consumer', 'range'],
+    ]);
+  },
+);

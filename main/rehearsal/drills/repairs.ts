@@ -1,5 +1,5 @@
-// What others do when whoever is on call asks for it. Each does what it says and no more: it ends the faults of its kind
-// on that broker if there are any, and finds nothing to do where there are none.
+// Performs the repairs that the person on call requests. A network, disk or clock repair clears only the faults of that
+// kind on that broker, and does nothing if there are none.
 
 import { faultKinds } from '../../core/fault-kinds.ts';
 import type { Fault } from '../../contract/views.ts';
@@ -42,7 +42,7 @@ function familyOf({ kind }: Fault): RepairKind {
   return on === 'link' || on === 'message' ? 'network' : on;
 }
 
-/** A link has two ends. */
+/** A link fault concerns the brokers at both ends. */
 function concerns(fault: Fault, brokerId: number): boolean {
   return fault.brokerId === brokerId || ('peer' in fault && fault.peer === brokerId);
 }

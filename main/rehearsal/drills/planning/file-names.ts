@@ -1,5 +1,5 @@
-// The names that a drill file may use: its topics, its clients, brokers by their roles, and those that its steps give. A name
-// that is none is told as a problem, with those that there are.
+// Validates the names used in a drill file: topics, clients, broker roles and names defined with `as`. An unknown name
+// is reported together with the valid ones.
 
 import { nearest } from '../../../core/nearest.ts';
 import type { DrillFile, FilePath } from '../drill-file.ts';
@@ -8,7 +8,7 @@ import { schemasTopic } from '../../../core/internal-topics.ts';
 import { isMeasure, measureNames } from '../measures.ts';
 import { parseRole, type Role } from '../roles.ts';
 
-/** Tells a problem and lets planning go on, so that all are found at once. */
+/** Reports a problem without stopping the planning, so that all problems are found in one pass. */
 export type TellProblem = (path: FilePath, message: string) => void;
 
 type ClientKind = 'producer' | 'group' | 'copier' | 'program' | 'registrar';
@@ -27,12 +27,12 @@ export class FileNames {
     return this.#file.cluster.schemaRegistry === true || Object.keys(this.#file.registrars).length > 0;
   }
 
-  /** A step gives its broker this name, for later steps. */
+  /** Registers a name that a step defines with `as`. */
   remember(name: string): void {
     this.#remembered.add(name);
   }
 
-  /** Returns the name, as the others do. */
+  /** Checks that the client exists and returns its name. */
   client(kind: ClientKind, name: string, path: FilePath): string {
     const known = Object.keys(this.#file[`${kind}s`]);
     if (!known.includes(name)) this.#missing(kind, name, known, path);
@@ -50,7 +50,7 @@ export class FileNames {
     if (!known.includes(name) && !this.#isSchemas(name)) this.#missing('topic', name, known, path);
   }
 
-  /** Null: it was none, which is told. */
+  /** Returns null, after reporting a problem, if the text is not a role or a known name. */
   role(text: string, path: FilePath): Role | null {
     const role = parseRole(text);
     if (typeof role === 'string') {
@@ -107,7 +107,7 @@ export class FileNames {
     return [producers, groups, copiers, programs, registrars].flatMap((each) => Object.keys(each));
   }
 
-  /** The registry's own topic, which no drill makes. */
+  /** Whether this is the registry's internal topic, which drills do not declare. */
   #isSchemas(topic: string): boolean {
     return this.hasRegistry && topic === schemasTopic;
   }

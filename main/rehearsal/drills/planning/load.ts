@@ -1,4 +1,4 @@
-// Topics and clients of a drill file, with everything filled in that the file leaves out. Pure.
+// Plans the topics and clients of a drill file and fills in the defaults.
 
 import { compileValue } from '../../../cluster/messages/filter-expression.ts';
 import { errorMessage } from '../../../core/error-message.ts';
@@ -16,8 +16,8 @@ import { durationMs } from '../drill-values.ts';
 import { texts, type Planning } from './planning.ts';
 
 /**
- * Client timeouts of the laptop profile: a frozen leader is given up after 1.5 s, not 30 s, and a record that can't be
- * delivered fails within a drill's patience. The kafka profile keeps Kafka's.
+ * Client timeouts for the laptop profile: a request to a frozen leader times out after 1.5 s instead of 30 s, and an
+ * undeliverable record fails before the drill times out. The kafka profile keeps Kafka's defaults.
  */
 const laptopTimeouts = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000 };
 

@@ -1,4 +1,4 @@
-// What every part of planning is given: the file, its names, and somewhere to tell problems.
+// The context shared by all planning functions: the file, its names and a callback for problems.
 
 import type { DrillFile } from '../drill-file.ts';
 import type { FileNames, TellProblem } from './file-names.ts';

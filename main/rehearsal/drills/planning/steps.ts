@@ -1,4 +1,4 @@
-// Steps of a drill file as actions: one a step. Pure.
+// Converts each step of a drill file into one action.
 
 import { faultProblem } from '../../../cluster/faults/fault-plan.ts';
 import { makeFault, rowOf } from '../../../core/fault-kinds.ts';
@@ -12,7 +12,7 @@ import { planWait } from './waits.ts';
 
 const brokerVerbs = ['kill', 'stop', 'start', 'restart', 'pause', 'resume', 'powerLoss'] as const;
 
-/** Done to a group that is named and nothing more. */
+/** Actions whose only argument is a group name. */
 const groupActions = ['addMember', 'stopMember', 'crashMember', 'hangMember', 'poison', 'sendDeadLetters'] as const;
 
 export function planSteps(steps: readonly FileStep[], path: FilePath, planning: Planning): Step[] {
@@ -52,11 +52,11 @@ function faultAction(step: FileStep, path: FilePath, planning: Planning): Action
   const { file, names, problem } = planning;
   if (step.dropMessages !== undefined) return { kind: 'dropMessages' };
   const given = Object.entries(step).find(([key]) => key in faultSteps || key in oldFaultSteps);
-  // `hold: 10s` is a time.
+  // `hold: 10s` is a duration, not a fault.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
   const { on } = rowOf(fault);
-  // A message may be one of a producer, whose name is its client id.
+  // The sender of a message may be a producer, whose name is its client id.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =
     producer === undefined ? peers.map((each) => planPeer(each, [...path, 'from'], planning)) : ['clients' as const];

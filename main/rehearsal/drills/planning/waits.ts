@@ -1,4 +1,4 @@
-// Waits of a drill file as conditions: one a wait. Pure.
+// Converts each wait of a drill file into one condition.
 
 import type { FilePath, FileWait } from '../drill-file.ts';
 import type { TimedWait, Wait } from '../drill-plan.ts';

@@ -1,4 +1,4 @@
-// The drawings of a report, as SVG: lanes of brokers, clients and transactions, and curves on the same time axis. Pure.
+// Draws a report's SVG charts: lanes for brokers, clients and transactions, and curves on the same time axis.
 
 import type { DrillRunRecord, DrillSample } from '../../../contract/drill-views.ts';
 import { formatCount } from '../../timeline/format.ts';
@@ -11,7 +11,7 @@ const labelWidth = 130;
 const laneHeight = 22;
 const chartHeight = 90;
 
-/** For readers who have never seen the app: what the shapes of the timeline mean. */
+/** Explains the timeline's shapes to readers who have never seen the app. */
 export function legendHtml(): string {
   const mark = (shape: LaneMark['shape'], tone: LaneTone, words: string) =>
     `<span><svg width="14" height="14" viewBox="-7 -7 14 14" style="color:${colours[tone]}" aria-hidden="true">${shapes[shape]}</svg>${words}</span>`;
@@ -60,7 +60,7 @@ const colours: Readonly<Record<LaneTone, string>> = {
   'epoch-5': 'var(--epoch-5)',
 };
 
-/** Round its middle; a colour-blind reader tells them by shape. */
+/** Shapes centered on the origin. They let colour-blind readers tell the marks apart. */
 const shapes: Readonly<Record<LaneMark['shape'], string>> = {
   diamond: '<path d="M0-6 6 0 0 6-6 0z" fill="currentColor"/>',
   crown: '<path d="M-6 4v-7l3 3 3-5 3 5 3-3v7z" fill="currentColor"/>',
@@ -119,7 +119,7 @@ function chart(
   const most = Math.max(1, ...run.samples.flatMap((sample) => names.map((name) => value(sample, name) ?? 0)));
   const y = (amount: number) => chartHeight - 18 - (amount / most) * (chartHeight - 32);
   const lines = names.map((name, index) => {
-    // Where nothing was measured the line has a hole.
+    // Leave a gap where there is no measurement.
     let isPenUp = true;
     const points = run.samples.flatMap((sample) => {
       const amount = value(sample, name);

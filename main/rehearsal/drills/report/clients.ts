@@ -1,4 +1,4 @@
-// A report's table of how clients came through: the phases of each outage as the Drills screen draws them. Pure.
+// The report's table of client outages, with the same phases as on the Drills screen.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration } from '../../timeline/format.ts';
@@ -15,10 +15,10 @@ i.deciding{border-color:var(--bad);background:repeating-linear-gradient(135deg,v
 i.learning{border:1px dashed var(--warn)}i.unanswered{border-color:var(--warn);background:var(--panel)}
 i.refused{border-color:var(--bad);background:var(--bad-soft)}i.writing{background:var(--ok)}`;
 
-/** Rows written at most; what is cut off is said. */
+/** The table is truncated to this many rows, with a note. */
 const rowsMax = 60;
 
-/** Empty where no client was ever refused. */
+/** Returns an empty string if no client had an outage. */
 export function clientsHtml(run: DrillRunRecord): string {
   const outages = outagesOf(run.marks, run.verdict?.elections ?? []);
   if (outages.length === 0) return '';

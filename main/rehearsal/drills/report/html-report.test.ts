@@ -73,7 +73,7 @@ const sample = (atMs: number, latencyP99Ms: number | null): DrillRunRecord['samp
   groups: {},
 });
 
-/** Each of a value's leaves in turn replaced by markup. */
+/** Yields copies of `value`, each with one leaf replaced by markup. */
 function* withMarkupSomewhere(value: unknown): Generator<unknown> {
   if (typeof value !== 'object' || value === null) {
     yield '"><img src=x>';
@@ -86,7 +86,7 @@ function* withMarkupSomewhere(value: unknown): Generator<unknown> {
   }
 }
 
-it('a run’s file from somebody else writes no markup into a report, whatever it calls a number', () => {
+it('escapes markup in every field of an untrusted run file, including numeric fields', () => {
   const [mark, group] = [{ client: 'checkout', partition: 'payments-0', count: 2, untilMs: 0 }, 'billing'];
   const election = { of: 'payments-0', epoch: 3, leader: 2, previousLeader: 1, isUnclean: false, faultAtMs: 1000 };
   const tookMs = { detectionMs: 900, voteMs: null, metadataMs: 100, discoveryMs: 400, totalMs: 1500 };
@@ -119,7 +119,7 @@ it('a run’s file from somebody else writes no markup into a report, whatever i
         text = report(spoilt);
         written += 1;
       } catch {
-        // A run that can't be told has no report.
+        // Throwing on a malformed run is acceptable.
       }
       expect(text).not.toContain('<img');
     }
@@ -127,7 +127,7 @@ it('a run’s file from somebody else writes no markup into a report, whatever i
   expect(written).toBeGreaterThan(100);
 });
 
-it('a transaction is a lane of the timeline, with who was fenced', () => {
+it('draws a timeline lane for a transaction and marks its fencing', () => {
   const report = htmlReport(
     aRun({
       events: events(
@@ -140,7 +140,7 @@ it('a transaction is a lane of the timeline, with who was fenced', () => {
   expect(report).toMatch(/<title>[^<]*fenced/);
 });
 
-it('an outage is told phase by phase, with the election that the client waited for', () => {
+it('shows the phases of an outage and the election that the client waited for', () => {
   const mark = { client: 'checkout', partition: 'payments-0', count: 2, untilMs: 0 };
   const report = htmlReport(
     aRun({
@@ -175,14 +175,14 @@ it('an outage is told phase by phase, with the election that the client waited f
   expect(report).toMatch(/aria-label="not noticed by the client for 100 ms, no new leader elected for 900 ms, [^"]*"/);
 });
 
-it('a run without trouble and without groups has neither table', () => {
+it('omits the outage and rebalance tables when there are none', () => {
   const report = htmlReport(aRun({}));
   expect(report).not.toContain('How clients came through');
   expect(report).not.toContain('<h2>Rebalances');
 });
 
-it('a rebalance has a lane for each member and one for nobody, and nothing in it is taken as markup', () => {
-  // On a cluster that has other groups, those of drills have a prefix.
+it('shows a rebalance with its members and unassigned partitions, and escapes its reason', () => {
+  // On a shared cluster, the groups of drills have a prefix.
   const groupId = 'drill-billing';
   const holds = (memberId: string, told: 'rejoined' | 'assigned', ...numbers: number[]): JournalEntry => ({
     kind: 'group.memberHolds',
@@ -232,7 +232,7 @@ it('a rebalance has a lane for each member and one for nobody, and nothing in it
   expect(report).toContain('<td>12,345</td>');
 });
 
-it('a producer that began after the first sample has its curve, with a hole where nothing was measured', () => {
+it('charts a producer that started after the first sample, with gaps for missing measurements', () => {
   const report = htmlReport(
     aRun({ samples: [{ atMs: 0, producers: {}, groups: {} }, sample(100, 5), sample(200, null), sample(300, 8)] }),
   );

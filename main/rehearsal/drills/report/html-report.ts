@@ -1,5 +1,5 @@
-// One HTML file that a colleague opens without the app, who was not there: what was tried and why, the verdict, what
-// happened, the figures behind it. Nothing in it is loaded from elsewhere and no script runs. Pure.
+// Renders a run as a self-contained HTML file for readers without the app: the scenario, the verdict, the course of
+// events and the figures. It loads no external resources and contains no scripts.
 
 import type { DrillRunRecord, DrillVerdict } from '../../../contract/drill-views.ts';
 import { reportPage, reportTime } from '../../report-page.ts';
@@ -24,10 +24,10 @@ svg text{font:11px system-ui,sans-serif;fill:var(--soft)}pre{background:var(--pa
 .course{margin:0;padding:0;list-style:none;font-variant-numeric:tabular-nums}.course li{display:flex;gap:12px;padding:2px 0}.course time{flex:none;width:56px;text-align:right;color:var(--soft)}
 ${clientsStyle}${rebalancesStyle}`;
 
-/** Heads of columns of words stand at the left, those of numbers at the right. */
+/** A column header: a string for a right-aligned numeric column, or `{ words }` for a left-aligned text column. */
 type Head = string | { readonly words: string };
 
-/** More is no summary. */
+/** The maximum number of events in the summary. */
 const courseMax = 24;
 const grouped = new Intl.NumberFormat('en-US', { maximumFractionDigits: 1 });
 
@@ -48,7 +48,7 @@ ${rebalancesHtml(run)}
   return reportPage({ title: run.title, kind: 'drill report', style, body });
 }
 
-/** What the drill's file says of itself; a file of another version may no longer be understood. */
+/** Renders the drill's description, or nothing if this version cannot parse the drill file. */
 function aboutHtml({ source }: DrillRunRecord): string {
   try {
     const { teaches, story } = planDrill(source, 'the drill');
@@ -64,7 +64,7 @@ function headHtml({ passed, summary, incident, shortTimeouts }: DrillVerdict): s
 ${incident ? `<h2>The incident</h2><pre>${text(incidentText(incident))}</pre>` : ''}`;
 }
 
-/** The few sentences that the run comes down to. */
+/** Summarizes the run by its most important events. */
 function courseHtml(run: DrillRunRecord): string {
   const narrator = new RunNarrator(run.topics);
   const lines = run.events

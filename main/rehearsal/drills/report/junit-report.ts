@@ -1,4 +1,4 @@
-// Runs as JUnit XML, for build servers: a drill is a test suite, an expectation a test case. Pure.
+// Renders runs as JUnit XML for CI: each drill is a test suite and each expectation a test case.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { escapeMarkup } from '../../escape-markup.ts';
