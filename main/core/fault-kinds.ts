@@ -100,7 +100,7 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
     on: 'link',
     does: 'cut and restored alternately every N ms, cut first',
     // Shorter intervals would be indistinguishable from timer jitter.
-    amounts: { everyMs: ms('ms', 'every', 'the turns of a flapping link', { least: 10 }) },
+    amounts: { everyMs: ms('ms', 'every', 'the interval of a flapping link', { least: 10 }) },
     state: ({ everyMs }) => `flaps every ${everyMs} ms`,
     step: ({ everyMs }, { traffic }) => `Cut and restore ${traffic} every ${timeText(everyMs)}`,
     cell: ({ everyMs }) => `flaps ${timeText(everyMs)}`,

@@ -50,7 +50,7 @@ test('a topic is filled by its schema at a rate, and stops when somebody says so
     const notes = page.getByRole('dialog', { name: 'Generate messages into notes' });
     await notes.getByRole('textbox', { name: 'Template' }).fill('{"at": "{{city}}", "n": {{5..5}}, "of": "{{key}}"}');
     await expect(notes.getByLabel('Example')).toContainText('"n": 5');
-    await notes.getByLabel('For how many seconds').fill('1');
+    await notes.getByLabel('Duration in seconds').fill('1');
     await notes.getByLabel('Messages per second').fill('50');
     await notes.getByRole('button', { name: 'Start' }).click();
     await expect(page.getByText('notes got 50 generated messages')).toBeVisible();

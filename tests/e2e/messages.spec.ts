@@ -135,7 +135,7 @@ test('all that matches is exported, and the searched range is said', async ({ pa
 test('a schema is checked while it is pasted, and reads the values', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   await page.getByLabel('Read values as').selectOption('Schemas…');
-  const dialog = page.getByRole('dialog', { name: 'Schemas of your own' });
+  const dialog = page.getByRole('dialog', { name: 'Manage saved schemas' });
   await dialog.getByLabel('Name').fill('order');
   const editor = dialog.getByRole('textbox', { name: 'Schema' });
   await editor.fill('{"type":"record","name":"Order","fields":[{"name":"id","type":"Id"}]}');
@@ -152,16 +152,16 @@ test('a schema is checked while it is pasted, and reads the values', async ({ pa
     .filter({ hasNotText: 'tombstone' })
     .first()
     .click();
-  await expect(page.getByText(/Not readable as chosen: at byte 8: \d+ bytes are left over/)).toBeVisible();
+  await expect(page.getByText(/The selected decoder failed: at byte 8: \d+ bytes are left over/)).toBeVisible();
   // What has no value is not unreadable.
-  await page.getByLabel('Expression that a message must meet').fill('value == null');
+  await page.getByLabel('Filter expression').fill('value == null');
   await page.keyboard.press('Enter');
   await messages(page)
     .getByRole('row', { name: /tombstone/ })
     .first()
     .click();
   await expect(page.getByText('null: a tombstone')).toBeVisible();
-  await expect(page.getByText('Not readable as chosen')).toHaveCount(0);
+  await expect(page.getByText('The selected decoder failed')).toHaveCount(0);
   // Offered the next time, in every topic.
   await page.reload();
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');
@@ -175,5 +175,5 @@ test('a filter expression that came with a link waits for a click', async ({ pag
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Apply filter' }).click();
   await expect(notice).toHaveCount(0);
-  await expect(page.getByLabel('Expression that a message must meet')).toHaveValue('partition == 0');
+  await expect(page.getByLabel('Filter expression')).toHaveValue('partition == 0');
 });

@@ -39,7 +39,7 @@ test('a form and the JSON of a value are the same', async ({ page }) => {
     const view = dialog.getByRole('group', { name: 'Editor of the value' });
     await view.getByRole('button', { name: 'Form' }).click();
     const form = dialog.getByRole('group', { name: 'Form of the value' });
-    await expect(form.getByText('decimal, 20 digits, 2 behind the point')).toBeVisible();
+    await expect(form.getByText('decimal, 20 digits, 2 after the decimal point')).toBeVisible();
     await expect(form.getByText('Never used twice')).toBeVisible();
     const field = (name: string): Locator => form.getByRole('textbox', { name, exact: true });
     await field('id').fill('9007199254740993');
@@ -87,7 +87,7 @@ test('without a registry messages are written by a pasted schema', async ({ page
     await createTopic(kafkaFor(cluster.ready.bootstrap), 'plain', 1, 1);
     const dialog = await openProduce(page, cluster.ready.uiUrl ?? '', 'plain');
     await dialog.getByRole('combobox', { name: 'Value as' }).selectOption('Paste a schema…');
-    const schemas = page.getByRole('dialog', { name: 'Schemas of your own' });
+    const schemas = page.getByRole('dialog', { name: 'Manage saved schemas' });
     await schemas.getByLabel('Name').fill('person');
     await schemas.getByLabel('Language').selectOption('Protobuf (.proto)');
     await schemas

@@ -49,7 +49,7 @@ async function produce(dialog: Locator, value: string): Promise<void> {
 async function expectReadable(page: Page, expression: string, kept: string, other: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
   for (const text of [kept, other]) await expect(page.getByRole('row', { name: text })).toBeVisible();
-  const where = page.getByRole('combobox', { name: 'Expression that a message must meet' });
+  const where = page.getByRole('combobox', { name: 'Filter expression' });
   await where.fill(expression);
   await where.press('Enter');
   await expect(page.getByRole('row', { name: other })).toBeHidden();
@@ -87,7 +87,7 @@ test('messages of three formats are produced, read, filtered and exported', asyn
     await expect(value).toContainText('"createdAt": "2026-');
     await expectAccessible(page, '', '[role="dialog"]');
     await value.fill('{"id": 1, "amount": 12.345, "createdAt": "2026-01-31T12:00:00Z"}');
-    await expect(orders.getByText('amount: 12.345 has more than 2 digits behind the point')).toBeVisible();
+    await expect(orders.getByText('amount: 12.345 has more than 2 digits after the decimal point')).toBeVisible();
     await expect(orders.getByRole('button', { name: 'Produce' })).toBeDisabled();
     await produce(orders, '{"id": 9007199254740992, "amount": 1, "createdAt": "2026-01-31T12:00:00Z"}');
     await produce(orders, '{"id": 9007199254740993, "amount": 12.3, "createdAt": "2026-01-31T12:00:00Z"}');

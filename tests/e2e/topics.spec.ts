@@ -256,8 +256,8 @@ test('a live view follows, pauses while the log goes on, and shows what was prod
   const grid = page.getByRole('grid', { name: 'Messages of inventory.changes' });
   await expect(grid.getByRole('row').nth(3)).toBeVisible();
   await page.getByRole('button', { name: 'Pause' }).first().click();
-  await expect(page.getByText(/paused, [1-9][\d,]* newer wait/)).toBeVisible();
-  await page.getByRole('button', { name: 'Go on' }).click();
+  await expect(page.getByText(/paused, [1-9][\d,]* new/)).toBeVisible();
+  await page.getByRole('button', { name: 'Resume' }).click();
 
   await page
     .getByRole('searchbox')
@@ -381,7 +381,7 @@ test('a live row that one picked at the top stays there to be read, and there is
   const count = await rowCount();
   await expect.poll(rowCount).toBeGreaterThan(count + 50);
   await expect(picked).toBeInViewport();
-  await page.getByRole('button', { name: 'To the newest' }).click();
+  await page.getByRole('button', { name: 'Jump to newest' }).click();
   await expect(picked).toHaveCount(0);
   await expect(grid.locator('[aria-rowindex="2"]')).toBeInViewport();
 });
@@ -391,8 +391,8 @@ test('a search that finds nothing among the newest says what it left out, and lo
   open,
 }) => {
   await open('#/messages/orders?text=nowhere&back=100');
-  await expect(page.getByText(/the newest\. [\d,]+ older ones were left out/)).toBeVisible();
-  await page.getByRole('button', { name: 'Look further back' }).click();
+  await expect(page.getByText(/the newest\. [\d,]+ older records were not searched/)).toBeVisible();
+  await page.getByRole('button', { name: 'Search further back' }).click();
   await expect(page).toHaveURL(/back=1000/);
   await expect(page.getByText(/Looked at [1-9][\d,]{2,} records/)).toBeVisible();
 });

@@ -61,7 +61,7 @@ export function notAllowed(status: number, { login, user, cloud }: RegistrySetti
   }
   if (login === 'none') return { message: 'the registry requires a login', advice: 'choose its login' };
   const advice = {
-    basic: 'check account and secret. They are the registry’s: Confluent Cloud has API keys of their own for it',
+    basic: 'check account and secret. Use the registry’s credentials: Confluent Cloud has separate API keys for it',
     bearer: 'check the token, and whether it has expired',
     oauth: `check the scope${cloud === undefined ? ', and for Confluent Cloud the logical cluster and the identity pool' : ', the logical cluster and the identity pool'}`,
   };

@@ -262,8 +262,7 @@ export class RemoteRegistry {
     const known = this.#byVersion.get(key);
     if (known !== undefined) return known;
     const schema = remoteSchema(await this.#client.ask('GET', `${pathOf(subject)}/versions/${version}`));
-    if (schema === null)
-      throw new RemoteRefusal(500, `the registry answers something else than a schema of ${subject}`);
+    if (schema === null) throw new RemoteRefusal(500, `the registry did not return a schema for ${subject}`);
     if (version !== 'latest') keep(this.#byVersion, key, schema);
     return schema;
   }

@@ -48,7 +48,7 @@ export class LoggedRegistry {
     return new Promise((resolve, reject) => {
       const timer = this.#clock.at(this.#clock.monotonicMs() + answerWithinMs, () => {
         isLate = true;
-        const message = 'the cluster did not confirm the change in time. It may still be written: ask again';
+        const message = 'the cluster did not confirm the change in time. It may still be written: retry the request';
         reject(new RegistryError('storeTimedOut', message));
       });
       written.then((done) => done !== null && resolve(done.answer), reject).finally(() => timer.cancel());

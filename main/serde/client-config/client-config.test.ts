@@ -221,7 +221,7 @@ test('keeps TLS on when the protocol has a trailing comment or is unknown', () =
   });
   expect(readClientConfig(`security.protocol=SASL-TLS\n${login}`)).toMatchObject({
     protocol: 'SASL_SSL',
-    unsupported: ['security.protocol=SASL-TLS: taken for SASL_SSL'],
+    unsupported: ['security.protocol=SASL-TLS: treated as SASL_SSL'],
   });
 });
 

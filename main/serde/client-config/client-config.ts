@@ -172,7 +172,7 @@ class ConfigReader {
     if (given !== null) {
       // Assume TLS for an unknown protocol, so that a typo never sends data in plain text.
       const safe = mechanism === null ? 'SSL' : 'SASL_SSL';
-      this.#unsupported.push(`security.protocol=${given}: taken for ${safe}`);
+      this.#unsupported.push(`security.protocol=${given}: treated as ${safe}`);
       return safe;
     }
     // MSK accepts IAM authentication only over TLS. For other mechanisms, assume no TLS, as Kafka does by default.

@@ -140,7 +140,7 @@ export function encode(text: string, encoder: EncoderName): Uint8Array {
       return new TextEncoder().encode(text);
     case 'hex': {
       const digits = text.replace(/\s|^0x/g, '');
-      if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new Error('Hex is pairs of 0–9 and a–f.');
+      if (!/^([0-9a-f]{2})*$/i.test(digits)) throw new Error('Hex must be pairs of 0–9 and a–f.');
       return Uint8Array.from(digits.match(/../g) ?? [], (pair) => parseInt(pair, 16));
     }
     case 'base64':

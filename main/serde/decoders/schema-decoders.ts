@@ -169,7 +169,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
     const named = places === null ? null : types.nameAt(places);
     // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
     if (places !== null && named === null && schema.isMainFirst === true) {
-      throw new SchemaProblem(`${schema.name} has no message at the place ${places.join('.')}`);
+      throw new SchemaProblem(`${schema.name} has no message at index ${places.join('.')}`);
     }
     const message = types.find(schema.message ?? named);
     return { value: reader.read(bytes, from, message), note: places === null ? null : `schema id ${schemaId(bytes)}` };
@@ -198,9 +198,9 @@ export function protobufStart(bytes: Uint8Array): { from: number; places: readon
   if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };
   if (bytes.length === framingBytes) return { from: framingBytes, places: [0] };
   const reader = new ByteReader(bytes, framingBytes);
-  const count = Number(reader.zigzag('the place of the message'));
+  const count = Number(reader.zigzag('the message index'));
   if (count < 0 || count > reader.left) reader.fail(`a message can’t be nested ${count} deep`);
-  const places = Array.from({ length: count }, () => Number(reader.zigzag('the place of the message')));
+  const places = Array.from({ length: count }, () => Number(reader.zigzag('the message index')));
   return { from: reader.at, places: count === 0 ? [0] : places };
 }
 

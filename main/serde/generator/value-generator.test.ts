@@ -88,7 +88,7 @@ test('JSON Schema: respects limits, formats, patterns, references and alternativ
 
 test('reports a JSON Schema that no value satisfies', () => {
   const text = JSON.stringify({ type: 'object', properties: { a: { type: 'string', not: {} } }, required: ['a'] });
-  expect(() => generated({ kind: 'JSON', text }, 1)).toThrow('no value was found that fits (a: ');
+  expect(() => generated({ kind: 'JSON', text }, 1)).toThrow('no valid value could be generated (a: ');
 });
 
 test('fills the placeholders of a template and keeps the other text', () => {

@@ -52,5 +52,7 @@ function checked(make: () => Json, check: (value: Json) => void): Json {
       problem = error;
     }
   }
-  throw new InvalidSchema(`no value was found that fits (${problem?.message}). Give the schema "examples" there`);
+  throw new InvalidSchema(
+    `no valid value could be generated (${problem?.message}). Add "examples" to that part of the schema`,
+  );
 }

@@ -185,7 +185,7 @@ test.each<[string, Written[]]>([
 
 test('an unclosed quote invalidates only its own line, which is reported', async () => {
   expect(await problemsOf(file('open-quote.csv'))).toEqual([
-    expect.stringMatching(/^2: a quote that opens in this line/),
+    expect.stringMatching(/^2: a quote that opens on this line/),
   ]);
 });
 
@@ -261,13 +261,13 @@ test('quoted cells can contain separators, quotes and newlines, and "" is an emp
 });
 
 test.each([
-  ['a title above the table', 'Report,,\n\nkey,value,note\na,1,x\nb,2,\n', ['1: it stands above the table']],
+  ['a title above the table', 'Report,,\n\nkey,value,note\na,1,x\nb,2,\n', ['1: this line is above the table']],
   ['a separator at the end of each line', 'key,value,\na,1,\nb,2,\n', []],
   ['a space behind each separator', 'key, value, note\na, 1, "x, y"\nb, 2, z\n', []],
   [
     'a pasted block',
     '```csv\nkey,value\na,1\nb,2\n```\n',
-    ['1: it stands above the table', expect.stringMatching(/^5: it has 1 cell /)],
+    ['1: this line is above the table', expect.stringMatching(/^5: it has 1 cell /)],
   ],
   ['line ends of old Macs, and others in quotes', 'key,value,note\ra,1,"x\ny"\rb,2,\r', []],
 ])('imports a table with %s', async (_, text, problems) => {

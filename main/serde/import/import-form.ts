@@ -9,7 +9,7 @@ import { columnNames, TableReader, TableRows, type TableLine, type TableShape } 
 export type ImportForm =
   /** `byLine` means one value per line, so that an invalid value does not affect the others. */
   | { readonly kind: 'json'; readonly byLine: boolean }
-  /** `head` says whether the first line is a header, and is null if that is ambiguous. */
+  /** `head` indicates whether the first line is a header, and is null if that is ambiguous. */
   | { readonly kind: 'table'; readonly separator: string; readonly head: boolean | null }
   /** Output of kcat and kafka-console-consumer: the key, a separator, and then the value up to the end of the line. */
   | { readonly kind: 'keyed'; readonly separator: string }
@@ -161,7 +161,7 @@ function keyedRow(line: number, text: string, separator: string): Row {
   const part = (one: string): string | null => (isStamped && one === 'null' ? null : one);
   cells.set('key', at <= 0 ? null : part(rest.slice(0, at)));
   cells.set('value', part(rest.slice(at + 1)));
-  return { line, text, cells, problem: at < 0 && !isStamped ? 'there is no separator behind a key' : null };
+  return { line, text, cells, problem: at < 0 && !isStamped ? 'there is no separator after the key' : null };
 }
 
 type Sample = {

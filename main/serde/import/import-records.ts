@@ -190,7 +190,8 @@ function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boo
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
   const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : momentOf(text, order);
-  if (moment === 'unclear') throw new RecordTextError(`"${text}" can be read in two ways: choose what comes first`);
+  if (moment === 'unclear')
+    throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
   if (moment === null) throw new RecordTextError(`"${text}" is not a time`);
   return moment;
 }

@@ -11,7 +11,7 @@ export type TableLine = {
   readonly problem: string | null;
 };
 
-const openQuote = 'a quote that opens in this line is not closed before a separator or the end of the line';
+const openQuote = 'a quote that opens on this line is not closed before a separator or the end of the line';
 
 export class TableReader {
   readonly #separator: string;
@@ -155,7 +155,7 @@ export class TableRows implements RowReader {
       const place = this.#seen++;
       if (place < firstTitle || (hasHead && place === head)) continue;
       const isTitle = place < head;
-      rows.push(this.#row(isTitle ? { ...found, problem: 'it stands above the table' } : found));
+      rows.push(this.#row(isTitle ? { ...found, problem: 'this line is above the table' } : found));
     }
     return rows;
   }

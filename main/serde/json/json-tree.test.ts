@@ -11,14 +11,14 @@ test('a duplicate key keeps its first position and its last value', () => {
 });
 
 test.each([
-  ['{"a":1,}', 'line 1, column 8: a text in quotes is missing or not closed'],
+  ['{"a":1,}', 'line 1, column 8: a quoted string is missing or not closed'],
   ['{"a"\n 1}', 'line 2, column 2: ":" is missing after "a"'],
   ['[1 2]', 'line 1, column 4: "," or "]" is missing'],
-  ['"a\nb"', 'line 1, column 1: a text in quotes is missing or not closed'],
-  ['{} {}', 'line 1, column 4: something follows the JSON value'],
-  ['01', 'line 1, column 2: something follows the JSON value'],
+  ['"a\nb"', 'line 1, column 1: a quoted string is missing or not closed'],
+  ['{} {}', 'line 1, column 4: unexpected text after the JSON value'],
+  ['01', 'line 1, column 2: unexpected text after the JSON value'],
   ['', 'line 1, column 1: a JSON value is missing'],
-  ['1 // one', 'line 1, column 3: something follows the JSON value'],
+  ['1 // one', 'line 1, column 3: unexpected text after the JSON value'],
 ])('rejects %j with the line and column', (text, message) => {
   expect(() => parseJson(text)).toThrow(new JsonProblem(message));
 });

@@ -57,7 +57,7 @@ class Parser {
   document(): Json {
     const value = this.#value();
     this.#skipSpace();
-    if (this.#at < this.#text.length) this.#fail('something follows the JSON value');
+    if (this.#at < this.#text.length) this.#fail('unexpected text after the JSON value');
     return value;
   }
 
@@ -119,7 +119,7 @@ class Parser {
       this.#at = end ?? this.#at;
       return value;
     } catch {
-      return this.#fail('a text in quotes is missing or not closed');
+      return this.#fail('a quoted string is missing or not closed');
     }
   }
 

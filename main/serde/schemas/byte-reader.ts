@@ -80,7 +80,7 @@ export class ByteReader {
   }
 
   text(bytes: Uint8Array, what: string): string {
-    return utf8Of(bytes) ?? this.fail(`${what} is no UTF-8 text`);
+    return utf8Of(bytes) ?? this.fail(`${what} is not UTF-8 text`);
   }
 
   within<Result>(name: string, read: () => Result): Result {

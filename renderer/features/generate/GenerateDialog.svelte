@@ -119,7 +119,7 @@
       {/snippet}
     </Field>
     <NumberField
-      label="Different keys"
+      label="Distinct keys"
       min={1}
       max={1_000_000}
       required
@@ -128,7 +128,7 @@
     />
     <div class="wide">
       <ChoiceField
-        label="How often each key comes"
+        label="Key distribution"
         choices={skewChoices}
         value={skew}
         onchange={(value) => (skew = value)}
@@ -136,8 +136,8 @@
       />
     </div>
     <NumberField label="Messages per second" min={1} max={20_000} required bind:value={perSecond} />
-    <NumberField label="For how many seconds" min={1} max={86_400} placeholder="until stopped" bind:value={seconds} />
-    <Field label="Seed" hint="the same one makes the same messages">
+    <NumberField label="Duration in seconds" min={1} max={86_400} placeholder="until stopped" bind:value={seconds} />
+    <Field label="Seed" hint="the same seed generates the same messages">
       {#snippet control(props)}<input {...props} type="text" maxlength="100" bind:value={seed} />{/snippet}
     </Field>
     {#snippet before()}<span class="quiet">Stops when this page is closed.</span>{/snippet}

@@ -66,7 +66,7 @@ export class GenerateForm {
       }
       if (values.usual !== null) await this.chooseSubject(values.usual.subject);
     } catch (error) {
-      const advice = 'Until then only a template is offered: consumers that need a schema can’t read what it makes.';
+      const advice = 'Only a template is available for now. Consumers that need a schema can’t read its messages.';
       this.problem = { refusal: { ...toRefusal(error), advice }, onretry: () => this.load(topic, hasRegistry) };
     }
   }

@@ -8,7 +8,11 @@
   import { type Decoders, type Part, readHeader, readPart, shownText, timestampText } from './message-parts.ts';
   import { diffLines, linesMax } from './line-diff.ts';
 
-  type Props = { open: boolean; /** Whole. */ messages: readonly [MessageView, MessageView]; decoders: Decoders };
+  type Props = {
+    open: boolean;
+    /** Complete messages, not previews. */ messages: readonly [MessageView, MessageView];
+    decoders: Decoders;
+  };
   let { open = $bindable(), messages, decoders }: Props = $props();
 
   const textOf = (message: MessageView, part: Part): string => {
@@ -58,10 +62,10 @@
     </table>
     <h3>
       {differing > 0
-        ? 'Values, line by line: − only in the first, + only in the second'
+        ? 'Value diff: − only in the first, + only in the second'
         : messages[0].value === messages[1].value
           ? 'The values are the same'
-          : 'The values read the same, but their bytes differ'}
+          : 'The values look the same, but their bytes differ'}
     </h3>
     <!-- A region that scrolls must be reachable by keyboard. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

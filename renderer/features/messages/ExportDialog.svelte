@@ -81,9 +81,7 @@
           'by hand': ', then cancelled.',
           'too large': `; the file ends at ${formatBytes(exportBytesMax)}.`,
         }[result.ended] +
-        (isList || feed.unanswered.length === 0
-          ? ''
-          : ` Left out, without a leader: partition ${listed(feed.unanswered)}.`);
+        (isList || feed.unanswered.length === 0 ? '' : ` Skipped (no leader): partition ${listed(feed.unanswered)}.`);
     } finally {
       running = null;
     }
@@ -93,7 +91,7 @@
 <Dialog bind:open title="Export messages" width={480}>
   <DialogForm onsubmit={save} onclose={() => (open = false)} submit="Save" close="Close">
     <fieldset>
-      <legend>Which</legend>
+      <legend>Messages</legend>
       <label
         ><input
           type="radio"
@@ -102,12 +100,11 @@
           disabled={chosen.length === 0}
           onchange={() => (picked = 'chosen')}
         />
-        Those chosen ({formatCount(chosen.length)})</label
+        Selected messages ({formatCount(chosen.length)})</label
       >
       <label
-        ><input type="radio" name="what" checked={what === 'shown'} onchange={() => (picked = 'shown')} /> Those shown ({formatCount(
-          shown.length,
-        )})</label
+        ><input type="radio" name="what" checked={what === 'shown'} onchange={() => (picked = 'shown')} /> Visible
+        messages ({formatCount(shown.length)})</label
       >
       <label
         ><input type="radio" name="what" checked={what === 'all'} onchange={() => (picked = 'all')} />
@@ -135,7 +132,7 @@
     </Field>
     <p class="note">
       {format === 'raw'
-        ? 'Keys, headers, null and line ends inside values are lost. To import the file again, choose JSON or CSV.'
+        ? 'Keys and headers are omitted, and nulls and line breaks in values can’t be recovered. To import the file again, choose JSON or CSV.'
         : 'Whole messages, byte for byte: the file can be imported again.'}
     </p>
     {#snippet before()}

@@ -341,7 +341,7 @@
     <Button
       size="small"
       disabled={chosen.length !== 2}
-      tip={chosen.length === 2 ? undefined : 'Takes exactly two'}
+      tip={chosen.length === 2 ? undefined : 'Select exactly two messages'}
       onclick={() => void compare()}>Compare</Button
     >
     <Button size="small" onclick={() => (exportOpen = true)}>Export…</Button>
@@ -351,9 +351,9 @@
     <Button size="small" look="quiet" onclick={() => (marked = new Map())}>Select none</Button>
   </Toolbar>
 {/if}
-<Toolbar label="Where to begin">
+<Toolbar label="Start position">
   <Segmented
-    label="Where to begin"
+    label="Start position"
     value={begin}
     choices={[
       { value: 'last', label: 'Newest', tip: `The last ${lastCount}` },
@@ -368,7 +368,7 @@
     <input
       type="number"
       min="0"
-      aria-label="Offset to begin at"
+      aria-label="Start offset"
       value={offset}
       onchange={(event) => router.setQuery({ offset: event.currentTarget.value })}
     />
@@ -376,14 +376,14 @@
     <input
       type="datetime-local"
       step="1"
-      aria-label="Time to begin at, in {zoneText()}"
+      aria-label="Start time, in {zoneText()}"
       value={fieldTime(timeMs)}
       onchange={({ currentTarget: { value } }) =>
         router.setQuery({ time: value === '' ? null : new Date(typedTime(value)).toISOString() })}
     />
   {:else if begin === 'live'}
     <Button size="small" onclick={() => feed.togglePause()}
-      >{#if feed.paused}<Play size={13} /> Go on{:else}<Pause size={13} /> Pause{/if}</Button
+      >{#if feed.paused}<Play size={13} /> Resume{:else}<Pause size={13} /> Pause{/if}</Button
     >
   {/if}
   <SearchBox
@@ -404,7 +404,7 @@
       spellcheck="false"
       autocomplete="off"
       list="message-filters"
-      aria-label="Expression that a message must meet"
+      aria-label="Filter expression"
       aria-invalid={whereProblem !== null}
       placeholder="value.amount > 100"
       data-tip="Enter applies it: value.amount > 100 and key startsWith &quot;eu&quot;&#10;Names: key, value, headers, offset, partition, timestamp, size&#10;Words: and or not contains startsWith endsWith matches in exists(…) length(…) lower(…)"
@@ -427,7 +427,7 @@
     />
   {/each}
   <Menu
-    heading="What is read"
+    heading="Isolation and control records"
     items={[
       {
         kind: 'check',
@@ -461,9 +461,9 @@
     Shown as bytes where a schema is needed: {registered.problem.message}.
     <Button size="small" onclick={() => registered.retry()}>Try again</Button>
   </p>{/if}
-{#if whereProblem}<p class="problem" role="alert">The expression can’t be read: {whereProblem}.</p>{/if}
+{#if whereProblem}<p class="problem" role="alert">Invalid expression: {whereProblem}.</p>{/if}
 <SplitPane
-  label="Size of the message's panel"
+  label="Size of the message panel"
   bind:size
   least={340}
   leastFirst={420}

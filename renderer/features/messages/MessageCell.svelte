@@ -20,17 +20,17 @@
       >{/if}
     {#if message.transaction === 'aborted'}<Badge
         tone="lost"
-        tip="Its transaction was aborted: who reads committed never sees it">aborted</Badge
+        tip="Its transaction was aborted: read_committed consumers never see it">aborted</Badge
       >{:else if message.transaction === 'open'}<Badge
         tone="degraded"
-        tip="Its transaction is not over, or nobody says how it ended">open</Badge
+        tip="Its transaction is still open, or its outcome is unknown">open</Badge
       >{:else if message.transaction === 'committed'}<Badge tip="Written in a transaction that was committed">txn</Badge
       >{/if}
   {/if}
-  {#if shown === null && part === 'value'}<Badge tip="A null value: compaction takes its key away">tombstone</Badge
+  {#if shown === null && part === 'value'}<Badge tip="A null value: compaction removes its key">tombstone</Badge
     >{:else if shown === null || shown.text === ''}<span class="null">{shown === null ? 'null' : 'empty'}</span
-    >{:else}{#if shown.isHex}<span class="null" data-tip="Bytes that are no text">hex</span>{/if}<span
-      class="mono truncate">{shown.text}</span
+    >{:else}{#if shown.isHex}<span class="null" data-tip="Binary data">hex</span>{/if}<span class="mono truncate"
+      >{shown.text}</span
     >{/if}
 {/if}
 

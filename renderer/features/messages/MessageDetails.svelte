@@ -68,9 +68,9 @@
 
   const transactionWords: Readonly<Record<MessageView['transaction'], string>> = {
     none: 'none',
-    open: 'not over yet, or nobody says how it ended',
+    open: 'still open, or the outcome is unknown',
     committed: 'committed',
-    aborted: 'aborted: who reads committed never sees it',
+    aborted: 'aborted: read_committed consumers never see it',
   };
   const facts = $derived<readonly KeyValue[]>([
     { key: 'Topic', value: topic, mono: true },
@@ -118,7 +118,7 @@
       >
       <Button
         size="small"
-        tip="The bytes in their segment"
+        tip="Show the record in its log segment"
         onclick={() => router.go('topics', [topic, message.partition], { find: `${message.offset}` })}
         >In segment</Button
       >
@@ -145,7 +145,7 @@
     {:else if tab === 'headers'}
       {#if !shown.isWhole && shown.headers.length > 0}
         <div class="cut">
-          Long headers are cut.
+          Long headers are truncated.
           <Button size="small" onclick={() => void load()}>{full.loading ? 'Loading…' : `Load all`}</Button>
         </div>
       {/if}
@@ -178,7 +178,7 @@
         >
         <span class="space"></span>
         {#if part !== null && !cut}
-          <Button size="small" tip="The bytes, in a file" onclick={save}>Save</Button>
+          <Button size="small" tip="Save the bytes to a file" onclick={save}>Save</Button>
           <CopyButton text={decoded.text} label="Copy the {tab}" />
         {/if}
       </div>
@@ -189,11 +189,11 @@
         </div>
       {/if}
       {#if decoded.problem && part !== null && look !== 'hex'}
-        <p class="problem">Not readable as chosen: {decoded.problem}.</p>
+        <p class="problem">The selected decoder failed: {decoded.problem}.</p>
       {/if}
       {#if part === null}
         <p class="none padded">
-          {tab === 'key' ? 'null: it has no key.' : 'null: a tombstone. Compaction takes the key away.'}
+          {tab === 'key' ? 'null: it has no key.' : 'null: a tombstone. Compaction removes the key.'}
         </p>
       {:else if look === 'hex'}
         <HexView {bytes} label="Bytes of the {tab}" />
@@ -202,7 +202,7 @@
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <pre tabindex="0" role="region" aria-label="Text of the {tab}">{shownStart}</pre>
         {#if isLong}<p class="caption padded">
-            The first {formatCount(textShownMax)} characters are shown. Copy and Save take all of them.
+            The first {formatCount(textShownMax)} characters are shown. Copy and Save include everything.
           </p>{/if}
       {/if}
     {/if}

@@ -40,32 +40,32 @@
   <!-- Screen readers should not announce the constantly changing counts of a live view. -->
   <div class="words" role="status" aria-live={live ? 'off' : 'polite'}>
     <span>{isFirst ? 'Reading…' : isUnread ? 'Not read' : plural(feed.messages.length, 'message')}</span>
-    {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older left the view</span>{/if}
+    {#if feed.dropped > 0}<span class="degraded">{formatCount(feed.dropped)} older messages dropped</span>{/if}
     {#if feed.bounds.length > 0 && !isFirst && !isUnread}
       <span class="truncate" data-tip="{formatCount(feed.scanned)} records, {formatBytes(feed.scannedBytes)} looked at"
         >{#if searching || older === null}{`${searching ? 'searched' : 'read'} ${searchedRange(feed.started, feed.positions, bounds)}`}{:else if older > 0}the
           newest; {formatCount(older)} older offsets not shown{:else}all of them{/if}</span
       >
     {/if}
-    {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} the expression can’t be asked of</span>{/if}
+    {#if feed.failed > 0}<span class="degraded">{formatCount(feed.failed)} could not be evaluated by the filter</span
+      >{/if}
     {#if feed.unanswered.length > 0}<span class="lost"
-        >{partitionsWithout(feed.unanswered)} without a leader that answers: not read</span
+        >{partitionsWithout(feed.unanswered)} not read: no leader responds</span
       >{/if}
     {#each feed.problems as problem (problem.partition)}<span class="lost"
         >partition {problem.partition}: {problem.message}</span
       >{/each}
     {#if live}
-      <span class={feed.paused ? 'degraded' : 'ok'}
-        >{feed.paused ? `paused, ${formatCount(waiting)} newer wait` : 'live'}</span
+      <span class={feed.paused ? 'degraded' : 'ok'}>{feed.paused ? `paused, ${formatCount(waiting)} new` : 'live'}</span
       >
     {:else if feed.loading && !isFirst}<span>reading…</span>{/if}
   </div>
-  {#if onnewest}<Button size="small" onclick={onnewest}>To the newest</Button>{/if}
+  {#if onnewest}<Button size="small" onclick={onnewest}>Jump to newest</Button>{/if}
   {#if onolder && !feed.loading}<Button size="small" onclick={onolder}>Show older</Button>{/if}
-  {#if onfurther && !feed.loading}<Button size="small" onclick={onfurther}>Look further back</Button>{/if}
+  {#if onfurther && !feed.loading}<Button size="small" onclick={onfurther}>Search further back</Button>{/if}
   {#if feed.loading && !live}<Button size="small" onclick={() => feed.stop()}>Stop</Button>{/if}
   {#if !live && !feed.loading && !feed.atEnd && !isUnread && feed.positions.length > 0}
-    <Button size="small" onclick={() => void feed.more()}>{searching ? 'Search on' : 'Next 200'}</Button>
+    <Button size="small" onclick={() => void feed.more()}>{searching ? 'Continue search' : 'Next 200'}</Button>
   {/if}
   {#if !live}<Button size="small" look="quiet" onclick={onagain}
       >{waiting > 0 && !feed.loading ? `Refresh (${formatCount(waiting)} new)` : 'Refresh'}</Button

@@ -24,16 +24,16 @@
   /** A search from the end either covered the oldest records already or offers its own button to go further back. */
   const hasOlder = $derived(total > 0 && begin !== 'oldest' && !(searching && begin === 'last'));
   const notLookedAt = $derived.by(() => {
-    if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older ones were left out`;
-    return feed.atEnd ? ', all there are from here' : '';
+    if (leftOut > 0) return `, the newest. ${formatCount(leftOut)} older records were not searched`;
+    return feed.atEnd ? ', up to the end of the log' : '';
   });
 </script>
 
 {#if feed.refusal}
   <div class="refused"><RefusalBox refusal={feed.refusal} /></div>
 {:else if !feed.loading && feed.unanswered.length > 0 && feed.bounds.length === 0}
-  <EmptyState title="No leader answers"
-    >What was written is still there. It can be read when a broker that has it leads again.</EmptyState
+  <EmptyState title="No leader responds"
+    >The records are still there. They can be read once the partition has a leader again.</EmptyState
   >
 {:else if begin === 'live'}
   <EmptyState title={feed.paused ? 'Paused' : 'Waiting for new messages'}>
@@ -44,10 +44,10 @@
     {searching
       ? `Looked at ${plural(feed.scanned, 'record')} (${formatBytes(feed.scannedBytes)})${notLookedAt}.`
       : total > 0
-        ? 'None from here to the end.'
-        : 'Nothing was written yet, or retention took it.'}
+        ? 'There are no messages after this position.'
+        : 'Nothing has been written yet, or retention has deleted it.'}
     {#snippet actions()}
-      {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Look further back</Button>{/if}
+      {#if leftOut > 0}<Button look="primary" onclick={onfurther}>Search further back</Button>{/if}
       {#if searching}<Button onclick={onclear}>Clear the search</Button>{/if}
       {#if total === 0 && !searching}<Button look="primary" onclick={onproduce}>Write the first message</Button>{/if}
       {#if hasOlder}<Button onclick={onoldest}>From the oldest</Button>{/if}

@@ -266,7 +266,7 @@
       {/if}
       <Switch
         label="null"
-        tip="Off with nothing typed: an empty key, which is a key like any other"
+        tip="Turn off and leave the field blank to send an empty key instead of null"
         checked={form.key.isNull}
         onchange={(on) => (form.key.isNull = on)}
       />
@@ -400,7 +400,7 @@
               value={naming}
               onchange={({ currentTarget }) => nameIn(currentTarget.value === 'header' ? 'header' : 'bytes')}
             >
-              <option value="bytes">in front of the bytes</option>
+              <option value="bytes">in the payload prefix</option>
               <option value="header">in a header</option>
             </select>
           {/snippet}

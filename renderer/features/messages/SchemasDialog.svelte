@@ -51,7 +51,7 @@
 
 <Dialog
   bind:open
-  title="Schemas of your own"
+  title="Manage saved schemas"
   description="To read and produce messages without a registry. They stay in this browser. Confluent’s framing before the bytes is recognised."
   width={680}
 >
@@ -92,7 +92,7 @@
         <Field label="Message">
           {#snippet control(props)}
             <select {...props} bind:value={message}>
-              <option value={null}>the first, or the framed one</option>
+              <option value={null}>from the framing, or the first</option>
               {#each checked.messages as one (one)}<option value={one}>{one}</option>{/each}
             </select>
           {/snippet}

@@ -112,11 +112,13 @@
         onchange={(on) => (keepPlace = on)}
       />
       <Switch label="Keep the timestamps" checked={keepTime} onchange={(on) => (keepTime = on)} />
-      <Switch label="Into the same partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
+      <Switch label="Keep the partition numbers" checked={samePartition} onchange={(on) => (samePartition = on)} />
     </fieldset>
     {#if keepTime && target !== ''}<RetentionWarning topic={target} {oldestTimestamp} />{/if}
     {#if messages.length > sendable.length}
-      <p class="note">Control records are markers of transactions: {messages.length - sendable.length} stay behind.</p>
+      <p class="note">
+        Control records are transaction markers and are not sent: {messages.length - sendable.length} skipped.
+      </p>
     {/if}
     {#if refused && 'code' in refused}<p class="lost" role="alert">{refused.code}: {refused.message}</p>{/if}
     {#snippet before()}

@@ -110,7 +110,7 @@ async function* portionsOfRange(bridge: Bridge, range: ExportRange): AsyncGenera
     });
     yield { ...answer, messages: inLogOrder(answer.messages) };
     const isStuck = answer.scanned === 0 && !moved(positions, answer.positions);
-    if (isStuck && !answer.atEnd) throw new Error(answer.problems[0]?.message ?? 'reading does not get on');
+    if (isStuck && !answer.atEnd) throw new Error(answer.problems[0]?.message ?? 'reading made no progress');
     positions = answer.positions;
     atEnd = answer.atEnd;
   }

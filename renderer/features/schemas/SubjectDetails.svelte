@@ -72,7 +72,7 @@
     </nav>
     <section aria-label="Version {chosen.version}">
       {#if chosen.changes.length > 0}
-        <h2>Changes since the version before it</h2>
+        <h2>Changes from the previous version</h2>
         <SchemaChanges changes={chosen.changes} />
       {/if}
       {#if chosen.references.length > 0}

@@ -86,7 +86,7 @@
       label: 'Id',
       width: 80,
       align: 'end',
-      tip: 'Of the latest version; it stands in front of each message',
+      tip: 'The schema id of the latest version, which prefixes each message',
       text: ({ latest }) => `${latest?.id ?? unknown}`,
       sortBy: ({ latest }) => latest?.id ?? null,
     },

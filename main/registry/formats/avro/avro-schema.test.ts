@@ -37,11 +37,11 @@ test.each([
   ['{"type":"record","name":"A"}', 'record A has no list of fields'],
   [
     '{"type":"record","name":"1A","fields":[]}',
-    'a type has the name "1A"; names are letters from A to Z, digits and _, and begin with no digit',
+    'a type has the name "1A"; names may contain only A to Z, a to z, digits and _, and must not start with a digit',
   ],
   [
     '{"type":"record","name":"A","namespace":"com.my-shop","fields":[]}',
-    'a namespace has the name "my-shop"; names are letters from A to Z, digits and _, and begin with no digit',
+    'a namespace has the name "my-shop"; names may contain only A to Z, a to z, digits and _, and must not start with a digit',
   ],
   ['["int",["null"]]', 'a union must not hold another union directly'],
   ['["int","int"]', 'int is in a union twice'],

@@ -182,12 +182,12 @@ class Comparison {
     if (others === 'anything') return [];
     if (others === 'nothing') {
       if (was.node().kind === 'never') return [];
-      const message = `property "${name}" was removed, and no other ones are allowed`;
+      const message = `property "${name}" was removed, and additional properties are not allowed`;
       return [problem('PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)];
     }
     const found = this.compare(was, others, path);
     if (found.length === 0) return [];
-    const message = `property "${name}" was removed and does not fit what other ones must be`;
+    const message = `property "${name}" was removed and does not match the schema for additional properties`;
     return [...found, problem('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
   }
 
@@ -205,7 +205,7 @@ class Comparison {
       ];
     }
     const found = others === 'nothing' ? [] : this.compare(others, is, path);
-    const message = `property "${name}" was added and does not fit what other ones could be`;
+    const message = `property "${name}" was added and is stricter than the previous schema for additional properties`;
     return [
       ...found,
       ...(found.length === 0
@@ -226,7 +226,7 @@ class Comparison {
   #dependencies(old: ObjectNode, next: ObjectNode, path: Path): Found {
     return [...next.dependencies].flatMap(([name, is]) => {
       const [was, at] = [old.dependencies.get(name), [...path, name]];
-      const added = (kind: string) => [problem(kind, at, `a rule for what "${name}" needs beside it was added`)];
+      const added = (kind: string) => [problem(kind, at, `a dependency for "${name}" was added`)];
       if (!('node' in is)) {
         if (was === undefined || 'node' in was) return added('DEPENDENCY_ARRAY_ADDED');
         if (is.every((each) => was.includes(each))) return [];
@@ -245,9 +245,10 @@ class Comparison {
 
   #rests(was: Rest, is: Rest, path: Path, kind: string): Found {
     if (is === 'anything' || was === 'nothing') return [];
-    if (is === 'nothing') return [problem(`${kind}_REMOVED`, path, 'other ones were allowed, and no longer are')];
+    if (is === 'nothing')
+      return [problem(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
     if (was === 'anything')
-      return [problem(`${kind}_NARROWED`, path, 'other ones could have any value, and no longer can')];
+      return [problem(`${kind}_NARROWED`, path, 'additional properties or items can no longer have any value')];
     return this.compare(was, is, path);
   }
 
@@ -260,7 +261,7 @@ class Comparison {
       ...places.flat(),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
       ...tighter(old.limits, next.limits, path),
-      ...(isUniqueNow ? [problem('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must differ now')] : []),
+      ...(isUniqueNow ? [problem('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')] : []),
     ];
   }
 
@@ -281,7 +282,7 @@ class Comparison {
         ];
       }
       const found = this.compare(was, next.rest, path);
-      const message = `item ${index} does not fit what further ones must be`;
+      const message = `item ${index} does not match the schema for additional items`;
       return found.length === 0
         ? []
         : [...found, problem('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];
@@ -292,7 +293,7 @@ class Comparison {
       return is.node().kind === 'any' ? [] : [problem('ITEM_ADDED_TO_OPEN_CONTENT_MODEL', path, message)];
     }
     const found = this.compare(old.rest, is, path);
-    const message = `item ${index} does not fit what further ones could be`;
+    const message = `item ${index} is stricter than the previous schema for additional items`;
     return found.length === 0
       ? []
       : [...found, problem('ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)];

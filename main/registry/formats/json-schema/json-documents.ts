@@ -41,8 +41,8 @@ export class JsonDocuments {
     if (found) return found;
     const hint = reference.startsWith('#')
       ? ''
-      : '. Register that schema and name it in "references" with this very name';
-    throw new InvalidSchema(`"$ref": "${reference}" leads nowhere${hint}`);
+      : '. Register that schema and list it in "references" under exactly this name';
+    throw new InvalidSchema(`"$ref": "${reference}" can’t be resolved${hint}`);
   }
 
   /** Indexes every subschema of a document that has an `$id` or an anchor. */

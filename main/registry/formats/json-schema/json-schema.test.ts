@@ -126,11 +126,11 @@ test.each([
   [{ ...since2019, properties: { a: { contains: { type: 'objec' } } } }, '"objec" is not a type'],
   [{ pattern: '[a-z' }, '"pattern" must be a regular expression'],
   [{ oneOf: [] }, '"oneOf" must be a list of schemas'],
-  [{ $ref: '#/definitions/a' }, '"$ref": "#/definitions/a" leads nowhere'],
+  [{ $ref: '#/definitions/a' }, '"$ref": "#/definitions/a" can’t be resolved'],
   [{ $ref: '#' }, 'a "$ref" leads back to itself'],
   [
     { $ref: 'other.json' },
-    '"$ref": "other.json" leads nowhere. Register that schema and name it in "references" with this very name',
+    '"$ref": "other.json" can’t be resolved. Register that schema and list it in "references" under exactly this name',
   ],
 ])('rejects %j: %s', (schema, message) => {
   expect(() => parse(schema)).toThrow(InvalidSchema);

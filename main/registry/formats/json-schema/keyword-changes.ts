@@ -22,14 +22,14 @@ export function tighter(old: Limits, next: Limits, path: Path): Found {
 export function changedPattern(was: string | null, is: string | null, path: Path): Found {
   if (is === null || was === is) return [];
   const type = was === null ? 'PATTERN_ADDED' : 'PATTERN_CHANGED';
-  return [problem(type, [...path, 'pattern'], `texts must match ${is} now`)];
+  return [problem(type, [...path, 'pattern'], `strings must now match ${is}`)];
 }
 
 export function numbers(old: NumberNode, next: NumberNode, path: Path): Found {
   return [
     ...tighter(old.limits, next.limits, path),
     ...multiples(old.multipleOf, next.multipleOf, [...path, 'multipleOf']),
-    ...(next.isInteger && !old.isInteger ? [problem('TYPE_NARROWED', path, 'numbers must be whole now')] : []),
+    ...(next.isInteger && !old.isInteger ? [problem('TYPE_NARROWED', path, 'numbers must now be integers')] : []),
   ];
 }
 

@@ -110,7 +110,7 @@ class Comparison {
     if ((isGroup === null) !== (wasGroup === null)) return [kindChanged(field, place)];
     if (isGroup !== null || is === null || was === null) {
       if (isGroup === wasGroup) return [];
-      const message = `field "${field}" was ${writer} and is ${reader}, whose bytes are others`;
+      const message = `field "${field}" was ${writer} and is ${reader}, which is not wire-compatible`;
       return [problem('FIELD_SCALAR_KIND_CHANGED', place.path, message)];
     }
     const changed = problem('FIELD_NAMED_TYPE_CHANGED', place.path, `field "${field}" was ${writer} and is ${reader}`);

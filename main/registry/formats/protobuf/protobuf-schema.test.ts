@@ -122,7 +122,7 @@ test.each([
   ['message A { string a = 0; }', "line 1: a field can't have the number 0"],
   ['message A { string a = 1;', 'line 1: the text ends too early'],
   ['message A { Nope a = 1; }', 'there is no type "Nope" in this schema or its references'],
-  ['hello', 'line 1: "hello" does not begin anything that a file may hold'],
+  ['hello', 'line 1: "hello" is not a valid top-level declaration'],
   ['message A { § }', 'line 1: "§" is not expected here'],
 ])('rejects %j: %s', (text, message) => {
   expect(() => parse(text)).toThrow(new InvalidSchema(message));

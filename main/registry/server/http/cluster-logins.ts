@@ -75,6 +75,6 @@ export class ClusterLogins {
         if (error.cause instanceof LoginError) return false;
       }
     }
-    throw new RegistryError('failed', 'no broker answers, so that the login can’t be checked');
+    throw new RegistryError('failed', 'no broker responds, so the login can’t be checked');
   }
 }

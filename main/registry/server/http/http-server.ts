@@ -113,7 +113,7 @@ function acceptedType(accept = '*/*'): string {
 function requireLocal({ headers }: IncomingMessage): void {
   const host = (headers.host ?? 'localhost').replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   if (headers.origin === undefined && (isIP(host) !== 0 || localNames.test(host))) return;
-  throw new RegistryError('forbidden', 'the registry does not answer scripts of web pages');
+  throw new RegistryError('forbidden', 'the registry does not accept requests from web pages');
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {

@@ -11,7 +11,7 @@ import { requireWritable, type Decision } from './settings.ts';
 export function deleteVersion(state: RegistryState, version: SchemaVersion, isPermanent: boolean): Decision<number> {
   const { subject, version: number } = version;
   if (!isPermanent && version.deleted) {
-    const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it for good`;
+    const message = `version ${number} of "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
     throw new RegistryError('versionSoftDeleted', message);
   }
   requireWritable(state, subject);
@@ -47,7 +47,7 @@ export function deleteSubject(
   if (all.length === 0) throw new RegistryError('subjectNotFound', `there is no subject "${subject}"`);
   const live = all.filter(({ deleted }) => !deleted);
   if (!isPermanent && live.length === 0) {
-    const message = `subject "${subject}" is deleted already. Add ?permanent=true to delete it for good`;
+    const message = `subject "${subject}" is deleted already. Add ?permanent=true to delete it permanently`;
     throw new RegistryError('subjectSoftDeleted', message);
   }
   requireWritable(state, subject);

@@ -231,7 +231,7 @@ export class AvroParser {
     if (typeof name === 'string' && (isLenient === true || (isNew ? newName : olderName).test(name))) return name;
     const given = name === undefined ? 'no name' : `the name ${shortened(name)}`;
     throw new InvalidSchema(
-      `${what} has ${given}; names are letters from A to Z, digits and _, and begin with no digit`,
+      `${what} has ${given}; names may contain only A to Z, a to z, digits and _, and must not start with a digit`,
     );
   }
 }

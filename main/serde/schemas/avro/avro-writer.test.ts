@@ -50,7 +50,11 @@ items.name = 'Order';
 const at = (logicalType: string) => record({ name: 'at', type: { type: 'long', logicalType } });
 
 test.each([
-  [items, '{"items":[{"price":1},{"price":1.234}]}', 'items[1].price: 1.234 has more than 2 digits behind the point'],
+  [
+    items,
+    '{"items":[{"price":1},{"price":1.234}]}',
+    'items[1].price: 1.234 has more than 2 digits after the decimal point',
+  ],
   [items, '{"items":[{"price":"100.00"}]}', 'items[0].price: 100.00 has more than 4 digits'],
   [items, '{"items":[{"cost":1}]}', 'items[0]: R has no field "cost". It has price'],
   [items, '{"items":{}}', 'items: a list is needed, not {}'],
@@ -68,7 +72,7 @@ test.each([
   [
     at('timestamp-millis'),
     '{"at":"2026-01-31T00:00:00.0001Z"}',
-    'at: 2026-01-31T00:00:00.0001Z is more exact than the schema: it counts milliseconds',
+    'at: 2026-01-31T00:00:00.0001Z is more precise than the schema, which stores milliseconds',
   ],
   [at('local-timestamp-micros'), '{"at":"2026-01-31T00:00:00Z"}', 'at: this time has no zone: leave Z out'],
   [record({ name: 'n', type: 'int' }), '{"n":2147483648}', 'n: 2147483648 does not fit into 32 bits'],

@@ -164,7 +164,7 @@ class AvroWriter {
       case 'double':
         return this.out.double(this.#number(value));
       case 'string':
-        return typeof value === 'string' ? this.#text(value) : this.#fail('a text in quotes', value);
+        return typeof value === 'string' ? this.#text(value) : this.#fail('a string', value);
       case 'bytes':
         if (logical?.kind === 'decimal') return this.#bytes(bytesOfInteger(this.#decimal(logical, value)));
         return this.#bytes(this.#bytesOf(value));
@@ -188,7 +188,7 @@ class AvroWriter {
     if (nanoseconds === null) return null;
     if (nanoseconds % logical.unitNanoseconds === 0n) return nanoseconds / logical.unitNanoseconds;
     return this.#place.fail(
-      `${text} is more exact than the schema: it counts ${unitNames.get(logical.unitNanoseconds)}`,
+      `${text} is more precise than the schema, which stores ${unitNames.get(logical.unitNanoseconds)}`,
     );
   }
 
@@ -208,7 +208,7 @@ class AvroWriter {
     const { precision, scale } = logical;
     const decimal = decimalOf(text) ?? this.#fail('a number', value);
     const unscaled = withScale(decimal, scale);
-    if (unscaled === null) return this.#place.fail(`${text} has more than ${scale} digits behind the point`);
+    if (unscaled === null) return this.#place.fail(`${text} has more than ${scale} digits after the decimal point`);
     const digits = (unscaled < 0n ? -unscaled : unscaled).toString().length;
     if (precision > 0 && digits > precision) this.#place.fail(`${text} has more than ${precision} digits`);
     return unscaled;

@@ -68,7 +68,7 @@ const units: ReadonlyMap<bigint, string> = new Map([
 function wordsOf(logical: LogicalType): string {
   switch (logical.kind) {
     case 'decimal':
-      return `decimal, ${logical.precision} digits, ${logical.scale} behind the point`;
+      return `decimal, ${logical.precision} digits, ${logical.scale} after the decimal point`;
     case 'date':
       return 'date, like 2026-01-31';
     case 'time':

@@ -18,8 +18,8 @@ function messageForm({ fullName, fields }: MessageType): FormType {
 const any: FormType = { kind: 'any', words: 'any JSON' };
 const wellKnown: ReadonlyMap<string, FormType> = new Map<string, FormType>([
   ['google.protobuf.Timestamp', { kind: 'text', words: 'time, like 2026-01-31T12:30:00Z' }],
-  ['google.protobuf.Duration', { kind: 'text', words: 'length of time, like 1.5s' }],
-  ['google.protobuf.FieldMask', { kind: 'text', words: 'names of fields with commas between' }],
+  ['google.protobuf.Duration', { kind: 'text', words: 'duration, like 1.5s' }],
+  ['google.protobuf.FieldMask', { kind: 'text', words: 'comma-separated field names' }],
   ['google.protobuf.Struct', { kind: 'map', words: 'any members', items: () => any }],
   ['google.protobuf.ListValue', { kind: 'list', words: 'any list', items: () => any }],
   ['google.protobuf.Value', any],

@@ -42,7 +42,7 @@ test('lists an Avro record’s fields with their type labels, docs and defaults'
   expect(fieldsOf(form).map(({ name, type, absent, doc }) => [name, type.kind, type.words, absent, doc])).toEqual([
     ['id', 'number', 'long', null, 'Never reused'],
     ['note', 'choice', 'null or string', 'default null', null],
-    ['price', 'text', 'decimal, 20 digits, 2 behind the point', null, null],
+    ['price', 'text', 'decimal, 20 digits, 2 after the decimal point', null, null],
     ['level', 'enum', 'Level', 'default "LOW"', null],
     ['ref', 'choice', 'string or int or shop.Ref', null, null],
     ['address', 'record', 'Address', null, null],

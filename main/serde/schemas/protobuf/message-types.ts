@@ -188,7 +188,7 @@ export class MessageTypes {
     if (scalarTypes.has(name)) return { kind: 'scalar', name: scalarNamed(name) };
     const found = this.#names.find(name, scope);
     if (found === null) {
-      throw new InvalidSchema(`${scope}.${field}: type ${name} is not in this file; paste its definition along`);
+      throw new InvalidSchema(`${scope}.${field}: type ${name} is not in this file; paste its definition too`);
     }
     return found.type?.kind === 'enum' ? enumType(found.fullName, found.type) : this.#message(found.fullName);
   }

@@ -42,7 +42,7 @@ export function readUnknown(reader: ByteReader, [number, wire]: Tag, depth = 0):
     case 2:
       return guess(lengthAndBytes(reader), depth);
     default:
-      return reader.fail(`wire type ${wire} is not used: these bytes are no Protobuf`);
+      return reader.fail(`wire type ${wire} is not used: these bytes are not Protobuf`);
   }
 }
 
@@ -69,6 +69,7 @@ function asList(value: unknown): readonly unknown[] {
 export function readTag(reader: ByteReader): Tag {
   const tag = reader.varint('a tag');
   const number = Number(tag >> 3n);
-  if (number < 1 || number > 536_870_911) reader.fail(`there is no field ${number}: these bytes are no such message`);
+  if (number < 1 || number > 536_870_911)
+    reader.fail(`there is no field ${number}: these bytes are not a message of this type`);
   return [number, Number(tag & 7n)];
 }

@@ -109,7 +109,7 @@ class ProtoParser {
           services.push(this.#service());
           break;
         default:
-          tokens.fail(`"${word}" does not begin anything that a file may hold`);
+          tokens.fail(`"${word}" is not a valid top-level declaration`);
       }
     }
     return { syntax, packageName, imports, publicImports, options, types, extensions, services };
@@ -246,7 +246,7 @@ class ProtoParser {
     this.#block((word) => {
       if (word === 'option') options.push(this.#optionLine());
       else if (word === 'rpc') methods.push(this.#method());
-      else this.#tokens.fail(`"${word}" does not begin anything that a service may hold`);
+      else this.#tokens.fail(`"${word}" is not valid in a service`);
     });
     return { name, options, methods };
   }

@@ -55,7 +55,7 @@ export class ProtoTokens {
 
   /** Reads a string literal, concatenating adjacent literals. */
   text(): string {
-    if (!isQuoted(this.peek())) this.fail(`a text in quotes is expected instead of "${this.peek()}"`);
+    if (!isQuoted(this.peek())) this.fail(`a quoted string is expected instead of "${this.peek()}"`);
     let text = '';
     while (isQuoted(this.peek())) text += unquoted(this.next());
     return text;

@@ -154,7 +154,7 @@ class ProtoWriter {
     if (type.kind === 'enum') return out.varint(this.#enumNumber(type, value));
     switch (type.name) {
       case 'string':
-        if (typeof value !== 'string') return this.#fail('a text in quotes', value);
+        if (typeof value !== 'string') return this.#fail('a string', value);
         return writeLengthAndBytes(out, bytesOfUtf8(value));
       case 'bytes': {
         const bytes = typeof value === 'string' ? protobufBytes(value) : null;
@@ -216,7 +216,7 @@ class ProtoWriter {
         return typeof value === 'string' ? this.#timestamp(value) : null;
       case 'google.protobuf.Duration':
         if (typeof value !== 'string') return null;
-        return secondsAndNanos(durationOf(value) ?? this.#fail('a length of time like "1.5s"', value));
+        return secondsAndNanos(durationOf(value) ?? this.#fail('a duration like "1.5s"', value));
       case 'google.protobuf.FieldMask':
         return typeof value === 'string' ? new Map([['paths', pathsOf(value)]]) : null;
       case 'google.protobuf.Struct':

@@ -41,7 +41,7 @@ export async function writePortion(
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {
     const { code, message, advice } = toRefusal(error);
-    // Include the advice, which says whether the records may have been written.
+    // Include the advice, which warns if the records may have been written.
     const words = advice === null ? message : `${message} ${advice}`;
     return { written: 0, refused: lines.length, unconfirmed: 0, told: [], refusal: { code, message: words } };
   }

@@ -70,7 +70,7 @@
       {/each}
     </optgroup>
   {/if}
-  <optgroup label="Without an id in the message">
+  <optgroup label="Saved schemas (no schema id)">
     {#each own as { name, kind } (name)}<option value="{ownPrefix}{name}">{name} ({savedKindWords[kind]})</option
       >{/each}
     <option value={another}>Paste a schema…</option>

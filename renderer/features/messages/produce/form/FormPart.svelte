@@ -40,7 +40,7 @@
 {#snippet other()}
   <span class="other">
     <code>{printJson(value ?? null)}</code>
-    <Button size="small" onclick={() => onchange(blankOf(type))}>Begin anew</Button>
+    <Button size="small" onclick={() => onchange(blankOf(type))}>Reset</Button>
   </span>
 {/snippet}
 
