@@ -1,4 +1,4 @@
-<!-- The way back from the last reset or deletion of a group's offsets; nothing where there is none. -->
+<!-- A button that undoes the last reset or deletion of a group's offsets. It is hidden if there is no such change. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { OffsetChangeView } from '../../../main/contract/group-views.ts';
@@ -10,7 +10,7 @@
 
   type Props = {
     groupId: string;
-    /** Changes with whatever may open or close the way back. */
+    /** The button rechecks whether an undo is possible whenever this key changes. */
     version?: string;
     size?: 'normal' | 'small';
   };
@@ -28,11 +28,11 @@
     const next = button.nextElementSibling;
     isUndoing = true;
     await actions.undoOffsets(groupId, number);
-    // A refusal says that something has changed.
+    // Reload even after a refusal, which means that the group's state has changed.
     await ask();
     isUndoing = false;
     await tick();
-    // The button goes with the last change; the keyboard goes on beside it.
+    // The button disappears once nothing is left to undo, so move focus to its neighbor.
     if (document.activeElement === document.body && next instanceof HTMLElement) next.focus();
   }
 </script>

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { drainText, groupKind, lagText } from './group-rows.ts';
 
-it('a plain consumer group needs no word for its kind, a share group has one', () => {
+it('groupKind labels share and connect groups, but not plain consumer groups', () => {
   expect(groupKind('consumer')).toBeNull();
   expect(groupKind('share')).toMatchObject({ word: 'share' });
   expect(groupKind('connect')?.meaning).toContain('connect');
 });
 
-it('a lag that leaves out partitions says so', () => {
+it('lagText shows a lower bound when the lag of some partitions is unknown', () => {
   const partition = (lag: number | null) => {
     return { topic: 'orders', partition: 0, committedOffset: 5, logEndOffset: null, lag, memberId: null };
   };
@@ -16,12 +16,12 @@ it('a lag that leaves out partitions says so', () => {
   expect(lagText({ totalLag: null, partitions: [partition(null)] })).toBe('—');
 });
 
-it('the time to drain is told only where a group will ever be through', () => {
+it('drainText estimates a time only if the group is catching up', () => {
   const sample = { lag: 900, consumedPerSecond: 200, producedPerSecond: 100, timeToDrainMs: 9_000, partitionLags: {} };
   expect(drainText(sample, 1)).toBe('≈ 9.0 s');
   expect(drainText({ ...sample, producedPerSecond: 200, timeToDrainMs: null }, 1)).toBe('falling further behind');
   expect(drainText({ ...sample, timeToDrainMs: 0 }, 1)).toBe('< 1 s');
-  // After its offsets were reset, before anybody reads again.
+  // A group whose offsets were reset and that has no consumers yet.
   expect(drainText({ ...sample, consumedPerSecond: 0, timeToDrainMs: null }, 0)).toBe('no consumers');
   expect(drainText({ ...sample, lag: 0, consumedPerSecond: 0, timeToDrainMs: 0 }, 0)).toBe('—');
   expect(drainText({ ...sample, lag: null }, 1)).toBe('—');

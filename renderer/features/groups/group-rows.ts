@@ -1,4 +1,4 @@
-// A group as the screen lists it. Pure.
+// Labels, lag values and partition rows for the consumer group screens.
 
 import type { GroupSample } from '../../../main/contract/sample-views.ts';
 import type { GroupView } from '../../../main/contract/views.ts';
@@ -36,7 +36,7 @@ export function groupLook(state: string): Look {
   );
 }
 
-/** What is no plain consumer group says so; null for those, which need no word. */
+/** Returns the badge for a group's protocol type, or null for a plain consumer group. */
 export function groupKind(protocolType: string): { readonly word: string; readonly meaning: string } | null {
   if (protocolType === 'consumer' || protocolType === '') return null;
   const meanings: Readonly<Record<string, string>> = {
@@ -47,20 +47,20 @@ export function groupKind(protocolType: string): { readonly word: string; readon
   return { word: protocolType, meaning: meanings[protocolType] ?? `Its clients speak the ${protocolType} protocol.` };
 }
 
-/** Of the partitions whose end is known; null: of none. */
+/** Returns the total lag of the partitions whose lag is known, or null if there are none. */
 export function knownLag({ totalLag, partitions }: Pick<GroupView, 'totalLag' | 'partitions'>): number | null {
   const lags = partitions.map(({ lag }) => lag).filter((lag) => lag !== null);
   return totalLag ?? (lags.length === 0 ? null : lags.reduce((sum, lag) => sum + lag, 0));
 }
 
-/** `≥ 1,200` where the end of a partition is not known. */
+/** Formats a group's lag, as a lower bound such as `≥ 1,200` if the lag of some partitions is unknown. */
 export function lagText(group: Pick<GroupView, 'totalLag' | 'partitions'>): string {
   const lag = knownLag(group);
   if (group.totalLag !== null) return formatCount(lag);
   return (lag ?? 0) === 0 ? unknown : `≥ ${formatCount(lag)}`;
 }
 
-/** How long until the lag is gone, at the rates of the last seconds. */
+/** Formats the estimated time until the lag reaches zero at the recent rates. */
 export function drainText(sample: GroupSample | undefined, members: number): string {
   if (sample === undefined || sample.lag === null) return unknown;
   if (members === 0 && (sample.consumedPerSecond ?? 0) === 0) return sample.lag === 0 ? unknown : 'no consumers';

@@ -1,4 +1,4 @@
-<!-- What, and where: one of a list of choices with a place that fits it. For diagnoses and for repairs. -->
+<!-- A form for choosing a diagnosis or a repair, and the broker, topic or client that it applies to. -->
 <script lang="ts" generics="Kind extends string">
   import type { IncidentTargetKind, IncidentTargets } from '../../../main/contract/incident-views.ts';
   import { placeText } from './incident-words.ts';

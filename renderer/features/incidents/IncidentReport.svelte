@@ -1,4 +1,6 @@
-<!-- After an incident: what it was, how long each part took, and what would have told sooner. -->
+<!--
+  The report after an incident: its cause, the time to notice, diagnose and fix it, and the signs that pointed to it.
+-->
 <script lang="ts">
   import {
     areClientsHealthy,

@@ -1,4 +1,6 @@
-<!-- On every screen while somebody is on call: since when, the button for who notices something, the way to the rest. -->
+<!--
+  A bar shown on other screens during an incident, with the elapsed time and buttons to report a problem or return.
+-->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import { getPage } from '../../state/context.ts';

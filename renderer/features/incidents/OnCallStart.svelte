@@ -1,4 +1,4 @@
-<!-- The way into an incident: what awaits, how hard it may be, and the button. -->
+<!-- The form that starts an on-call incident, with a choice of difficulty and seed. -->
 <script lang="ts">
   import Phone from '@lucide/svelte/icons/phone-call';
   import type { Refusal } from '../../../main/contract/contract.ts';

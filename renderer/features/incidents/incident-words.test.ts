@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatWatch, repeatedText } from './incident-words.ts';
 
-test('a line that is said again and again says whether it still is', () => {
+test('repeatedText says whether a repeated log line is still recurring', () => {
   const mark = {
     atMs: 1000,
     client: 'checkout',

@@ -1,4 +1,4 @@
-// Texts of incidents: places, times and results.
+// Formats the targets, times and repeated log lines of an incident.
 
 import type { ClientMark } from '../../../main/contract/drill-views.ts';
 import type { IncidentReport, IncidentTargetKind } from '../../../main/contract/incident-views.ts';
@@ -6,26 +6,29 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 
 export const gradeWords = { first: 'Easy', basic: 'Medium', advanced: 'Hard' } as const;
 
-/** `broker 2`; topics and clients have names. */
+/** Formats an incident target. Brokers become `broker 2`; topics and clients are shown by name. */
 export function placeText(kind: IncidentTargetKind, place: string): string {
   return kind === 'broker' ? `broker ${place}` : place;
 }
 
-/** `noticed after 8 s`; null: it never came to that. */
+/** Formats the time from the failure to `atMs`, or returns null if either did not occur. */
 export function afterText(report: IncidentReport, atMs: number | null): string | null {
   return atMs === null || report.brokeAtMs === null ? null : formatDuration(Math.max(0, atMs - report.brokeAtMs));
 }
 
-/** `4:07`, as a stopwatch: whole seconds, so that it can be read while it runs. */
+/** Formats elapsed time like a stopwatch, as `4:07`. Whole seconds keep it readable while it runs. */
 export function formatWatch(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** What is said again within this time goes on. */
+/** A log line that last occurred within this time counts as still recurring. */
 const goesOnMs = 2_500;
 
-/** How often a client said it, and whether it still does; empty: once. */
+/**
+ * Describes how often a client logged a line and whether it still does. Returns an empty string for a single
+ * occurrence.
+ */
 export function repeatedText({ atMs, count, untilMs }: ClientMark, nowMs: number): string {
   if (count === 1) return '';
   const times = `${formatCount(count)} times`;

@@ -1,5 +1,7 @@
-<!-- The delivery-semantics lab: ways of sending and copying × faults. A column is one drill on the cluster at hand, which
-     hits all seven at once; a cell is what its record-by-record count came to. -->
+<!--
+  The delivery semantics lab: a matrix of client configurations by fault. Each column is one drill that applies a fault
+  to all seven clients at once. Each cell shows how many of that client's records were lost or duplicated.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
@@ -32,7 +34,7 @@
   const running = $derived(feed.isRunning ? feed.run : null);
   let waiting = $state.raw<readonly DeliveryFault[]>([]);
   let starting = $state(false);
-  /** Between two faults, too. */
+  /** Also true between two queued faults. */
   const busy = $derived(running !== null || starting || waiting.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
   let panelHeight = $state(210);
@@ -47,7 +49,7 @@
   const isRunning = ({ name }: DeliveryFault): boolean => running?.drill === deliveryDrillName(name);
 
   $effect(() => {
-    // Anew when a run has ended; then the next one's turn comes.
+    // When a run ends, reload the results and start the next queued fault.
     if (running !== null) return;
     void runs.load(cluster.bridge.request('drill.runs', {}).then((answer) => answer.runs));
     const [next, ...others] = untrack(() => waiting);

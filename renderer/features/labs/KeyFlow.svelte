@@ -1,5 +1,7 @@
-<!-- Keys flow into partitions, partitions belong to members: what each gets, and who is asked for too much. All numbers
-     stand there as text; the bands between them are a picture of the same. -->
+<!--
+  A flow diagram from keys to partitions to consumers, which highlights overloaded consumers. All values are shown as
+  text, and the bands only illustrate them.
+-->
 <script lang="ts">
   import type { Skew } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { formatByteRate, formatCount, formatPercent, formatRate, plural } from '../../text/format.ts';
@@ -10,11 +12,11 @@
     load: FlowLoad;
     skew: Skew;
     recordBytes: number;
-    /** Share of the hottest partition of all pictures that stand side by side: one scale for both. */
+    /** The largest partition share across all diagrams shown side by side, so that they use the same scale. */
     most: number;
-    /** Height that there is, in pixels. */
+    /** Available height in pixels. */
     room?: number;
-    /** Partitions that the key asked for is in. */
+    /** Partitions to highlight, because the looked-up key maps to them. */
     marked?: ReadonlySet<number>;
     onkey?: (key: string) => void;
   };
@@ -25,7 +27,7 @@
   const colours = $derived(
     new Map(load.flows.map(({ key }, index) => [key, key === null ? 'var(--text-3)' : `var(--epoch-${index})`])),
   );
-  /** What each key has of a partition's bar. */
+  /** Splits a partition's bar into one segment per key. */
   const partsOf = (row: FlowRow) => {
     const parts = load.flows.map(({ key, to }) => ({ key, share: to.get(row.partition) ?? 0 }));
     const total = parts.reduce((sum, { share }) => sum + share, 0);
@@ -235,7 +237,7 @@
   .bar i.others {
     opacity: 0.55;
   }
-  /* What each partition would have if all had the same. */
+  /* Marks the load that each partition would have under an even distribution. */
   .bar em {
     position: absolute;
     inset-block: -3px;

@@ -1,4 +1,4 @@
-<!-- Type a key, see its hash, its partition and who owns that: before and after the cure. -->
+<!-- Looks up a typed key's hash, partition and consumer, both in the current setup and with the fix. -->
 <script lang="ts">
   import type { KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
   import { partitionsOf, rangeOwners } from '../../../main/rehearsal/labs/models/key-load.ts';

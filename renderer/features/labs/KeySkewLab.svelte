@@ -1,4 +1,4 @@
-<!-- The key-skew lab: a stream of keys as it is and cured, side by side, computed at once and exactly. -->
+<!-- The computed view of the key-skew lab: the current setup and the fixed one side by side. -->
 <script lang="ts">
   import { loadOf, partitionsOf, plainCure } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
@@ -18,20 +18,20 @@
   const query = (name: string): string => router.query(name);
   const setup = $derived(readSetup(query, kept.keyList));
   const streamText = $derived(JSON.stringify(setup.stream));
-  // Only a changed stream is hashed anew, not every other field.
+  // Depend on the serialized stream, so that keys are rehashed only when the stream changes.
   const keys = $derived(keysOf(JSON.parse(streamText) as typeof setup.stream));
   const cured = $derived(readCure(query, setup.layout));
   const before = $derived(loadOf(setup, keys));
   const after = $derived(loadOf(setup, keys, cured));
   const most = $derived(Math.max(...[...before.partitions, ...after.partitions].map(({ share }) => share), 0.001));
-  /** Splitting keys costs their order: said where more consumers are enough. */
+  /** Splitting keys breaks their ordering, so suggest adding consumers when that alone would be enough. */
   const cheaper = $derived.by(() => {
     const cure = cured.keying.kind === 'composite' ? plainCure(setup, keys, cured, ranges.members[1]) : null;
     if (cure === null) return null;
     const use = (): void => router.setQuery({ keying: 'plain', toMembers: `${cure.members}` });
     return { sentence: plainCureSentence(cure), use };
   });
-  /** Heads, figures and up to four lines of sentences take the rest. */
+  /** Height in pixels reserved for the header, the tiles and up to four lines of text. */
   const besides = $derived(cheaper === null ? 208 : 256);
   let height = $state(0);
   const room = $derived(height - besides);

@@ -1,4 +1,4 @@
-<!-- The stream on the cluster at hand: measured loads, lags that climb, the cure while it goes on, and how long it took. -->
+<!-- A live run of the key-skew lab: measured load and lag, a form to apply the fix mid-run, and the time to drain. -->
 <script lang="ts">
   import { layoutsEqual, loadOf, skewOf } from '../../../main/rehearsal/labs/models/key-load.ts';
   import { keysOf } from '../../../main/rehearsal/labs/models/key-stream.ts';
@@ -28,14 +28,14 @@
   const load = $derived(loadOf(setup, keys, JSON.parse(layoutText) as typeof run.layout));
   const measured = $derived(measuredLoad(run, load));
   const skew = $derived(skewOf(run.partitions.map(({ perSecond }) => perSecond)));
-  /** A scale that does not move with every sample: room for what was computed, before the cure and after. */
+  /** Scale to the computed loads before and after the fix, so that the scale does not change with every sample. */
   const most = $derived(
     Math.max(...loadOf(setup, keys).partitions.map(({ share }) => share), ...load.partitions.map(({ share }) => share)),
   );
   const wanted = $derived(readCure((name) => router.query(name), run.setup.layout));
   const isNew = $derived(!layoutsEqual(wanted, run.layout));
   let applying = $state(false);
-  /** A head and some air. */
+  /** Height in pixels reserved for the header and padding. */
   const besides = 74;
   let height = $state(0);
 

@@ -1,4 +1,4 @@
-<!-- What the labs have in common: their head, and the way from one to the other. -->
+<!-- The header and tab bar that all labs share. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- What can be changed against a skew: partitions, consumers, and what records carry as their key. -->
+<!-- Fields for the skew fix: the partition count, the consumer count and the keying strategy. -->
 <script lang="ts">
   import type { Layout } from '../../../main/contract/lab-views.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- Once, twice, lost and unknown as parts of one bar. What is rare keeps a visible width; the numbers stand beside it. -->
+<!-- A stacked bar of the records delivered once, twice, lost or unknown. Small segments keep a minimum width. -->
 <script lang="ts">
   import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
 

@@ -1,4 +1,7 @@
-<!-- The records of one client in one run: the equation, its terms to choose from, and each record's biography. -->
+<!--
+  The records of one client in one run: the totals by outcome, and the history of each record with the selected
+  outcome.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { DrillRunRecord, LedgerBucket, LedgerRecord } from '../../../main/contract/drill-views.ts';
@@ -24,7 +27,7 @@
   const buckets: readonly LedgerBucket[] = ['lost', 'twice', 'unknown', 'once'];
   const ledger = $derived(run.value?.verdict?.ledgers?.find((each) => each.client === client));
   let wanted = $state<LedgerBucket | null>(null);
-  /** What went wrong comes first. */
+  /** Default to the worst outcome that has any records. */
   const bucket = $derived(
     wanted !== null && (ledger?.[wanted] ?? 0) > 0
       ? wanted

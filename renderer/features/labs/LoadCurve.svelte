@@ -1,4 +1,6 @@
-<!-- How unevenly the partitions are loaded: ranked, and added up beside an even share. The same stands below as a table. -->
+<!--
+  A Lorenz curve of the partition loads, compared with an even distribution. The same data is available as a table.
+-->
 <script lang="ts">
   import { formatPercent, plural } from '../../text/format.ts';
   import { busiestHalf, rankedLoads } from './load-curve.ts';
@@ -7,7 +9,7 @@
     label: string;
     loads: readonly { readonly partition: number; readonly share: number }[];
     gini: number;
-    /** Height that there is, in pixels. */
+    /** Available height in pixels. */
     room: number;
   };
   const { label, loads, gini, room }: Props = $props();

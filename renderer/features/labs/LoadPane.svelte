@@ -1,4 +1,4 @@
-<!-- One side of the comparison: a layout, its figures, its picture, and what it comes to in a sentence. -->
+<!-- One side of the key-skew comparison: a layout's fields, metrics, diagram and summary. -->
 <script lang="ts">
   import type { KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
   import type { Snippet } from 'svelte';
@@ -22,7 +22,7 @@
     room: number;
     marked: ReadonlySet<number>;
     price: string | null;
-    /** A way that costs less. */
+    /** An alternative fix that preserves key order. */
     cheaper?: { readonly sentence: string; readonly use: () => void } | null;
     fields: Snippet;
     onkey: (key: string) => void;

@@ -1,4 +1,4 @@
-<!-- The retention and compaction lab: a topic with the smallest segments, updates by the thousand, and what becomes of them. -->
+<!-- The retention and compaction lab. It writes updates to a topic with minimal segments and shows what is removed. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';
@@ -18,14 +18,14 @@
   const model = getModel();
   const way = $derived(logWays.find(({ name }) => name === router.query('way')) ?? logWays[0]);
   const view = $derived(way && model.current.partitions.get(way.topic)?.[0]);
-  /** The end that the last write was told: the picture of the cluster comes a moment later. */
+  /** The end offset from the last produce response, because the cluster model lags slightly behind. */
   let told = { topic: '', end: 0 };
   const written = (): number => Math.max(view?.logEndOffset ?? 0, view?.topic === told.topic ? told.end : 0);
   let refusal = $state.raw<Refusal | null>(null);
   let busy = $state(false);
   let forgotten = 0;
 
-  // A shorter check interval for the whole cluster would also delete old records of other topics early.
+  // Trigger retention checks for this topic only. A shorter cluster-wide interval would also affect other topics.
   const checkedTopic = $derived(way?.name === 'retention' ? view?.topic : undefined);
   $effect(() => {
     const topic = checkedTopic;
@@ -50,7 +50,7 @@
           configs: way.configs,
         });
       }
-      // Two batches: Kafka takes none above a megabyte.
+      // Send two batches, because a single one would exceed Kafka's default limit of about 1 MB.
       for (const some of [records.slice(0, updatesAtOnce / 2), records.slice(updatesAtOnce / 2)]) {
         if (some.length === 0) continue;
         const input = { topic: way.topic, compression: 'none', acks: -1, records: some } as const;

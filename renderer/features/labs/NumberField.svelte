@@ -1,4 +1,4 @@
-<!-- A number of the lab that stands in the address; out of its range nothing is taken over. -->
+<!-- A lab's number field, whose value is stored in the URL. Out-of-range input is not applied. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import NumberField from '../../ui/NumberField.svelte';
@@ -7,9 +7,9 @@
   type Props = {
     label: string;
     name: NumberName;
-    /** Its name in the address, where that differs. */
+    /** The URL parameter to use, if it differs from `name`. */
     as?: string;
-    /** What stands there while the address says nothing. */
+    /** The value shown while the URL parameter is absent. */
     value?: number;
     width?: number;
     step?: number;

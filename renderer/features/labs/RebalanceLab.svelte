@@ -1,4 +1,6 @@
-<!-- The rebalance lab: the same event in three groups, each with another protocol, on one axis. -->
+<!--
+  The rebalance lab: applies the same event to three groups with different protocols, and compares their timelines.
+-->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import { untrack } from 'svelte';
@@ -35,7 +37,7 @@
   const running = $derived(feed.isRunning ? feed.run : null);
 
   $effect(() => {
-    // Anew when a run has ended, or another event is looked at.
+    // Reload when a run ends or another event is selected.
     const name = event?.name;
     if (running !== null || name === undefined) return;
     untrack(() => void last.load(newestOf(name), { forget: true }));

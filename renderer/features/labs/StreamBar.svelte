@@ -1,4 +1,4 @@
-<!-- Which keys come, how many records and what one costs a consumer. -->
+<!-- Fields that define the lab's stream: the key distribution, record rate, record size and processing time. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatCount, plural } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-<!-- Takes partitions and consumers from a topic of the cluster at hand. -->
+<!-- Copies the partition and consumer counts from a topic in the current cluster. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import Field from '../../ui/Field.svelte';
@@ -36,7 +36,7 @@
 {/if}
 
 <style>
-  /* Of 249 letters a name would push the other fields aside. */
+  /* A topic name can be 249 characters long and would push the other fields aside. */
   select {
     max-width: 150px;
   }

@@ -13,13 +13,13 @@ const setup: KeyLabSetup = {
 };
 const load = loadOf(setup, keysOf(setup.stream));
 
-test('keys stand below each other, and the bands of the hottest partition fill its row', () => {
+test("stacks the keys vertically, and fills the hottest partition's row with its bands", () => {
   const most = Math.max(...load.partitions.map(({ share }) => share));
   const { keys, bands, height, rowHeight } = pictureOf(load.flows, 4, most);
   expect(keys.map(({ key }) => key)).toEqual(['shoes', null]);
   expect(keys[1]?.top).toBeGreaterThan((keys[0]?.top ?? 0) + (keys[0]?.height ?? 0));
   expect((keys[1]?.top ?? 0) + (keys[1]?.height ?? 0)).toBeCloseTo(height, 5);
-  // Of a band: its upper and its lower end at the partition.
+  // The top and bottom of each band where it meets the partition.
   const ends = bands
     .filter(({ partition }) => partition === load.skew.hottestPartition)
     .map(({ path }) => /100 ([\d.]+)V([\d.]+)/.exec(path)?.slice(1).map(Number) ?? []);
@@ -28,7 +28,7 @@ test('keys stand below each other, and the bands of the hottest partition fill i
   expect(low - high).toBeCloseTo(rowHeight - 3, 0);
 });
 
-test('what a member would do and what it did are drawn alike', () => {
+test('converts computed and measured loads to the same shape', () => {
   const computed = computedLoad(setup, load);
   expect(computed.members.map(({ name, row, rows }) => [name, row, rows])).toEqual([
     ['worker-1', 0, 2],

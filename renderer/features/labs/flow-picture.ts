@@ -1,5 +1,5 @@
-// The geometry of keys that flow into partitions, and partitions that belong to members: rows of one height, bands that
-// are as wide as their share. Computed loads and measured ones are drawn alike. Pure.
+// Computes the geometry of the key flow diagram: partition rows of equal height, and bands whose width is proportional
+// to their share of the records. Computed and measured loads use the same layout.
 
 import type { KeyLabRunView, KeyLabSetup } from '../../../main/contract/lab-views.ts';
 import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
@@ -7,20 +7,20 @@ import type { KeyLoad } from '../../../main/rehearsal/labs/models/key-load.ts';
 export type FlowRow = {
   readonly partition: number;
   readonly perSecond: number;
-  /** Of all records. */
+  /** Fraction of all records. */
   readonly share: number;
-  /** Null: the broker or the lag is not known before a run. */
+  /** The leader and the lag are null for a computed load, because only a live run has them. */
   readonly leader: number | null;
   readonly lag: number | null;
 };
 
 export type FlowMember = {
   readonly name: string;
-  /** Work that comes in, or is done, of what one can do. */
+  /** The consumer's load as a fraction of its capacity. A computed load can exceed 1. */
   readonly busyShare: number;
   readonly perSecond: number;
   readonly lag: number | null;
-  /** First row and how many: what one owns need not lie together. */
+  /** First row and row count of this block. A consumer with non-adjacent partitions has several blocks. */
   readonly row: number;
   readonly rows: number;
 };
@@ -48,7 +48,7 @@ export function computedLoad({ perSecond }: KeyLabSetup, load: KeyLoad): FlowLoa
   return { flows: load.flows, rows, members };
 }
 
-/** What was measured; the keys are those that the producer sends by now. */
+/** Combines a run's measured partition and consumer loads with the computed key flows of its current layout. */
 export function measuredLoad(run: KeyLabRunView, load: KeyLoad): FlowLoad {
   const total = run.partitions.reduce((sum, { perSecond }) => sum + perSecond, 0);
   const rows = run.partitions.map(({ partition, perSecond, leader, lag }) => {
@@ -60,7 +60,7 @@ export function measuredLoad(run: KeyLabRunView, load: KeyLoad): FlowLoad {
   return { flows: load.flows, rows, members };
 }
 
-/** Neighbours as one. */
+/** Groups consecutive partitions into blocks. */
 function blocksOf(partitions: readonly number[]): readonly { readonly row: number; readonly rows: number }[] {
   const blocks: { row: number; rows: number }[] = [];
   for (const partition of partitions) {
@@ -85,16 +85,16 @@ export type FlowPicture = {
   readonly bands: readonly Band[];
 };
 
-/** Of the picture, where nobody says how much room there is. */
+/** Target height of the diagram when less space, or none, is given. */
 const heightLeast = 312;
 const rowHeightLeast = 14;
 const rowHeightMost = 48;
 const keyGap = 6;
 const keyHeightLeast = 18;
-/** Bands are drawn in a box of this width, and stretched. */
+/** Width of the SVG view box for the bands, which is stretched to fit. */
 export const bandWidth = 100;
 
-/** `most`: the share of the hottest partition, whose row its bands fill. */
+/** Lays out the diagram. `most` is the share at which a partition's bands fill its whole row. */
 export function pictureOf(flows: KeyLoad['flows'], rowCount: number, most: number, room = 0): FlowPicture {
   const rowHeight = Math.max(rowHeightLeast, Math.min(rowHeightMost, Math.max(heightLeast, room) / rowCount));
   const height = rowHeight * rowCount;

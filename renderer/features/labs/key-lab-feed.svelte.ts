@@ -1,10 +1,10 @@
-// The running key-skew lab: its past is requested once, updates are pushed.
+// Tracks the key-skew lab's run. Its history is requested once, and updates are pushed.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { KeyLabRunView } from '../../../main/contract/lab-views.ts';
 
 export class KeyLabFeed {
-  /** The run at hand, or the last one; null before any. */
+  /** The current or most recent run, or null if there has been none. */
   run = $state.raw<KeyLabRunView | null>(null);
   readonly #bridge: Bridge;
 
@@ -12,7 +12,7 @@ export class KeyLabFeed {
     this.#bridge = bridge;
   }
 
-  /** Begins to follow; returns the function that ends it. */
+  /** Subscribes to the engine's updates. Returns an unsubscribe function. */
   follow(): () => void {
     const end = this.#bridge.subscribe('labs.keys', (view) => this.#take(view));
     void this.#bridge.request('labs.keys', {}).then(
@@ -25,7 +25,7 @@ export class KeyLabFeed {
   }
 
   #take(view: KeyLabRunView): void {
-    // Time that runs backwards is another run's.
+    // If the elapsed time went backwards, a new run has started, so discard the old samples.
     const known = this.run !== null && this.run.elapsedMs <= view.elapsedMs ? this.run.samples : [];
     const newest = known.at(-1)?.atMs ?? -1;
     this.run = { ...view, samples: [...known, ...view.samples.filter(({ atMs }) => atMs > newest)] };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
 import { readCure, readSetup } from './key-setup.ts';
 
-test('hot keys are written with their percentages', () => {
+test('parses hot keys with their percentages', () => {
   expect(parseHotKeys('shoes 20, running shoes 7.5 %,')).toEqual({
     keys: [
       { key: 'shoes', share: 0.2 },
@@ -16,13 +16,13 @@ test('hot keys are written with their percentages', () => {
   });
 });
 
-test('more than everything is taken in proportion, and said', () => {
+test('scales down shares that exceed 100 % and reports the problem', () => {
   const { keys, problem } = parseHotKeys('a 150, b 50');
   expect(keys.map(({ share }) => share)).toEqual([0.75, 0.25]);
   expect(problem).toBe('the shares are 200 % together');
 });
 
-test('lists have a key a line, CSV has its count beside it', () => {
+test('parses one key per line, and CSV with a count column', () => {
   expect(parseKeyList('a\nb\n\na\n')).toMatchObject({
     keys: [
       { key: 'a', weight: 2 },
@@ -44,7 +44,7 @@ test.each([
   ['a database draws a table', '  key  | count \n-------+-------\n shoes |  1200\n games |   800\n(2 rows)\n'],
   ['separators stand at the end, too', 'key,count,\nshoes,1.2E+03,\ngames,800,\n'],
   ['an old Mac ends lines with CR', 'shoes\t1200\rgames\t800\r'],
-])('%s', (_, text) => {
+])('parses a key list when %s', (_, text) => {
   expect(parseKeyList(text)).toEqual({
     keys: [
       { key: 'shoes', weight: 1200 },
@@ -56,28 +56,28 @@ test.each([
   });
 });
 
-test('uniq -c counts before the keys', () => {
+test('parses uniq -c output, where the count precedes the key', () => {
   expect(parseKeyList('      5 shoes\n      6 games\n').keys).toEqual([
     { key: 'shoes', weight: 5 },
     { key: 'games', weight: 6 },
   ]);
 });
 
-test('a line whose count can not be read is kept and told', () => {
+test('keeps a line with an unreadable count and reports it as uncounted', () => {
   expect(parseKeyList('shoes,n/a\ngames,800\nbooks,15\n')).toMatchObject({
     keys: [{ key: 'shoes', weight: 1 }, { key: 'games' }, { key: 'books' }],
     uncounted: 1,
   });
 });
 
-test('keys with commas and numbers in them are keys, the first one, too', () => {
+test('keeps keys that contain commas or numbers intact, including on the first line', () => {
   const keysOf = (text: string): string[] => parseKeyList(text).keys.map(({ key }) => key);
   expect(keysOf('Doe, John\nRoe, Jane\n')).toEqual(['Doe, John', 'Roe, Jane']);
   expect(keysOf('customer 17\n4711\n-\n')).toEqual(['customer 17', '4711', '-']);
   expect(keysOf('shoes')).toEqual(['shoes']);
 });
 
-test('an empty address is Black Friday, and its cure a composite key', () => {
+test('defaults to the Black Friday scenario, with a composite key as the fix', () => {
   const setup = readSetup(() => '', '');
   expect(setup).toMatchObject({ perSecond: 400, layout: { partitions: 12, members: 4, keying: { kind: 'plain' } } });
   expect(setup.stream).toMatchObject({ kind: 'hot', keys: 2000, hot: [{ key: 'shoes' }, {}, {}] });
@@ -88,7 +88,7 @@ test('an empty address is Black Friday, and its cure a composite key', () => {
   });
 });
 
-test('an address may say anything: what is out of range is drawn in', () => {
+test('clamps out-of-range URL parameters and ignores invalid ones', () => {
   const query: Record<string, string> = {
     partitions: '9999',
     toPartitions: '24',

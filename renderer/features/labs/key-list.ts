@@ -1,4 +1,4 @@
-// Keys as people write them: `shoes 20, games 20` with shares in percent, and lists or CSV of one's own. Pure.
+// Parses user-entered keys: hot keys with percentages (`shoes 20, games 20`), and key lists as plain text or CSV.
 
 import type { KeyShare } from '../../../main/contract/lab-views.ts';
 
@@ -22,7 +22,7 @@ export function parseHotKeys(text: string): HotKeys {
   const total = keys.reduce((sum, { share }) => sum + share, 0);
   if (total > 1 + 1e-9) problem ??= `the shares are ${Math.round(total * 100)} % together`;
   if (keys.length > hotKeysMax) problem ??= `more than ${hotKeysMax} hot keys`;
-  // What can't be true is taken in proportion, and said.
+  // If the shares exceed 100 %, scale them down proportionally. `problem` reports this.
   const scale = Math.max(1, total);
   return { keys: keys.slice(0, hotKeysMax).map(({ key, share }) => ({ key, share: share / scale })), problem };
 }
@@ -30,18 +30,18 @@ export function parseHotKeys(text: string): HotKeys {
 export type KeyList = {
   readonly keys: readonly { readonly key: string; readonly weight: number }[];
   readonly lines: number;
-  /** Different keys beyond the first `listKeysMax`. */
+  /** Number of distinct keys dropped after the first `listKeysMax`. */
   readonly leftOut: number;
-  /** Lines without a readable number in a list that has numbers: each counts as one record. */
+  /** Number of lines without a readable count in a list that has counts. Each is counted as one record. */
   readonly uncounted: number;
 };
 
 /**
- * One key a line, as often as it comes, or with its number of records: beside it in CSV (quoted or not, in either order),
- * or before it as `uniq -c` writes it.
+ * Parses a key list. Each line holds a key, which may repeat, or a key and its record count. Counts can be in a CSV
+ * column before or after the key, quoted or not, or precede the key as in `uniq -c` output.
  */
 export function parseKeyList(text: string): KeyList {
-  // Without the frame and the foot of a table that a database has drawn.
+  // Skip blank lines, code fences, and the borders and footer of a table printed by a database client.
   const all = text
     .split(/\r\n|\r|\n/)
     .filter((line) => !/^(?:[\s|+]*|[\s|+-]*--[\s|+-]*|\(\d+ rows?\)|```\w*)$/.test(line));
@@ -54,7 +54,7 @@ export function parseKeyList(text: string): KeyList {
   let [lines, uncounted] = [0, 0];
   for (const [index, row] of rows.entries()) {
     const { key, weight } = weigh(row);
-    // In a list with counts, words in a first line name the columns: `key,count`.
+    // In a list with counts, a first line with only words is a header, such as `key,count`.
     if (key === '' || (index === 0 && weight === null && rows.length > 1 && isHead.test(row))) continue;
     lines += 1;
     if (weight === null) uncounted += 1;
@@ -68,7 +68,9 @@ const isHead = /^(?!.*(?:\bn\/?a\b|\bnan\b|\binf))[\p{L}"'_ .()-]+[,;\t|][\p{L}"
 
 type Weighed = { readonly key: string; readonly weight: number | null };
 
-/** How most lines are written decides for all of them, so that a key with a comma or a number in it stays whole. */
+/**
+ * Detects the format that most lines use and applies it to all, so that keys containing commas or numbers stay intact.
+ */
 function layoutOf(rows: readonly string[]): (row: string) => Weighed {
   const layouts = [countBehind, countBefore, countOfUniq] as const;
   const isMost = (layout: (row: string) => Weighed): boolean =>
@@ -96,7 +98,7 @@ function unquoted(cell: string): string {
   return /^".*"$/.test(text) ? text.slice(1, -1).replaceAll('""', '"') : text;
 }
 
-/** Where a semicolon separates the cells, a comma is the decimal sign and a dot groups thousands. */
+/** Parses a count. In semicolon-separated files, a comma is the decimal separator and a dot groups thousands. */
 function countOf(cell: string, separator: string): number | null {
   const text = unquoted(cell).replaceAll(/(?<=\d)[\s\u00a0\u202f](?=\d{3})/g, '');
   const groups = separator === ';' ? /^\d{1,3}(\.\d{3})+$/ : /^\d{1,3}(,\d{3})+$/;

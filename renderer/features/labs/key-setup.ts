@@ -1,5 +1,5 @@
-// The key-skew lab's setup as it stands in the address, so that a skew has a link. What is missing is Black Friday's:
-// twelve partitions, four consumers, three products with 60 % of the orders. Pure.
+// Reads the key-skew lab's setup from the URL, so that a scenario can be shared as a link. The default is the Black
+// Friday scenario: twelve partitions, four consumers, and three products with 60 % of the orders.
 
 import type { KeyLabSetup, KeyStream, Keying, Layout } from '../../../main/contract/lab-views.ts';
 import { parseHotKeys, parseKeyList } from './key-list.ts';
@@ -9,7 +9,7 @@ export type StreamKind = KeyStream['kind'];
 
 export const blackFriday = 'shoes 20, games 20, phones 20';
 
-/** Least, most and where it begins. */
+/** The minimum, maximum and default of each numeric parameter. */
 export const ranges = {
   keys: [1, 50_000, 2000],
   exponent: [0, 3, 1],
@@ -25,7 +25,7 @@ export type NumberName = keyof typeof ranges;
 type Query = (name: string) => string;
 const fractions: readonly NumberName[] = ['exponent', 'work'];
 
-/** The number under a name; out of range: the nearest that is allowed. */
+/** Reads a numeric URL parameter, clamped to its range. Returns the default if it is missing or not a number. */
 export function numberOf(query: Query, name: NumberName, as: string = name): number {
   const [least, most, first] = ranges[name];
   const text = query(as);
@@ -37,7 +37,7 @@ export function kindOf(query: Query): StreamKind {
   return streamKinds.find((kind) => kind === query('stream')) ?? 'hot';
 }
 
-/** `list`: the person's own keys, which are too long for an address. */
+/** `list` holds the user's own keys, which are too long to store in the URL. */
 export function readSetup(query: Query, list: string): KeyLabSetup {
   return {
     stream: readStream(query, list),
@@ -69,7 +69,7 @@ function readStream(query: Query, list: string): KeyStream {
 
 export const keyingKinds = ['composite', 'plain', 'none'] as const;
 
-/** The cure: what is not said stays as it is, but for the keys, which become composite. */
+/** Reads the layout of the fix. Partition and consumer counts default to the current ones, and keying to composite. */
 export function readCure(query: Query, { partitions, members }: Layout): Layout {
   const kind = keyingKinds.find((each) => each === query('keying')) ?? 'composite';
   const keying: Keying = kind === 'composite' ? { kind, suffixes: numberOf(query, 'suffixes') } : { kind };

@@ -13,8 +13,8 @@ const setup: KeyLabSetup = {
 };
 const keys = keysOf(setup.stream);
 
-test('who is asked for too much falls behind by what it can not do', () => {
-  // 400 a second at 5 ms each are two seconds of work; one consumer does 200.
+test('loadSentence reports how fast an overloaded consumer falls behind', () => {
+  // 400 records per second at 5 ms each need two seconds of work per second. One consumer handles 200.
   expect(loadSentence(setup, loadOf(setup, keys))).toMatch(
     /^worker-\d needs 200 % of its time and falls behind by 200 records per second; all of them together are too slow\.$/,
   );
@@ -24,7 +24,7 @@ test('who is asked for too much falls behind by what it can not do', () => {
   );
 });
 
-test('every cure has its price', () => {
+test('describes the drawback of each kind of fix', () => {
   const { layout } = setup;
   expect(priceOf(setup, keys, layout)).toBeNull();
   expect(priceOf(setup, keys, { ...layout, keying: { kind: 'none' } })).toContain(
@@ -38,7 +38,7 @@ test('every cure has its price', () => {
   );
 });
 
-test('more consumers come before split keys, where one partition is not too much for one of them', () => {
+test('suggests more consumers instead of split keys if one consumer can handle the hottest partition', () => {
   const hot = ['shoes', 'games', 'phones'].map((key) => ({ key, share: 0.2 }));
   const layout = { partitions: 12, members: 4, keying: { kind: 'plain' } } as const;
   const blackFriday: KeyLabSetup = { ...setup, stream: { kind: 'hot', keys: 2000, hot }, layout };
@@ -46,11 +46,11 @@ test('more consumers come before split keys, where one partition is not too much
   expect(cure && plainCureSentence(cure)).toBe(
     'Or keep the keys whole, with their order: with 12 consumers the busiest needs 47 % of its time.',
   );
-  // One key with two seconds of work a second is too much for any consumer.
+  // A single key that needs two seconds of work per second overloads any consumer.
   expect(plainCure(setup, keys, { ...layout, partitions: 2 }, 12)).toBeNull();
 });
 
-test('a run says whether the lag drained, and not that nothing did', () => {
+test('runSentence reports whether the lag drained, and omits that when there was hardly any lag', () => {
   const run: KeyLabRunView = {
     state: 'running',
     topic: 'lab',

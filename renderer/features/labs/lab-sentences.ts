@@ -1,4 +1,4 @@
-// Sentences of the key-skew lab: about a load, about the cost of a fix, and about a run.
+// The key-skew lab's explanations of a load, of the drawbacks of a fix, and of a run.
 
 import type { KeyLabRunView, KeyLabSetup, Layout } from '../../../main/contract/lab-views.ts';
 import { type KeyLoad, movedKeys, type PlainCure, sentKeys } from '../../../main/rehearsal/labs/models/key-load.ts';
@@ -7,7 +7,7 @@ import { formatCount, formatDuration, formatPercent, listed, plural } from '../.
 
 const namedMax = 3;
 
-/** Who is asked for too much, and how fast that grows. */
+/** Describes whether the busiest consumer is overloaded, and how fast its lag grows. */
 export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): string {
   const busiest = members.reduce((most, each) => (each.utilisation > most.utilisation ? each : most), {
     member: 0,
@@ -23,7 +23,7 @@ export function loadSentence({ perSecond }: KeyLabSetup, { members }: KeyLoad): 
   return `${falls}, though all together would need only ${formatPercent(all / members.length)} of theirs.`;
 }
 
-/** What a layout costs that another one does not; null: nothing. */
+/** Describes the drawbacks of `layout` compared with the current setup, or returns null if there are none. */
 export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout): string | null {
   const before = setup.layout;
   const sentences: string[] = [];
@@ -48,7 +48,7 @@ export function priceOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: 
   return sentences.length === 0 ? null : sentences.join(' ');
 }
 
-/** Whole keys keep their order, so more consumers come before split keys. */
+/** Suggests adding consumers, which preserves per-key ordering, as an alternative to splitting keys. */
 export function plainCureSentence({ members, busiest }: PlainCure): string {
   return `Or keep the keys whole, with their order: with ${plural(members, 'consumer')} the busiest needs ${formatPercent(busiest)} of its time.`;
 }
@@ -60,7 +60,7 @@ function moveSentence(keys: readonly HashedKey[], before: number, after: number)
   return `${formatCount(count)} of ${plural(keys.length, 'key')} move (${examples}): their new records may be read before their old ones.`;
 }
 
-/** Where the run stands, or how it went. */
+/** Describes the run's current state or its result. */
 export function runSentence({ state, setup, changes, maxLag, problem }: KeyLabRunView): string {
   const last = changes.at(-1);
   const isOver = state === 'ending' || state === 'ended';

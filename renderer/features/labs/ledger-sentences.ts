@@ -1,4 +1,4 @@
-// What became of the records of one client, as an equation and in a word.
+// Formats the outcomes of one client's records, as an equation or a short summary.
 
 import type { LedgerBucket, LedgerCounts } from '../../../main/contract/drill-views.ts';
 import { formatCount } from '../../text/format.ts';
@@ -10,7 +10,7 @@ export const bucketWords: Readonly<Record<LedgerBucket, string>> = {
   unknown: 'unknown',
 };
 
-/** What a cell says first. */
+/** Returns the short summary shown in a cell of the delivery lab. */
 export function ledgerWord({ twice, lost, unknown }: LedgerCounts): string {
   const parts = [
     ...(lost > 0 ? [`${formatCount(lost)} lost`] : []),
@@ -20,7 +20,7 @@ export function ledgerWord({ twice, lost, unknown }: LedgerCounts): string {
   return parts.length === 0 ? 'each once' : parts.join(', ');
 }
 
-/** `1,204 sent = 1,180 once + 0 twice + 24 lost (of which 24 acknowledged) + 0 unknown` */
+/** Formats all outcomes: `1,204 sent = 1,180 once + 0 twice + 24 lost (of which 24 acknowledged) + 0 unknown`. */
 export function ledgerEquation({ sent, once, twice, lost, lostAcknowledged, unknown }: LedgerCounts): string {
   const acknowledged = lost === 0 ? '' : ` (of which ${formatCount(lostAcknowledged)} acknowledged)`;
   return `${formatCount(sent)} sent = ${formatCount(once)} once + ${formatCount(twice)} twice + ${formatCount(lost)} lost${acknowledged} + ${formatCount(unknown)} unknown`;

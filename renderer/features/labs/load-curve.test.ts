@@ -4,20 +4,20 @@ import { busiestHalf, rankedLoads } from './load-curve.ts';
 
 const loads = (...shares: number[]) => shares.map((share, partition) => ({ partition, share }));
 
-test('partitions are ranked from the quietest on, each with what is below it', () => {
+test('ranks partitions by ascending load, with cumulative shares', () => {
   const ranked = rankedLoads(loads(0.5, 0.1, 0.4));
   expect(ranked.map(({ partition }) => partition)).toEqual([1, 2, 0]);
   expect(ranked.map(({ cumulative }) => Number(cumulative.toFixed(3)))).toEqual([0.1, 0.5, 1]);
 });
 
-test('the curve hangs below an even share by half the Gini coefficient', () => {
+test('the area between the curve and an even distribution is half the Gini coefficient', () => {
   const shares = [0.5, 0.1, 0.05, 0.35];
   const points = [0, ...rankedLoads(loads(...shares)).map(({ cumulative }) => cumulative)];
   const below = points.slice(1).reduce((sum, end, index) => sum + (end + (points[index] ?? 0)) / 2 / shares.length, 0);
   expect(1 - 2 * below).toBeCloseTo(skewOf(shares).gini);
 });
 
-test('few partitions have half of the records when the load is uneven', () => {
+test('busiestHalf counts the fewest partitions that hold half of the records', () => {
   expect(busiestHalf(rankedLoads(loads(0.6, 0.2, 0.1, 0.1))).count).toBe(1);
   expect(busiestHalf(rankedLoads(loads(0.25, 0.25, 0.25, 0.25))).count).toBe(2);
 });

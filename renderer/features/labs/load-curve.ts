@@ -1,14 +1,14 @@
-// Partitions ranked by their load, and how much the quietest of them have together: the Lorenz curve of a topic. The area
-// between it and an even share is half the Gini coefficient. Pure.
+// Computes a topic's Lorenz curve: its partitions ranked by load, with cumulative shares. The area between the curve
+// and an even distribution is half the Gini coefficient.
 
 export type RankedPartition = {
   readonly partition: number;
   readonly share: number;
-  /** With all quieter ones. */
+  /** Combined share of this partition and all lower-ranked ones. */
   readonly cumulative: number;
 };
 
-/** Quietest first; partitions alike stay in their order. */
+/** Sorts partitions by ascending load. Partitions with equal load keep their order. */
 export function rankedLoads(
   loads: readonly { readonly partition: number; readonly share: number }[],
 ): readonly RankedPartition[] {
@@ -21,7 +21,7 @@ export function rankedLoads(
     });
 }
 
-/** How few partitions have half of the records. */
+/** Returns the smallest number of partitions that together hold at least half of the records, and their share. */
 export function busiestHalf(ranked: readonly RankedPartition[]): { readonly count: number; readonly share: number } {
   let count = 0;
   let share = 0;

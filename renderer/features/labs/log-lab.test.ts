@@ -12,11 +12,11 @@ test('a thousand updates of twenty keys fill a segment', () => {
   for (const { configs } of logWays) expect(bytes).toBeGreaterThan(Number(configs['segment.bytes']));
 });
 
-test('a tombstone is of a key that was written', () => {
+test('a tombstone has a null value and the key of an earlier update', () => {
   expect(updatesFrom(0).map(({ key }) => key)).toContain(tombstoneOf(23).key);
   expect(tombstoneOf(23).value).toBeNull();
 });
 
-test('its topics stand behind a person’s own', () => {
+test("the lab's topics count as lab topics, which sort after user topics", () => {
   expect(logWays.filter(({ topic }) => !isOfRehearsal(topic))).toEqual([]);
 });

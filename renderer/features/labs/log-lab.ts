@@ -1,4 +1,4 @@
-// The two topics of the retention and compaction lab, and what is written to them. Pure.
+// Defines the two topics of the retention and compaction lab, and the records written to them.
 
 import type { InputOf } from '../../../main/contract/contract.ts';
 
@@ -10,7 +10,7 @@ export type LogWay = {
   readonly configs: Readonly<Record<string, string>>;
 };
 
-/** The smallest that Kafka allows: every thousand updates fill one. */
+/** The smallest segment size that Kafka allows. A thousand updates fill one segment. */
 const segmentBytes = 1_048_576;
 /** How often the open lab triggers a retention check of its topic. */
 export const retentionCheckMs = 5000;
@@ -57,7 +57,7 @@ const record = (key: string, value: string | null): LabRecord => ({
   timestamp: null,
 });
 
-/** A thousand updates, counted on from what was written before. */
+/** Returns a thousand update records, numbered from `written`. */
 export function updatesFrom(written: number): LabRecord[] {
   return Array.from({ length: updatesAtOnce }, (_, index) => {
     const text = JSON.stringify({ update: written + index, note: '' });
@@ -65,5 +65,5 @@ export function updatesFrom(written: number): LabRecord[] {
   });
 }
 
-/** A null value: the key is to be forgotten. */
+/** Returns a record with a null value, which makes compaction delete its key. */
 export const tombstoneOf = (index: number): LabRecord => record(keyAt(index), null);

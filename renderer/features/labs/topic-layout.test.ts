@@ -14,11 +14,11 @@ const model = {
   groups: [owned('orders', 'a', 'a', 'b'), owned('orders', null, null), owned('clicks', 'c')],
 } as unknown as ClusterModel;
 
-test('a topic brings its partitions, and the members of the group that has most of them', () => {
+test("returns a topic's partition count and the consumer count of its largest group", () => {
   expect(layoutOfTopic(model, 'orders')).toEqual({ partitions: 6, members: 2 });
   expect(layoutOfTopic({ ...model, groups: [] }, 'orders')).toEqual({ partitions: 6, members: null });
 });
 
-test('what the lab can’t compute is not offered, nor are internal topics', () => {
+test('does not offer internal topics or topics with too many partitions for the lab', () => {
   expect(topicsToChoose(model).map(({ topic }) => topic)).toEqual(['orders']);
 });

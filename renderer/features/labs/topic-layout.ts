@@ -1,19 +1,19 @@
-// A topic of the cluster at hand as the key-skew lab sets one up: its partitions, and who reads them. Pure.
+// Derives a key-skew lab layout (partition and consumer counts) from a topic in the current cluster.
 
 import type { TopicView } from '../../../main/contract/views.ts';
 import type { ClusterModel } from '../../state/cluster-model.ts';
 import { ranges } from './key-setup.ts';
 
-/** A list to choose from; a cluster may have thousands. */
+/** Maximum length of the topic list, because a cluster may have thousands of topics. */
 const topicsMax = 500;
 
-/** Those that the lab can compute. */
+/** Returns the non-internal topics whose partition count the lab supports. */
 export function topicsToChoose({ topics }: Pick<ClusterModel, 'topics'>): readonly TopicView[] {
   const [, most] = ranges.partitions;
   return topics.filter(({ internal, partitionCount }) => !internal && partitionCount <= most).slice(0, topicsMax);
 }
 
-/** `members` null: nobody reads it. */
+/** Returns a topic's partition count and the size of its largest group. `members` is null if it has no consumers. */
 export function layoutOfTopic(
   { topics, groups }: Pick<ClusterModel, 'topics' | 'groups'>,
   topic: string,

@@ -1,4 +1,4 @@
-<!-- Partitions × brokers. Only visible rows exist; the grid keeps one active cell that the arrow keys move. -->
+<!-- The matrix of partitions by broker. Rows are virtualized, and the arrow keys move the active cell. -->
 <script lang="ts">
   import ArrowUpRight from '@lucide/svelte/icons/arrow-up-right';
   import { untrack } from 'svelte';
@@ -29,7 +29,7 @@
   const shape = $derived(matrixShape(model.current.topics, model.current.partitions));
   const filtered = $derived(condition !== 'all');
   const rows = $derived.by(() => {
-    // Without a condition the rows depend on the shape alone, so ten thousand of them are not rebuilt per delta.
+    // Without a health condition the rows depend only on `shape`, which avoids rebuilding 10,000 rows on every delta.
     void shape;
     const source = filtered ? model.current : untrack(() => model.current);
     return matrixRows(source.topics, source.partitions, {
@@ -40,7 +40,7 @@
     });
   });
 
-  /** Room for a word beside an offset of six digits, and for how far a replica trails. */
+  /** Wide enough for a status word, a six-digit offset and the replica's lag. */
   const brokerWidth = 160;
   const cardsHeight = 106;
   const headHeight = cardsHeight + 26;
@@ -48,7 +48,8 @@
   let scroller = $state<HTMLElement>();
   let grid = $state<HTMLElement>();
   let scrollTop = $state(0);
-  // As in every list: what is surely in view, the rest before the frame is painted, what is beyond the edge later.
+  // As in DataTable: first render the rows that are certainly visible, the rest before the paint, and the overscan
+  // later.
   let viewHeight = $state(innerHeight * 0.5);
   let beyond = $state(0);
   $effect(() => later(() => (beyond = rowsBeyond)));
@@ -58,12 +59,12 @@
   const columns = $derived(
     `minmax(100px, 0.6fr) 48px repeat(${brokers.length}, minmax(${brokerWidth}px, 1fr)) 62px 74px 48px`,
   );
-  /** Sum of the columns' least widths: head and rows scroll sideways together below it. */
+  /** Sum of the minimum column widths. In a narrower view, the header and rows scroll horizontally together. */
   const leastWidth = $derived(100 + 48 + brokers.length * brokerWidth + 62 + 74 + 48);
 
   let activeRow = $state(0);
   let activeColumn = $state(0);
-  // What was found is looked at from its beginning.
+  // Move the active cell to the first row when the filter changes.
   $effect.pre(() => {
     void [filter, condition];
     activeRow = 0;
@@ -282,7 +283,7 @@
     background: var(--surface-1);
     overflow-anchor: none;
   }
-  /* The active row has the ring; where there is none, what is in view of the grid. */
+  /* The focus ring is drawn on the active cell, or around the visible grid if no cell is active. */
   .grid:focus-visible {
     outline: none;
   }

@@ -1,4 +1,4 @@
-<!-- The matrix without rows: says why, and what to do. -->
+<!-- The matrix's empty state, which explains why there are no rows and what to do. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { conditionOf, nothingShown } from '../../state/matrix-rows.ts';
@@ -12,7 +12,7 @@
   const condition = $derived(conditionOf(router.query('show')));
   const starting = $derived(model.current.facts.state === 'starting');
   const internalCount = $derived(model.current.topics.filter((topic) => topic.internal).length);
-  /** Hidden ones are looked at, too, where only trouble is shown. */
+  /** Whether internal topics were excluded. A health condition includes them even while they are hidden. */
   const leavesOut = $derived(internalCount > 0 && !preferences.showInternal && condition === 'all');
   const lookedAt = $derived(
     model.current.topics

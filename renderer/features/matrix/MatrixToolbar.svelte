@@ -1,4 +1,6 @@
-<!-- Above the matrix: find partitions, keep only those in trouble, show internal topics, create a topic. -->
+<!--
+  The matrix's toolbar: text and health filters, the internal topics switch, and the Network and Create topic buttons.
+-->
 <script lang="ts">
   import Network from '@lucide/svelte/icons/network';
   import Plus from '@lucide/svelte/icons/plus';
@@ -27,7 +29,7 @@
       underReplicated += summary.underReplicated;
       offline += summary.offline;
     }
-    // Trouble counts in internal topics, too: without this there would be more of it than partitions.
+    // The unhealthy counts include hidden internal topics. If they exceed the visible count, also show the total.
     const isLess = shown < Math.max(underReplicated, offline);
     return [
       { value: 'all', label: 'All', count: formatCount(shown) + (isLess ? ` of ${formatCount(all)}` : '') },
@@ -81,7 +83,7 @@
   .space {
     flex: 1;
   }
-  /* The icons stay, and nothing moves to a second line when a count grows. */
+  /* In a narrow toolbar show only the icons, so that nothing wraps when a count grows. */
   @container (max-width: 680px) {
     .word {
       position: absolute;

@@ -12,7 +12,7 @@
     brokers: readonly BrokerView[];
     rowIndex: number;
     top: number;
-    /** Column of the active cell when it is in this row, else null. */
+    /** Column of the active cell if it is in this row, otherwise null. */
     activeColumn: number | null;
     cellId: (column: number) => string;
     onopen: (brokerId: number, element: HTMLElement) => void;
@@ -21,7 +21,7 @@
 
   const name = $derived(`${partition.topic}-${partition.partition}`);
   const isr = $derived(partition.inSyncReplicas.toSorted((a, b) => a - b));
-  /** Without those that a move adds. */
+  /** Excludes replicas that a reassignment is adding. */
   const replicaCount = $derived(partition.replicas.length - (partition.move?.adding.length ?? 0));
   const preferred = $derived(preferredLeader(partition));
   const lastColumn = $derived(brokers.length + 2);
@@ -150,7 +150,7 @@
     color: var(--text-2);
     font-weight: 500;
   }
-  /* Only where there is something to scroll to, as in every table: the browser draws each of them as a layer. */
+  /* As in DataTable, make the column sticky only on overflow, because each sticky cell becomes a compositing layer. */
   :global(.matrix.wide) .name {
     position: sticky;
     left: 0;

@@ -1,4 +1,6 @@
-<!-- One replica: state by shape, colour and word, its log end, and how far it trails the leader. -->
+<!--
+  One replica in the matrix: its status as shape, color and text, its log end offset, and its lag behind the leader.
+-->
 <script lang="ts">
   import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
   import { getModel } from '../../state/context.ts';
@@ -22,7 +24,7 @@
     active: boolean;
     columnIndex: number;
     preferred: boolean;
-    /** Its broker's process is stopped by SIGSTOP. */
+    /** Whether the broker's process is paused with SIGSTOP. */
     frozen: boolean;
     onopen: (element: HTMLElement) => void;
   };
@@ -48,7 +50,7 @@
   const trailing = $derived(
     behind !== null && behind > 0 ? `−${behind < 10_000 ? formatCount(behind) : formatShort(behind)}` : '',
   );
-  /** Brokers report one after another, so a follower can seem to be ahead. */
+  /** Brokers report at different times, so a follower can appear to be ahead of its leader. */
   const isNewer = $derived(!isElsewhere && (replica.logEndOffset ?? 0) > (partition.logEndOffset ?? Infinity));
   const tip = $derived(
     [
@@ -70,7 +72,7 @@
   );
 </script>
 
-<!-- The grid moves focus by aria-activedescendant and opens the cell by Enter; a click is the pointer's way. -->
+<!-- The grid handles the keyboard through aria-activedescendant, so a cell only needs a click handler. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
 <div
   {id}
@@ -94,7 +96,7 @@
 <style>
   .cell {
     display: grid;
-    /* A long offset is worth more than the word, which the shape says, too. */
+    /* Shrink the status word before the offset, because the glyph also shows the status. */
     grid-template-columns: 12px minmax(0, 1fr) auto 34px;
     align-items: center;
     gap: 3px;
@@ -110,7 +112,7 @@
   .cell.active {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  /* Whole or not at all: what has no room wraps out of sight. */
+  /* Show the word in full or not at all. If it does not fit, it wraps onto a hidden line. */
   .word {
     height: 16px;
     color: var(--text-2);
@@ -163,7 +165,7 @@
   .frozen-leader {
     grid-template-columns: 12px minmax(0, 1fr) auto auto;
   }
-  /* Of two words the first says much. */
+  /* Truncate two-word statuses instead of hiding them, because the first word is still informative. */
   .dead-leader .word > span,
   .frozen-leader .word > span {
     display: block;

@@ -1,4 +1,6 @@
-<!-- The head of a topic's partitions: folds them, sums them up, and holds what can be done to the topic. -->
+<!--
+  A topic's header row in the matrix, which collapses its partitions, summarizes their health and has an action menu.
+-->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';

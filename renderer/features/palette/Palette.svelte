@@ -1,4 +1,4 @@
-<!-- All actions by name (Ctrl/⌘ K). -->
+<!-- The command palette (Ctrl+K or ⌘K). -->
 <script lang="ts">
   import { Command, computeCommandScore, Dialog } from 'bits-ui';
   import { untrack } from 'svelte';
@@ -10,7 +10,7 @@
   import { searchCommands } from './search-commands.ts';
 
   const page = getPage();
-  // Taken when it opens: a list that changes under the pointer would run the wrong thing.
+  // Freeze the model when the palette opens. If the list changed under the pointer, the wrong command could run.
   const model = $derived(page.screen.paletteOpen ? untrack(() => page.cluster.model) : null);
   let typed = $state('');
   const named = $derived(model === null ? null : nearest(model, typed, topicCommandsMax));
@@ -36,7 +36,7 @@
     <Dialog.Overlay class="dialog-overlay" />
     <Dialog.Content
       onCloseAutoFocus={() => {
-        // After focus has gone back, so that a command may move it on.
+        // Run the command after focus has been restored, so that the command can move focus elsewhere.
         const command = ran;
         ran = null;
         if (command) queueMicrotask(() => command.run());

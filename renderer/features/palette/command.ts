@@ -1,4 +1,4 @@
-// What the palette offers: an action with its name, and the groups that they stand in.
+// The command palette's commands and their groups.
 
 import type { Component } from 'svelte';
 
@@ -20,9 +20,9 @@ export type Command = {
   readonly group: (typeof commandGroups)[number];
   readonly label: string;
   readonly hint?: string;
-  /** Other words that people type for it. */
+  /** Additional search keywords. */
   readonly words?: string;
-  /** What to press instead, outside of the palette. */
+  /** The keyboard shortcut that runs the command outside the palette. */
   readonly keys?: string;
   readonly icon: Component<{ size?: number }>;
   run(): void;

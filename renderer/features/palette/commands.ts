@@ -1,4 +1,4 @@
-// Every action of the page as a command of the palette.
+// Builds the command palette's commands.
 
 import ArrowUpRight from '@lucide/svelte/icons/arrow-up-right';
 import Clock from '@lucide/svelte/icons/clock';
@@ -32,10 +32,13 @@ import type { Command } from './command.ts';
 import { screenButtons } from './screen-buttons.ts';
 import { workspaceCommands } from './workspace-commands.ts';
 
-/** Topics, groups and elections offered at most; typing a name offers those that have it. */
+/** Maximum number of commands of each per-topic, per-group or per-partition kind. Typing a name narrows them down. */
 export const topicCommandsMax = 250;
 
-/** Without a model, as on a stopped cluster, what speaks of one is not offered. `named`: with the topics and groups to offer. */
+/**
+ * Returns all commands. Cluster commands are omitted if `model` is null, as for a stopped cluster. `named` is the model
+ * narrowed to the topics and groups that match the typed text.
+ */
 export function commandsOf(page: Page, model: ClusterModel | null, named = model): readonly Command[] {
   const everywhere = [...screenButtons(), ...screenCommands(page), ...workspaceCommands(page), keysCommand(page)];
   if (model === null || named === null) return everywhere;
@@ -101,7 +104,7 @@ function keysCommand({ screen }: Page): Command {
   };
 }
 
-/** Groups and brokers as places to go to. */
+/** Commands that open a group, a group's offset reset dialog, or a broker. */
 function placeCommands({ router }: Page, model: ClusterModel): Command[] {
   const resets = model.groups.slice(0, topicCommandsMax).map((group): Command => ({
     id: `reset-${group.groupId}`,
@@ -130,7 +133,7 @@ function placeCommands({ router }: Page, model: ClusterModel): Command[] {
   return [...groups, ...brokers, ...resets];
 }
 
-/** What a broker's own menu offers and can be done now. */
+/** The currently enabled actions of each broker's menu. */
 function brokerCommands({ actions, screen }: Page, model: ClusterModel): Command[] {
   return model.brokers.flatMap((broker) =>
     brokerMenu(broker, actions, screen).flatMap((item): Command[] => {
@@ -152,7 +155,7 @@ function brokerCommands({ actions, screen }: Page, model: ClusterModel): Command
   );
 }
 
-/** "Kill leader of orders-0": people think of the partition, not of the broker's number. */
+/** Commands such as "Kill leader of orders-0", for users who know the partition but not its leader's id. */
 function leaderCommands({ actions }: Page, model: ClusterModel): Command[] {
   if (model.facts.external !== null) return [];
   const led = [...model.partitions.values()].flat().filter(({ leader }) => leader >= 0);
@@ -260,7 +263,7 @@ function breakCommands(router: Page['router']): Command[] {
 }
 
 function viewCommands({ cluster, preferences, router, screen }: Page, model: ClusterModel): Command[] {
-  /** What is about the matrix shows it. */
+  /** Wraps a matrix command so that it first opens the Cluster screen. */
   const inMatrix = (change: () => void) => (): void => {
     if (router.route.screen !== 'cluster') router.go('cluster');
     change();

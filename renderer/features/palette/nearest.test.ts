@@ -9,18 +9,18 @@ const model = modelOf(
 );
 const found = (typed: string): readonly string[] => nearest(model, typed, 2).topics.map(({ topic }) => topic);
 
-test('where there are too many, the typed name decides which are offered', () => {
+test('keeps only the topics that match the typed name when there are too many', () => {
   expect(found('open topic ZEB')).toEqual(['zebra', 'zebra-2']);
   expect(found('kill leader of payments-0')).toEqual(['payments']);
   expect([...nearest(model, 'zebra', 2).partitions.keys()]).toEqual(['zebra', 'zebra-2']);
 });
 
-test('without a name, and where all have room, nothing is left out', () => {
+test('keeps all topics when no name is typed or the limit is not exceeded', () => {
   expect(found('open topic')).toEqual(names);
   expect(nearest(model, 'zebra', 10)).toBe(model);
 });
 
-test('a name is found that ends in a number, or is a word of the commands', () => {
+test('finds a name that ends in a number or is also a command word', () => {
   const many = [...Array.from({ length: 9 }, (_, index) => `topic-${index}`), 'messages'];
   const found = (typed: string): string | undefined =>
     nearest(modelOf(aView({ topics: many.map((name) => aTopic(name, 1)) })), typed, 2).topics[0]?.topic;

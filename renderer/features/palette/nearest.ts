@@ -1,20 +1,24 @@
-// Of thousands of topics and groups the palette can't offer all at once: those that the typed words name come first. Pure.
+// Narrows thousands of topics and groups to those that match the typed text, since the palette cannot list them all.
 
 import type { ClusterModel } from '../../state/cluster-model.ts';
 
-/** What the commands are called besides the names in them. */
+/** Words that belong to command labels and are therefore not treated as part of a name. */
 const labelWords = new Set(
   'open topic messages of delete kill elect preferred leader reset offsets group move generate'.split(' '),
 );
 
-/** The same model while it has no more of both than `max`. Those that are named whole come first. */
+/**
+ * Returns the model with only the matching topics and groups, direct matches first. If neither count exceeds `max`, the
+ * model is returned unchanged.
+ */
 export function nearest(model: ClusterModel, typed: string, max: number): ClusterModel {
   if (model.topics.length <= max && model.groups.length <= max) return model;
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const names = words.filter((word) => !labelWords.has(word));
   const isNamed = (name: string): boolean =>
     names.length === 0 ? words.some((word) => name.includes(word)) : names.every((word) => name.includes(word));
-  // `orders-3` is a partition of orders. Without a name, any may be meant.
+  // Also match without a numeric suffix, since `orders-3` may be a partition of `orders`. With no name typed, all
+  // match.
   const parts = names.map((word) => word.replace(/-\d+$/, ''));
   const mayBeMeant = (name: string): boolean => parts.every((word) => name.includes(word));
   const ranked = <Item>(items: readonly Item[], nameOf: (item: Item) => string): readonly Item[] => {

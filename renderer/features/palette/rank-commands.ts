@@ -1,5 +1,5 @@
-// Filters and orders the palette's commands by the typed text. Enter runs the first one, so text that is not meant as a
-// command, such as a record key, must never select a destructive command. Pure.
+// Filters and ranks the palette's commands by the typed text. Enter runs the first one, so text that is not meant as a
+// command, such as a record key, must never select a destructive command.
 
 import { type Command, commandGroups } from './command.ts';
 
@@ -14,10 +14,12 @@ const searchScore = 0.5;
 const fuzzyScoreMax = 0.4;
 
 type Rankable = Pick<Command, 'group' | 'label' | 'hint' | 'words'>;
-/** Returns 0 for no match and 1 for a perfect one. */
+/** A fuzzy matcher that returns a score from 0 (no match) to 1 (perfect match). */
 type FuzzyScore = (label: string, typed: string, keywords: string[]) => number;
 
-/** The groups that have matching commands, the best first. Without typed text, all commands in their own order. */
+/**
+ * Returns the matching commands by group, best match first. With no typed text, returns all commands in group order.
+ */
 export function rankCommands<Item extends Rankable>(
   commands: readonly Item[],
   typed: string,

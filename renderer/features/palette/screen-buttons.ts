@@ -1,9 +1,12 @@
-// What the screen that is shown offers by its buttons, for the palette: by the same names, so that no screen must say it twice.
+// Turns the current screen's buttons into palette commands, so that screens need not register their actions twice.
 
 import MousePointer from '@lucide/svelte/icons/mouse-pointer-click';
 import type { Command } from './command.ts';
 
-/** Buttons of the screen's head and toolbars, but for switches, choices and those that can't be pressed now. */
+/**
+ * Returns commands for the visible, enabled buttons in the header and toolbars, excluding switches and segmented
+ * controls.
+ */
 export function screenButtons(): Command[] {
   const buttons = document.querySelectorAll<HTMLButtonElement>(
     'main [data-actions] button:not(:disabled, [role], .segments *)',
@@ -15,7 +18,7 @@ export function screenButtons(): Command[] {
   });
 }
 
-/** Focused first, so that whatever it opens gives the focus back to it. */
+/** Focus the button first, so that a dialog or menu that it opens returns focus to it. */
 function press(button: HTMLButtonElement): void {
   button.focus();
   button.click();

@@ -1,4 +1,4 @@
-// Workspaces in the palette: go to one, start and stop it, make a new one.
+// Palette commands to switch to, start, stop, create, connect and import workspaces.
 
 import Boxes from '@lucide/svelte/icons/boxes';
 import Cable from '@lucide/svelte/icons/cable';

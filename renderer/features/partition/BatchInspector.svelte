@@ -1,4 +1,7 @@
-<!-- One batch: what its bytes mean, and the bytes. Pointing at a field marks its bytes, pointing at a byte its field. -->
+<!--
+  Shows a record batch's decoded fields beside its hex dump. Hovering over a field highlights its bytes, and vice
+  versa.
+-->
 <script lang="ts">
   import type { FieldView, SegmentOutputs, StoredRecordView } from '../../../main/contract/endpoints/segments.ts';
   import { getPage } from '../../state/context.ts';
@@ -28,7 +31,7 @@
       });
   });
 
-  // A record in the address opens its list; the choice is the person's otherwise.
+  // The visible part of the batch. It switches to the records when the URL selects a record.
   let shown = $state<'header' | 'records'>('header');
   $effect(() => {
     if (recordIndex !== null) shown = 'records';
@@ -133,7 +136,7 @@
           </div>
         {/if}
         {#if !inRecords || record}
-          <!-- A region that scrolls must be reachable by keyboard. -->
+          <!-- A scrollable region must be focusable by keyboard. -->
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
           <div
             class="fields"
@@ -142,7 +145,7 @@
             aria-label={inRecords ? 'Fields of the record' : 'Fields of the header'}
           >
             {#each fields as field, index (field.name)}
-              <!-- Pointing only marks; there is nothing to press. -->
+              <!-- Hovering only highlights the bytes. The row is not clickable. -->
               <div
                 role="listitem"
                 class="field"

@@ -1,5 +1,7 @@
-<!-- Retention and compaction of a partition, now and later: what will go, when the active segment is closed, which
-     records a cleaning would leave, and what the last one did. -->
+<!--
+  Forecasts a partition's retention and compaction: which segments will be deleted, when the active segment rolls,
+  which records the cleaner would keep, and what it last removed.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { CompactionRecord, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
@@ -28,7 +30,7 @@
 
   type Props = {
     view: PartitionView;
-    /** Looks again by itself: a lab waits for what happens. */
+    /** Refreshes periodically, for the lab, where the user waits for a cleanup to happen. */
     isFollowed?: boolean;
   };
   const { view, isFollowed = false }: Props = $props();
@@ -53,11 +55,11 @@
     readonly segments: number;
     readonly records: number;
     readonly cleanedTo: number | null;
-    /** Offset at which the oldest segment begins. */
+    /** Base offset of the oldest segment. */
     readonly beginsAt: number;
   };
   type Change = { readonly before: Standing; readonly after: Standing };
-  /** As it was looked at last; and around the last cleaning and the last deletion that were noticed. */
+  /** The latest observed log state, and the states before and after the last observed cleaning and deletion. */
   let seen: Standing | null = null;
   let cleaned = $state.raw<Change | null>(null);
   let deleted = $state.raw<Change | null>(null);
@@ -85,7 +87,7 @@
   $effect(() => {
     void place;
     [seen, cleaned, deleted] = [null, null, null];
-    // The view is a new one with each delta; what is asked scans the log.
+    // Do not track `view`, which is replaced on every delta, because these requests scan the log.
     untrack(look);
   });
 
@@ -116,9 +118,9 @@
   const until = (atMs: number): string =>
     atMs <= lookedAtMs ? 'at the next check' : `in ${formatDuration(atMs - lookedAtMs)}`;
   const refusal = $derived(listed.refusal ?? configured.refusal ?? preview.refusal);
-  /** Until both are there nobody knows what goes. */
+  /** The forecast needs both the configs and the segment list. */
   const isKnown = $derived(configured.value !== null && listed.value !== null);
-  /** Of other topics the same figures say what compaction would do. */
+  /** For a topic that is not compacted, the same values are labeled as what compaction would do. */
   const isCompacted = $derived(configured.value === null || configs.compacts);
   const tiles = $derived<readonly Tile[]>([
     {

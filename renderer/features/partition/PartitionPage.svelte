@@ -1,4 +1,4 @@
-<!-- One partition: its segments down to the byte, its replicas' logs side by side, its producers. -->
+<!-- The page of one partition: its segments, replicas, producers and retention forecast. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import type { SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
@@ -32,7 +32,7 @@
   const firstTab = $derived(external ? 'producers' : 'segments');
   const tab = $derived(router.query('tab') || firstTab);
   const load = (): Promise<void> => answer.load(cluster.bridge.request('partition.replicas', { topic, partition }));
-  // Leaders and epochs change what lies on the disks; offsets alone do not call for another look.
+  // Reload the replica data when the leader, epoch or ISR changes, but not when only the offsets advance.
   const shape = $derived(view === null ? '' : `${view.leader} ${view.leaderEpoch} ${view.inSyncReplicas.join()}`);
   $effect(() => {
     void shape;

@@ -1,4 +1,4 @@
-<!-- The producers that the leader keeps state of, for idempotence and transactions. -->
+<!-- The producer state that the partition's leader keeps for idempotence and transactions. -->
 <script lang="ts">
   import type { ProducerView, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
   import type { PartitionView } from '../../../main/contract/views.ts';

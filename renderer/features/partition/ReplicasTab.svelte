@@ -1,4 +1,4 @@
-<!-- The replicas' logs side by side: which leader each part came from, where logs end and where they disagree. -->
+<!-- Compares the replicas' logs: their leader epochs, their log end offsets and any divergence. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { ReplicaLog, SegmentOutputs } from '../../../main/contract/endpoints/segments.ts';
@@ -27,7 +27,7 @@
   const rows = $derived(epochRows(logs));
   const start = $derived(view.logStartOffset ?? 0);
   const end = $derived(Math.max(start + 1, ...view.replicas.map((replica) => replica.logEndOffset ?? 0)));
-  // The last tenth of the log is where replicas differ: it gets half of the picture.
+  // Give the last tenth of the log half of the width, because that is where replicas differ.
   const tail = $derived(Math.max(start, Math.floor(end - Math.max(20, (end - start) / 10))));
   function share(offset: number): number {
     const inTail = end === tail ? 0 : (offset - tail) / (end - tail);
@@ -44,7 +44,7 @@
   <span class="space"></span>
   <Button size="small" onclick={onreload}>Refresh</Button>
 </Toolbar>
-<!-- A region that scrolls must be reachable by keyboard. -->
+<!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="page" tabindex="0" role="region" aria-label="Replicas of {view.topic}-{view.partition}">
   {#if refusal && !answer}<RefusalBox {refusal} />{/if}

@@ -1,5 +1,7 @@
-<!-- One segment to scale: the log in the middle, the time index above and the offset index below, each entry with a
-     line to the place in the log that it names. -->
+<!--
+  A scale drawing of one segment, with the time index above the log and the offset index below it. A line connects each
+  index entry to its position in the log.
+-->
 <script lang="ts">
   import type { BatchView, SegmentOutputs, SegmentView } from '../../../main/contract/endpoints/segments.ts';
   import { formatMoment } from '../../text/date-time.ts';
@@ -13,9 +15,9 @@
     indexes: SegmentOutputs['segment.indexes'] | null;
     batches: readonly BatchView[];
     selected: BatchView | null;
-    /** Offsets worth a line: log start, high watermark. */
+    /** Offsets to mark with a line, such as the log start offset and the high watermark. */
     marks: readonly { readonly label: string; readonly offset: number; readonly tone: string }[];
-    /** A position in the file was pointed at. */
+    /** Called when a batch or an index entry is clicked. */
     onpick: (pointer: { readonly offset: number; readonly position: number | null }) => void;
   };
   const { segment, endOffset, indexes, batches, selected, marks, onpick }: Props = $props();
@@ -28,7 +30,7 @@
   const logHeight = 22;
   const indexY = 118;
   const height = 132;
-  /** Pixels that a mark's words need. */
+  /** Width in pixels that a mark's label needs. */
   const markRoom = 100;
   const inner = $derived(Math.max(1, width - left - right));
   const x = (share: number): number => left + share * inner;
@@ -37,7 +39,7 @@
   const below = $derived(offsetPointers(entries, segment.logBytes));
   const above = $derived(timePointers(indexes?.timeEntries ?? [], entries, scale));
   let hovered = $state.raw<Pointer | null>(null);
-  /** Batches as blocks while they are wide enough to be told apart. */
+  /** The batches that are wide enough to draw as separate blocks. */
   const blocks = $derived(
     batches
       .map((batch) => ({
@@ -48,7 +50,7 @@
       .filter(({ from, to }) => to - from >= 2),
   );
   type Block = (typeof blocks)[number];
-  /** One line for all blocks of a kind: hundreds of elements would be half of the screen. */
+  /** Draws many blocks as a single SVG path, because hundreds of elements would slow the screen down. */
   const drawn = (some: readonly Block[]): string =>
     some.map(({ from, to }) => `M${from} ${logY}H${Math.max(from + 1, to - 1)}V${logY + logHeight}H${from}z`).join('');
   const kinds = $derived([
@@ -64,7 +66,7 @@
       .filter((mark) => mark.offset >= segment.baseOffset && mark.offset <= endOffset)
       .map((mark) => ({ ...mark, at: x(shareOfOffset(mark.offset, entries, scale)) })),
   );
-  /** Marks too near to the one before for their own words are named with it. */
+  /** Merge the labels of marks that are too close together to be labeled separately. */
   const markWords = $derived.by(() => {
     const words: { label: string; tone: string; at: number }[] = [];
     for (const { label, tone, at } of shownMarks.toSorted((a, b) => a.at - b.at)) {
@@ -87,7 +89,10 @@
   {@attach sizeOf((view) => (width = view.width))}
   aria-label="Segment {segment.baseOffset} with its index entries"
 >
-  <!-- The batches and index entries stand in lists as well; the picture is the pointer's way to them. -->
+  <!--
+    The drawing is a shortcut for pointer users. The batch table and the offset search reach the same batches by
+    keyboard.
+  -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
   <svg {width} {height} aria-hidden="true">
     <text x="16" y={timeY + 4}>.timeindex</text>

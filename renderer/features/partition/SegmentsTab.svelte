@@ -1,5 +1,6 @@
-<!-- A replica's segments as they lie on the disk: the directory to scale, one segment with its indexes, its batches,
-     one batch down to the byte. -->
+<!--
+  Inspects a replica's segment files: the directory to scale, one segment's indexes and batches, and one batch's bytes.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import RefreshCw from '@lucide/svelte/icons/refresh-cw';
@@ -45,7 +46,7 @@
   const logBytes = $derived(segments.reduce((sum, one) => sum + one.logBytes, 0));
 
   const pageAt = (base: number, from: number) => ({ ...place, baseOffset: base, position: from, limit: batchesPage });
-  // As they were when one was here last, until the disk is read anew.
+  // Show the cached batches from the last visit until they are reloaded.
   const known = untrack(() =>
     baseOffset === null ? null : cluster.answers.last('segment.batches', pageAt(baseOffset, 0)),
   );
@@ -69,7 +70,7 @@
   $effect(() => {
     if (baseOffset === null) return;
     const at = { ...place, baseOffset };
-    // The list before the picture's hundreds of lines.
+    // Request the batch list first, so that it appears before the drawing's hundreds of index lines.
     void loadBatches(0, true);
     void indexes.load(cluster.bridge.request('segment.indexes', at));
   });
@@ -91,7 +92,7 @@
     }
   }
 
-  // A message leads here by its offset.
+  // The Messages screen links here with a record's offset in the `find` parameter.
   $effect(() => {
     const offset = router.query('find');
     if (offset === '' || !listed.value) return;
@@ -113,7 +114,7 @@
     }
   }
 
-  /** Makes the list hold the batch at a position. */
+  /** Loads the page of batches that starts at position `at`, unless that batch is already listed. */
   async function show(at: number): Promise<void> {
     if (!batches.some((batch) => batch.position === at)) await loadBatches(at, true);
   }

@@ -13,7 +13,7 @@ const replica = (brokerId: number, ...epochs: readonly (readonly [number, number
   checkpoints: { logStartOffset: null, recoveryPoint: null, highWatermark: null },
 });
 
-test('a log is cut where leaders changed, within what is still there', () => {
+test('splits a log at leader epoch boundaries, clamped to its start and end offsets', () => {
   expect(spansOf(replica(1, [0, 0], [2, 40], [3, 90]), 20, 80)).toEqual([
     { epoch: 0, from: 20, to: 40 },
     { epoch: 2, from: 40, to: 80 },
@@ -21,7 +21,7 @@ test('a log is cut where leaders changed, within what is still there', () => {
   expect(spansOf(replica(1), 5, 9)).toEqual([{ epoch: -1, from: 5, to: 9 }]);
 });
 
-test('replicas that begin an epoch elsewhere disagree; one that lacks it does not', () => {
+test('flags an epoch with different start offsets, but not one that a replica lacks', () => {
   const rows = epochRows([replica(1, [0, 0], [2, 40]), replica(2, [0, 0], [2, 44]), replica(3, [0, 0])]);
   expect(rows.map(({ epoch, disagrees }) => [epoch, disagrees])).toEqual([
     [2, true],

@@ -1,18 +1,20 @@
-// Leader epochs of several replicas side by side: which parts of their logs came from which leader, and where they
-// disagree. Pure.
+// Compares the leader epochs of a partition's replicas, to show which epoch wrote each offset range and where logs
+// diverge.
 
 import type { ReplicaLog } from '../../../main/contract/endpoints/segments.ts';
 
 export type EpochSpan = { readonly epoch: number; readonly from: number; readonly to: number };
 export type EpochRow = {
   readonly epoch: number;
-  /** Start offset by broker; null where that replica has no record of the epoch. */
+  /** The epoch's start offset per broker, or null for a replica that has no entry for the epoch. */
   readonly starts: ReadonlyMap<number, number | null>;
-  /** Two replicas say different start offsets: one of the logs holds what the other has not. */
+  /** Whether replicas report different start offsets for the epoch, which means that their logs have diverged. */
   readonly disagrees: boolean;
 };
 
-/** The parts of one replica's log, oldest first; without epochs it is one part of epoch −1. */
+/**
+ * Splits a replica's log into one span per leader epoch, oldest first. A log without epochs is one span with epoch −1.
+ */
 export function spansOf(replica: ReplicaLog, logStartOffset: number, logEndOffset: number): readonly EpochSpan[] {
   if (replica.epochs.length === 0)
     return logEndOffset > logStartOffset ? [{ epoch: -1, from: logStartOffset, to: logEndOffset }] : [];

@@ -30,7 +30,7 @@ const configs = (change: Record<string, string>) =>
   );
 const segments = [segment(0, 10, 0), segment(10, 30, 2 * hour), segment(30, null, 9 * hour)];
 
-test('what is older than retention.ms goes, oldest first, with its bytes and records', () => {
+test('counts the segments, bytes and records that expire under retention.ms, oldest first', () => {
   const fates = segmentFates(segments, configs({}));
   expect(goingBy(fates, 10 * hour, 40)).toEqual({ segments: 0, bytes: 0, records: 0 });
   expect(goingBy(fates, 11 * hour, 40)).toEqual({ segments: 1, bytes: 100, records: 10 });
@@ -39,31 +39,31 @@ test('what is older than retention.ms goes, oldest first, with its bytes and rec
   expect(goingBy(segmentFates(segments, configs({ 'cleanup.policy': 'compact' })), 99 * hour, 40).segments).toBe(0);
 });
 
-test('whole segments go while what is left is not less than retention.bytes', () => {
+test('deletes whole segments as long as the remaining size is at least retention.bytes', () => {
   const over = (bytes: string) =>
     segmentFates(segments, configs({ 'retention.bytes': bytes })).map((fate) => fate.isOverSize);
   expect(over('250')).toEqual([false, false, false]);
   expect(over('200')).toEqual([true, false, false]);
   expect(over('101')).toEqual([true, false, false]);
-  // Kafka closes the active segment and removes it with the others: this empties a topic.
+  // With a limit of 0, Kafka also rolls and deletes the active segment, which empties the partition.
   expect(over('0')).toEqual([true, true, true]);
 });
 
-test('a segment that is newer than the reported end of the log has an unknown number of offsets', () => {
+test('offsetsOf returns null for a segment that is newer than the reported log end offset', () => {
   expect(segments.map((one) => offsetsOf(one, 40))).toEqual([10, 20, 10]);
   expect(segments.map((one) => offsetsOf(one, 30))).toEqual([10, 20, null]);
   expect(segments.map((one) => offsetsOf(one, 20))).toEqual([10, 20, null]);
   expect(offsetsOf(segment(30, null, 0, 0), 30)).toBe(0);
 });
 
-test('the active segment is closed by time or by size, whichever comes first', () => {
+test('the active segment rolls by time or by size, whichever comes first', () => {
   const active = segments[2];
   expect(nextRoll(active, configs({}), 9 * hour, 0)).toEqual({ atMs: 10 * hour, reason: 'time' });
   expect(nextRoll(active, configs({}), 9 * hour, 1)).toEqual({ atMs: 9 * hour + 900_000, reason: 'size' });
   expect(nextRoll(undefined, configs({}), 0, 1)).toBeNull();
 });
 
-test('the dirty part is counted from where the last cleaning ended, without the active segment', () => {
+test('dirtyRatio counts from the cleaner checkpoint and excludes the active segment', () => {
   expect(dirtyRatio(segments, null)).toBe(1);
   expect(dirtyRatio(segments, 10)).toBe(0.5);
   expect(dirtyRatio(segments, 30)).toBeNull();

@@ -1,11 +1,12 @@
-// What retention will take of a replica's log, and when: by Kafka's own rules, from segments and configs. Pure.
+// Predicts which segments retention will delete and when, by applying Kafka's rules to a replica's segments and
+// configs.
 
 import type { SegmentView } from '../../../main/contract/endpoints/segments.ts';
 
 export type RetentionConfigs = {
   readonly deletes: boolean;
   readonly compacts: boolean;
-  /** −1: no limit. */
+  /** Retention limits. −1 means no limit. */
   readonly retentionMs: number;
   readonly retentionBytes: number;
   readonly segmentMs: number;
@@ -14,9 +15,9 @@ export type RetentionConfigs = {
 
 export type SegmentFate = {
   readonly segment: SegmentView;
-  /** When its newest record will be older than retention.ms; null: never. */
+  /** When the segment's newest record becomes older than retention.ms, or null if it never expires. */
   readonly expiresAtMs: number | null;
-  /** Over retention.bytes already: the next check takes it. */
+  /** Whether the next retention check will delete the segment because the log exceeds retention.bytes. */
   readonly isOverSize: boolean;
 };
 
@@ -36,14 +37,15 @@ export function readConfigs(
   };
 }
 
-/** The newest timestamp of a segment: what its time index says, else when its file was last written. */
+/** Returns a segment's largest timestamp, falling back to the file's modification time. */
 export function newestMs(segment: SegmentView): number {
   return segment.largestTimestamp ?? segment.modifiedMs;
 }
 
 export function segmentFates(segments: readonly SegmentView[], configs: RetentionConfigs): readonly SegmentFate[] {
   const total = segments.reduce((sum, segment) => sum + segment.logBytes, 0);
-  // Whole segments go as long as what is left is not less than the limit: with a limit of 0 the active one, too.
+  // Whole segments are deleted while the rest is at least the limit. With a limit of 0 that includes the active
+  // segment.
   let over = configs.deletes && configs.retentionBytes >= 0 ? total - configs.retentionBytes : 0;
   return segments.map((segment): SegmentFate => {
     const isOverSize = over > 0 && over >= segment.logBytes && segment.logBytes > 0;
@@ -53,7 +55,7 @@ export function segmentFates(segments: readonly SegmentView[], configs: Retentio
   });
 }
 
-/** How many offsets a segment spans; null: it began after `endOffset` was reported. */
+/** Returns the number of offsets in a segment, or null if the segment was written after `endOffset` was reported. */
 export function offsetsOf({ baseOffset, nextBaseOffset, logBytes }: SegmentView, endOffset: number): number | null {
   const count = (nextBaseOffset ?? endOffset) - baseOffset;
   return count < 0 || (count === 0 && logBytes > 0) ? null : count;
@@ -61,7 +63,10 @@ export function offsetsOf({ baseOffset, nextBaseOffset, logBytes }: SegmentView,
 
 export type Going = { readonly segments: number; readonly bytes: number; readonly records: number };
 
-/** What goes until a moment, if nothing is written any more; a gap in front of a later segment stops it. */
+/**
+ * Totals the segments that will be deleted by `atMs` if nothing more is written. Deletion stops at the first retained
+ * one.
+ */
 export function goingBy(fates: readonly SegmentFate[], atMs: number, endOffset: number): Going {
   let going: Going = { segments: 0, bytes: 0, records: 0 };
   for (const { segment, expiresAtMs, isOverSize } of fates) {
@@ -77,7 +82,9 @@ export function goingBy(fates: readonly SegmentFate[], atMs: number, endOffset: 
 
 export type NextRoll = { readonly atMs: number; readonly reason: 'time' | 'size' } | null;
 
-/** When the active segment is closed: segment.ms after its first record, or when it is full at today's speed. */
+/**
+ * Predicts when the active segment rolls: segment.ms after its first record, or when it fills up at the current rate.
+ */
 export function nextRoll(
   active: SegmentView | undefined,
   configs: RetentionConfigs,
@@ -85,7 +92,7 @@ export function nextRoll(
   bytesPerSecond: number,
 ): NextRoll {
   if (active === undefined || active.firstTimestamp === null) return null;
-  // Time alone closes nothing: the next record after it does.
+  // A time-based roll only happens when a record is appended, so it cannot be earlier than now.
   const byTime = configs.segmentMs < 0 ? Infinity : Math.max(nowMs, active.firstTimestamp + configs.segmentMs);
   const left = Math.max(0, configs.segmentBytes - active.logBytes);
   const bySize = bytesPerSecond > 0 ? nowMs + (left / bytesPerSecond) * 1000 : Infinity;
@@ -93,7 +100,7 @@ export function nextRoll(
   return byTime <= bySize ? { atMs: byTime, reason: 'time' } : { atMs: bySize, reason: 'size' };
 }
 
-/** Of what is clean or may be cleaned, the dirty part; null when there is nothing to clean. */
+/** Returns the fraction of closed segments' bytes that is not yet compacted, or null if there is nothing to clean. */
 export function dirtyRatio(segments: readonly SegmentView[], cleanedTo: number | null): number | null {
   const closed = segments.filter((segment) => !segment.isActive);
   const from = cleanedTo ?? closed[0]?.baseOffset ?? 0;

@@ -7,21 +7,21 @@ const entries = [
   { offset: 180, position: 900 },
 ];
 
-test('an index entry points at its position in the log', () => {
+test('maps an offset index entry to its position in the log', () => {
   expect(offsetPointers(entries, 1000).map(({ at, to }) => [at, to])).toEqual([
     [0.25, 0.2],
     [0.75, 0.9],
   ]);
 });
 
-test('a time index entry points where its offset lies between the offset index’s entries', () => {
+test("interpolates a time index entry's position between offset index entries", () => {
   expect(timePointers([{ timestamp: 5, offset: 150 }], entries, segment)[0]).toMatchObject({ at: 0.5, to: 0.55 });
   expect(shareOfOffset(100, entries, segment)).toBe(0);
   expect(shareOfOffset(500, entries, segment)).toBe(1);
   expect(shareOfOffset(1, [], { ...segment, logBytes: 0 })).toBe(0);
 });
 
-test('thousands of entries are drawn as a bounded number of lines that keeps the last', () => {
+test('limits the number of lines for a large index and keeps the last entry', () => {
   const many = Array.from({ length: 5000 }, (_, index) => ({ offset: 100 + index, position: index }));
   const pointers = offsetPointers(many, 5000);
   expect(pointers.length).toBeLessThanOrEqual(121);

@@ -1,8 +1,8 @@
-// Where things of a segment stand on its picture, in shares of its length (0 to 1). Pure.
+// Computes positions in the drawing of a segment, as fractions of its width from 0 to 1.
 
 import type { IndexEntryView, TimeIndexEntryView } from '../../../main/contract/endpoints/segments.ts';
 
-/** From a place on a rail (an index entry) to a place in the log. */
+/** A line from an index entry (`at`) to a position in the log (`to`). */
 export type Pointer = {
   readonly at: number;
   readonly to: number;
@@ -11,10 +11,10 @@ export type Pointer = {
   readonly timestamp: number | null;
 };
 
-/** Lines drawn at most: more would be one grey area. */
+/** Maximum number of lines per index. More would merge into a gray area. */
 const pointersMax = 120;
 
-/** Each offset index entry names its position in the file. */
+/** Returns the lines for offset index entries, which store their file position directly. */
 export function offsetPointers(entries: readonly IndexEntryView[], logBytes: number): readonly Pointer[] {
   return thinned(entries).map(({ item, share }) => ({
     at: share,
@@ -25,7 +25,9 @@ export function offsetPointers(entries: readonly IndexEntryView[], logBytes: num
   }));
 }
 
-/** A time index entry names an offset; where that lies is read off the offset index, between two of its entries. */
+/**
+ * Returns the lines for time index entries. They store an offset, whose position is interpolated from the offset index.
+ */
 export function timePointers(
   timeEntries: readonly TimeIndexEntryView[],
   entries: readonly IndexEntryView[],

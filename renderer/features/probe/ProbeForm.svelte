@@ -1,4 +1,4 @@
-<!-- What is needed to probe a program: its command, its topics, what it is to keep. -->
+<!-- The form that starts a probe: the program's command, its topics and the delivery guarantee to test. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import type { Refusal } from '../../../main/contract/contract.ts';

@@ -1,4 +1,4 @@
-<!-- A probe while it runs: what is tried now, what was found so far, what the program prints. -->
+<!-- The live view of a running probe: its progress, the results so far and the program's output. -->
 <script lang="ts">
   import Square from '@lucide/svelte/icons/square';
   import type { ProbeView } from '../../../main/contract/probe-views.ts';

@@ -1,5 +1,6 @@
-<!-- The program's requests from top to bottom, and beside each what happened when it was disturbed there. Every moment leads
-     to its replay. -->
+<!--
+  Lists the program's requests in order, with the result of each fault injected there. Each result links to its replay.
+-->
 <script lang="ts">
   import type { ConversationStep, MomentResult } from '../../../main/contract/probe-views.ts';
   import { costText, momentText, requestText, shortText } from '../../../main/rehearsal/timeline/probe-words.ts';

@@ -1,4 +1,4 @@
-<!-- What a probe found: the findings with what to change, then every moment at its request. -->
+<!-- A probe's report: the findings with suggested fixes, followed by the result of every injected fault. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ProbeReport } from '../../../main/contract/probe-views.ts';

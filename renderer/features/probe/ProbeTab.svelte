@@ -1,4 +1,4 @@
-<!-- A person's own program: the form, the probe at work, and those that were kept. -->
+<!-- The "Your program" tab: the probe form or the running probe, and the saved probes. -->
 <script lang="ts">
   import type { ProbeSummary } from '../../../main/contract/probe-views.ts';
   import { getPage } from '../../state/context.ts';
@@ -8,7 +8,7 @@
   import ProbeLive from './ProbeLive.svelte';
 
   const { probes, router } = getPage();
-  /** Where somebody looked on, its report follows. */
+  /** Id of the probe that this tab saw running. Its report opens automatically when it finishes. */
   let watched = $state<string | null>(null);
   $effect(() => {
     const { current } = probes;

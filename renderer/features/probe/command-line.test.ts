@@ -10,6 +10,6 @@ test.each([
   [`a "" b`, ['a', '', 'b']],
   ['', []],
   ['a "b', null],
-])('%s', (line, words) => {
+])('splits the command line %j', (line, words) => {
   expect(splitCommand(line)).toEqual(words);
 });

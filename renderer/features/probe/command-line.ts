@@ -1,7 +1,7 @@
-// Splits a command as people type it into program and arguments. No shell is involved: quotes keep words together, and
-// all other characters are literal, including the backslashes of Windows paths.
+// Splits a typed command into the program and its arguments. No shell is involved: quotes group words, and all other
+// characters are literal, including the backslashes of Windows paths.
 
-/** Null: a quote is open at the end. */
+/** Returns the words of the command, or null if a quote is not closed. */
 export function splitCommand(line: string): readonly string[] | null {
   const words: string[] = [];
   let word: string | null = null;

@@ -1,4 +1,4 @@
-// What a program can keep, in words for the form.
+// Delivery guarantee labels and environment parsing for the probe form.
 
 import type { DeliveryGuarantee } from '../../../main/contract/probe-views.ts';
 
@@ -8,7 +8,7 @@ export const promiseWords: Readonly<Record<DeliveryGuarantee, { readonly label: 
   'at-most-once': { label: 'At most once', meaning: 'No record is handled twice. Some may be lost.' },
 };
 
-/** `NAME=value` a line; null: a line is none. */
+/** Parses one `NAME=value` pair per line. Returns null if any line is malformed. */
 export function readEnvironment(text: string): Readonly<Record<string, string>> | null {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const pairs = lines.map((line) => /^\s*([^=\s]+)=(.*)$/.exec(line));

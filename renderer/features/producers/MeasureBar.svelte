@@ -1,4 +1,4 @@
-<!-- What is measured and how, and how far it is. -->
+<!-- The toolbar that configures and starts a producer benchmark, and shows its progress. -->
 <script lang="ts">
   import type { MeasurementView, PresetView, TrialPhase } from '../../../main/contract/producer-views.ts';
   import { plural } from '../../text/format.ts';
@@ -28,7 +28,9 @@
   let recordBytes = $state(200);
   let secondsFit = $state(true);
   let bytesFit = $state(true);
-  /** Warm-up, topic, flushes; and with a kill the time away, the start and the count. */
+  /**
+   * Estimated seconds per preset: both phases plus setup, and with a kill also the downtime, restart and verification.
+   */
   const aboutSecondsEach = $derived(seconds * 2 + 2.5 + (withKill ? 7 + seconds : 0));
   const round = $derived.by(() => {
     const current = measurement?.current;

@@ -1,4 +1,6 @@
-<!-- Presets as columns: what was measured here, what a killed leader did to them, what they set and why. -->
+<!--
+  Compares producer presets in columns: their measurements, their behavior when a leader is killed, and their settings.
+-->
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
@@ -37,7 +39,7 @@
   const hasKill = $derived(results.some((result) => result.kill !== null));
   let open = $state<string | null>('acks');
 
-  /** What neighbours have in common is said once. */
+  /** Returns a setting's explanations, merging identical ones in adjacent columns. */
   function sentencesOf(name: string): readonly { readonly sentence: string; readonly columns: number }[] {
     const said: { sentence: string; columns: number }[] = [];
     for (const preset of presets) {
@@ -79,7 +81,7 @@
   </tr>
 {/snippet}
 
-<!-- It scrolls, so the keyboard must be able to reach it. -->
+<!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll" tabindex="0" role="region" aria-label="Presets side by side">
   <table>
@@ -190,7 +192,7 @@
     text-align: left;
     vertical-align: top;
     border-bottom: 1px solid var(--line);
-    /* Eight of them stand side by side on a laptop. */
+    /* Eight preset columns must fit on a laptop screen. */
     min-width: 129px;
   }
   thead th {
@@ -234,7 +236,7 @@
     font-weight: 600;
   }
   @media (max-width: 1560px) {
-    /* Names of one line and of two: what stands below them begins at one height. */
+    /* Reserve two lines for every name, so that the content below is aligned across columns. */
     label {
       align-items: flex-start;
       min-height: 32px;

@@ -1,4 +1,4 @@
-<!-- Presets of producers side by side, each setting explained, each preset measured on this cluster. -->
+<!-- The Presets tab: compares and explains producer presets, and measures them on the current cluster. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { MeasurementView } from '../../../main/contract/producer-views.ts';
@@ -15,7 +15,7 @@
   const presets = new Loaded(cluster.answers.last('producers.presets', {}));
   let measurement = $state.raw<MeasurementView | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
-  /** Presets that are not to be measured. */
+  /** Presets that the user excluded from the measurement. */
   let leftOut = $state.raw<ReadonlySet<string>>(new Set());
 
   $effect(() => {
@@ -33,7 +33,7 @@
     leftOut = next;
   }
 
-  /** In the order of the columns. */
+  /** Names of the presets to measure, in column order. */
   const chosenNames = $derived((presets.value ?? []).map((preset) => preset.name).filter((name) => !leftOut.has(name)));
   const chosen = $derived(new Set(chosenNames));
 

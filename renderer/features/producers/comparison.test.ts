@@ -32,7 +32,7 @@ const result = (preset: string, recordsPerSecond: number, lost = 0): TrialResult
   },
 });
 
-it('the best of a row is marked only where the presets differ', () => {
+it('marks a best value only if the presets differ, and never in a row that counts harm', () => {
   const [rate, p50] = measuredRows;
   const results = [result('a', 10), result('b', 20)];
   expect(rate && bestOf(rate, results)).toEqual(new Set(['b']));
@@ -41,7 +41,7 @@ it('the best of a row is marked only where the presets differ', () => {
   expect(lost && bestOf(lost, [result('a', 1, 3), result('b', 1)])).toEqual(new Set());
 });
 
-it('a preset is the best only where no round of another one came near, and a busy machine is said', () => {
+it('marks a best preset only if no other round came close, and reports a noisy machine', () => {
   const [rate] = measuredRows;
   const measured = (preset: string, ...rates: number[]): TrialResult => ({
     ...result(preset, rates[1] ?? 0),
@@ -57,19 +57,19 @@ it('a preset is the best only where no round of another one came near, and a bus
   expect(busyText(busy)).toMatch(/^The machine was too busy to compare speeds: .* differ by 112 %\./);
 });
 
-it('one lost record is a loss, whatever else went well', () => {
+it('a single lost record gives the verdict "lost"', () => {
   expect(verdictOf(result('a', 1, 1), true)).toEqual({ tone: 'lost', text: '1 lost' });
   expect(verdictOf(result('a', 1), true)?.tone).toBe('ok');
 });
 
-it('an unsafe preset that lost nothing was lucky', () => {
+it('an unsafe preset that lost nothing is reported as safe only by chance', () => {
   expect(verdictOf(result('a', 1), false)).toEqual({
     tone: 'degraded',
     text: 'Nothing lost, duplicated or reordered this time, by chance',
   });
 });
 
-it('settings read as people say them', () => {
+it('formats setting values with readable units', () => {
   expect(settingText('retries', '2147483647')).toBe('max');
   expect(settingText('batch.size', '65536')).toBe('64 KiB');
   expect(settingText('linger.ms', '5')).toBe('5 ms');

@@ -1,4 +1,4 @@
-// The presets side by side: rows of settings and of what was measured, and which value of a row is best. Pure.
+// Defines the rows of the preset comparison table, and determines the best value in each row.
 
 import type { PresetView, TrialResult, TrialRound } from '../../../main/contract/producer-views.ts';
 import {
@@ -14,15 +14,15 @@ import {
 export type MeasuredRow = {
   readonly id: string;
   readonly label: string;
-  /** How it was measured, for the tooltip. */
+  /** Tooltip that explains how the value was measured. */
   readonly tip: string;
   readonly value: (result: TrialResult) => number | null;
   readonly text: (value: number) => string;
-  /** The same of one round; absent: rounds say nothing about it. */
+  /** Returns the value for a single round. Absent if the metric is not measured per round. */
   readonly ofRound?: (round: TrialRound) => number | null;
-  /** Null: neither is better by itself. */
+  /** Which direction is better, or null if neither is. */
   readonly better: 'more' | 'less' | null;
-  /** Anything above zero is bad news, whoever else has it. */
+  /** Marks a metric for which any value above zero is bad, regardless of the other presets. */
   readonly isHarm?: true;
 };
 
@@ -137,18 +137,18 @@ export const killRows: readonly MeasuredRow[] = [
 
 export type Range = { readonly least: number; readonly most: number };
 
-/** What the rounds of a preset came to; null: there are none to compare. */
+/** Returns the minimum and maximum over a preset's rounds, or null if fewer than two rounds have a value. */
 export function rangeOf({ ofRound }: MeasuredRow, { rounds }: TrialResult): Range | null {
   const values = rounds.flatMap((round) => ofRound?.(round) ?? []);
   return values.length < 2 ? null : { least: Math.min(...values), most: Math.max(...values) };
 }
 
-/** Above this share of their median the rounds of one preset say more about the machine than about the preset. */
+/** If a preset's rounds spread by more than this fraction of their median, machine noise dominates the result. */
 const spreadMax = 0.35;
-/** A lead that is smaller than this share can be chance. */
+/** A lead smaller than this fraction may be due to chance. */
 const leadMin = 0.1;
 
-/** Null: the machine was quiet enough. */
+/** Returns a warning if the machine was too busy for a reliable comparison, otherwise null. */
 export function busyText(results: readonly TrialResult[]): string | null {
   const [row] = measuredRows;
   const spreads = results.map((result) => {
@@ -160,7 +160,7 @@ export function busyText(results: readonly TrialResult[]): string | null {
   return `The machine was too busy to compare speeds: rounds of the same preset differ by ${formatPercent(most)}. Close other programs, or measure for longer.`;
 }
 
-/** Names of the presets that are clearly the best of a row: no round of another one came near. */
+/** Returns the presets that clearly win a row, meaning that no round of another preset came close. */
 export function bestOf(row: MeasuredRow, results: readonly TrialResult[]): ReadonlySet<string> {
   if (row.better === null || row.isHarm === true) return new Set();
   const sign = row.better === 'more' ? 1 : -1;
@@ -173,7 +173,7 @@ export function bestOf(row: MeasuredRow, results: readonly TrialResult[]): Reado
   });
   const best = Math.max(...values.map(({ value }) => value));
   const bestText = row.text(sign * best);
-  // What reads the same is the same.
+  // Values that format identically count as tied.
   const winners = values.filter(({ value }) => row.text(sign * value) === bestText);
   const others = values.filter((each) => !winners.includes(each));
   const isClose = ({ low }: { readonly low: number }): boolean =>
@@ -182,7 +182,7 @@ export function bestOf(row: MeasuredRow, results: readonly TrialResult[]): Reado
   return new Set(winners.map(({ preset }) => preset));
 }
 
-/** Settings in which the presets differ first, then those that are the same everywhere. */
+/** Returns the setting names, with those that differ between presets first. */
 export function settingNames(presets: readonly PresetView[]): readonly { name: string; differs: boolean }[] {
   const names = presets[0]?.settings.map((setting) => setting.name) ?? [];
   const rows = names.map((name) => ({
@@ -196,7 +196,7 @@ export function settingOf(preset: PresetView, name: string): PresetView['setting
   return preset.settings.find((setting) => setting.name === name);
 }
 
-/** Large round numbers as people say them. */
+/** Formats a setting's value with a readable unit. */
 export function settingText(name: string, value: string): string {
   if (name === 'retries' && Number(value) === 2_147_483_647) return 'max';
   if (name === 'batch.size') return `${formatCount(Number(value) / 1024)} KiB`;
@@ -205,7 +205,10 @@ export function settingText(name: string, value: string): string {
   return value;
 }
 
-/** What a person reads in a sentence once a kill was measured. Of an unsafe preset one good run proves nothing. */
+/**
+ * Summarizes a preset's kill test, or returns null if there was none. One clean run does not prove an unsafe preset
+ * safe.
+ */
 export function verdictOf(
   result: TrialResult,
   isSafe: boolean,

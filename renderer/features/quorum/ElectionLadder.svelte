@@ -1,4 +1,7 @@
-<!-- One election as a ladder: nodes side by side, time downwards, each message an arrow, each refusal with its reason. -->
+<!--
+  A sequence diagram of one election, with a column per node, an arrow per message, and the reason for each denied
+  vote.
+-->
 <script lang="ts">
   import { formatDuration } from '../../text/format.ts';
   import type { Election, LadderStep } from './election-ladder.ts';
@@ -29,7 +32,7 @@
   };
 </script>
 
-<!-- It scrolls, so the keyboard must be able to reach it. -->
+<!-- A scrollable region must be focusable by keyboard. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div
   class="ladder"

@@ -1,4 +1,4 @@
-<!-- The elections that the journal holds, and the messages of the chosen one. -->
+<!-- Lists the quorum elections in the journal and shows the messages of the selected one. -->
 <script lang="ts">
   import type { JournalEvent } from '../../../main/contract/views.ts';
   import { getModel, getPage } from '../../state/context.ts';

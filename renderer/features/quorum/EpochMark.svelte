@@ -1,4 +1,4 @@
-<!-- A leader epoch: its number on one of six repeating colours, so that a step is seen at a glance. -->
+<!-- An epoch number in one of six repeating colors, so that a change is visible at a glance. -->
 <script lang="ts">
   const { epoch }: { epoch: number } = $props();
   const colour = $derived(`var(--epoch-${((epoch % 6) + 6) % 6})`);
