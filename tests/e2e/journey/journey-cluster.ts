@@ -1,0 +1,94 @@
+// The journey's long-lived cluster, with every feature on: a schema registry, logins, the demo traffic, and an Avro topic
+// with two schema versions. The app runs it as a local cluster and also connects to it as an external one.
+
+import { expect, type Page } from '@playwright/test';
+import { Kafka, logLevel, type Admin } from 'kafkajs';
+import { TestCluster } from '../../support/cluster.ts';
+import { createTopic, durableProducer } from '../../support/kafkajs.ts';
+import { registerSchema } from '../../support/schema-registry.ts';
+import { WorkspacesPage } from '../pages/workspaces-page.ts';
+
+const login = { username: 'alice', password: 'journey secret' };
+
+const name = { name: 'name', type: 'string' };
+const country = { name: 'country', type: 'string', default: '' };
+const customerSchemas = [[name], [name, country]].map((fields) => ({ type: 'record', name: 'Customer', fields }));
+
+/** The first half is written with version 1, which has no country. */
+export const customers = Array.from({ length: 60 }, (_, index) => ({
+  name: `customer-${index}`,
+  ...(index < 30 ? {} : { country: index % 5 === 0 ? 'NO' : 'SE' }),
+}));
+
+/** Confluent's framing around Avro strings shorter than 64 bytes, written here so as not to test our codec with itself. */
+function framed(schemaId: number, strings: string[]): Buffer {
+  const fields = strings.flatMap((text) => [Buffer.of(text.length * 2), Buffer.from(text)]);
+  return Buffer.concat([Buffer.of(0, 0, 0, 0, schemaId), ...fields]);
+}
+
+export class JourneyCluster {
+  readonly cluster: TestCluster;
+  /** A third-party client, logged in as a user. */
+  readonly kafka: Kafka;
+  readonly admin: Admin;
+
+  private constructor(cluster: TestCluster) {
+    this.cluster = cluster;
+    const brokers = (cluster.ready.securedBootstrap ?? '').split(',');
+    this.kafka = new Kafka({ brokers, sasl: { mechanism: 'scram-sha-256', ...login }, logLevel: logLevel.NOTHING });
+    this.admin = this.kafka.admin();
+  }
+
+  static async start(): Promise<JourneyCluster> {
+    const app = ['app', '--json', '--no-open', '--ephemeral', '--cluster-port', '0'];
+    const features = ['--schema-registry', '--user', `${login.username}:${login.password}`];
+    return new JourneyCluster(await TestCluster.start(...app, ...features));
+  }
+
+  get url(): string {
+    return this.cluster.ready.uiUrl ?? '';
+  }
+
+  /** Writes the topic `customers`, and the offsets of the group `audit`, which has read part of it. */
+  async seed(): Promise<void> {
+    await this.admin.connect();
+    await createTopic(this.kafka, 'customers', 3);
+    await this.cluster.untilInformed();
+    const ids: number[] = [];
+    for (const schema of customerSchemas) {
+      const registry = this.cluster.ready.schemaRegistryUrl ?? '';
+      ids.push(await registerSchema(registry, 'customers-value', { schema: JSON.stringify(schema) }));
+    }
+    const messages = customers.map((customer) => ({
+      key: customer.name,
+      value: framed(ids[customer.country === undefined ? 0 : 1] ?? 0, Object.values(customer)),
+    }));
+    const producer = await durableProducer(this.kafka);
+    await producer.send({ topic: 'customers', messages });
+    await producer.disconnect();
+    const partitions = [0, 1, 2].map((partition) => ({ partition, offset: String(partition + 2) }));
+    await this.admin.setOffsets({ groupId: 'audit', topic: 'customers', partitions });
+  }
+
+  /** Adds the cluster to the app a second time, as the external connection `@remote` with a login. */
+  async connect(page: Page): Promise<void> {
+    const { securedBootstrap, schemaRegistryUrl } = this.cluster.ready;
+    const clusters = new WorkspacesPage(page);
+    await clusters.open(this.url);
+    await page.getByRole('button', { name: 'Connect', exact: true }).click();
+    const form = clusters.dialog();
+    await form.getByLabel('Name').fill('Remote');
+    await form.getByLabel('Bootstrap').fill(securedBootstrap ?? '');
+    await form.getByRole('button', { name: 'SASL_PLAINTEXT' }).click();
+    await form.getByLabel('User').fill(login.username);
+    await form.getByLabel('Password').fill(login.password);
+    await form.getByLabel('Schema registry').fill(schemaRegistryUrl ?? '');
+    await form.getByRole('button', { name: 'Add cluster' }).click();
+    await expect(clusters.row('Remote')).toContainText('Connected');
+  }
+
+  async stop(): Promise<void> {
+    await this.admin.disconnect();
+    await this.cluster.down();
+  }
+}

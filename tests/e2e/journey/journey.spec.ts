@@ -1,0 +1,147 @@
+// Uses the whole app on one long-lived cluster with every feature on, as a local cluster and as an external connection.
+// It finds the faults that appear only where features meet. Add each new screen or feature here.
+
+import { expect, test as base, type Locator, type Page } from '@playwright/test';
+import { screenFacts } from '../../../renderer/state/screen-list.ts';
+import { customers, JourneyCluster } from './journey-cluster.ts';
+import { PageWatch } from './page-watch.ts';
+
+const test = base.extend<{ watch: PageWatch }, { journey: JourneyCluster }>({
+  journey: [
+    async ({ browser }, use) => {
+      const journey = await JourneyCluster.start();
+      try {
+        await journey.seed();
+        const page = await browser.newPage();
+        await journey.connect(page);
+        await page.close();
+        await use(journey);
+      } finally {
+        await journey.stop();
+      }
+    },
+    { scope: 'worker', timeout: 180_000 },
+  ],
+  watch: [
+    async ({ page }, use) => {
+      const watch = new PageWatch(page);
+      await use(watch);
+      expect(watch.errors).toEqual([]);
+    },
+    { auto: true },
+  ],
+});
+
+const screenAddresses = screenFacts.flatMap(({ name, parts = [] }) => [
+  name,
+  ...parts.map(({ path = [], query }) => `${[name, ...path].join('/')}?${new URLSearchParams(query)}`),
+]);
+
+const detailAddresses = [
+  'topics/customers',
+  'topics/customers/0',
+  'schemas/customers-value',
+  'groups/audit',
+  'brokers/1',
+];
+
+/** The text of a table's column, from top to bottom. */
+function column(grid: Locator, label: string): Promise<string[]> {
+  return grid.evaluate((table, wanted) => {
+    const textOf = (cell?: { textContent: string | null }) => cell?.textContent?.trim() ?? '';
+    const index = [...table.querySelectorAll('[role=columnheader]')].findIndex((head) => textOf(head) === wanted);
+    const rows = [...table.querySelectorAll('[role=rowgroup] [role=row]')];
+    return rows.map((row) => textOf(row.querySelectorAll('[role=rowheader], [role=gridcell]')[index]));
+  }, label);
+}
+
+async function expectLoaded(page: Page): Promise<void> {
+  await expect(page.locator('main:not([aria-busy=true])')).toBeVisible();
+  await expect(page.getByRole('main').getByRole('alert')).toHaveCount(0);
+}
+
+for (const [kind, prefix] of [
+  ['local', '#/'],
+  ['external', '#/@remote/'],
+] as const) {
+  test.describe(`${kind} cluster`, () => {
+    const open = async (page: Page, journey: JourneyCluster, address: string) => {
+      await page.goto(`${journey.url}${prefix}${address}`);
+      await expectLoaded(page);
+    };
+
+    test('every screen and detail tab opens without an error', async ({ page, journey }) => {
+      for (const address of screenAddresses) await test.step(address, () => open(page, journey, address));
+      for (const address of detailAddresses) {
+        await test.step(address, async () => {
+          await open(page, journey, address);
+          for (const tab of await page.getByRole('tab').all()) {
+            await tab.click();
+            await expectLoaded(page);
+          }
+        });
+      }
+    });
+
+    test('live screens update without restarting their queries', async ({ page, journey, watch }) => {
+      const screens: Record<string, Locator> = {
+        cluster: page.getByRole('main').getByText('orders').first(),
+        'groups/billing': page.getByRole('row', { name: 'orders' }).first(),
+        ...(kind === 'local' ? { requests: page.getByRole('row', { name: 'Produce' }).first() } : {}),
+      };
+      for (const [address, content] of Object.entries(screens)) {
+        await open(page, journey, address);
+        await expect(content).toBeVisible();
+        await watch.stay();
+        await expectLoaded(page);
+      }
+    });
+
+    test('live messages accumulate, and Pause holds', async ({ page, journey, watch }) => {
+      await open(page, journey, 'messages/orders?from=live');
+      const rowCount = async () => Number(await page.getByRole('grid').getAttribute('aria-rowcount'));
+      await expect.poll(rowCount).toBeGreaterThan(1);
+      const before = await rowCount();
+      await watch.stay();
+      expect(await rowCount()).toBeGreaterThan(before);
+
+      const pause = page.getByRole('button', { name: 'Pause', exact: true });
+      await pause.click();
+      await watch.stay();
+      await expect(pause).toBeHidden();
+    });
+
+    test('leaders, offsets and lag agree with kafkajs', async ({ page, journey }) => {
+      const { admin } = journey;
+      const byPartition = <T>(rows: readonly T[], partitionOf: (row: T) => number) =>
+        rows.toSorted((a, b) => partitionOf(a) - partitionOf(b));
+      const ends = byPartition(await admin.fetchTopicOffsets('customers'), (row) => row.partition);
+      const [metadata] = (await admin.fetchTopicMetadata({ topics: ['customers'] })).topics;
+      const leaders = byPartition(metadata?.partitions ?? [], (row) => row.partitionId).map(({ leader }) => leader);
+      const [offsets] = await admin.fetchOffsets({ groupId: 'audit', topics: ['customers'] });
+      const committed = byPartition(offsets?.partitions ?? [], (row) => row.partition).map(({ offset }) => offset);
+      expect(ends.reduce((sum, { high }) => sum + Number(high), 0)).toBe(customers.length);
+
+      const grid = page.getByRole('grid');
+      await open(page, journey, 'topics/customers');
+      await expect.poll(() => column(grid, 'High watermark')).toEqual(ends.map(({ high }) => high));
+      expect((await column(grid, 'Leader')).map((text) => Number(/\d+/.exec(text)?.[0]))).toEqual(leaders);
+
+      await open(page, journey, 'groups/audit');
+      const lags = ends.map(({ high }, partition) => String(Number(high) - Number(committed[partition])));
+      await expect.poll(async () => (await column(grid, 'Lag')).toSorted()).toEqual(lags.toSorted());
+      expect((await column(grid, 'Committed')).toSorted()).toEqual(committed.toSorted());
+
+      await open(page, journey, 'topics');
+      const userTopics = (await admin.listTopics()).filter((topic) => !topic.startsWith('_'));
+      await expect.poll(async () => (await column(grid, 'Topic')).toSorted()).toEqual(userTopics.toSorted());
+    });
+
+    test('records of both schema versions are decoded', async ({ page, journey }) => {
+      for (const customer of [customers[29], customers[55]]) {
+        await open(page, journey, `messages/customers?text=${customer?.name}`);
+        await expect(page.getByRole('row', { name: JSON.stringify(customer) })).toBeVisible();
+      }
+    });
+  });
+}

@@ -1,0 +1,39 @@
+// Watches a page for faults that no single assertion would notice: console errors, and queries or subscriptions that
+// restart while the user does nothing.
+
+import { expect, type Page } from '@playwright/test';
+
+const stayMs = 2500;
+
+/** Frames that start a stream of results. An untouched screen has no reason to send another. */
+const startsQuery = /"subscribe"|"messages\.positions"/;
+
+export class PageWatch {
+  readonly errors: string[] = [];
+  readonly #starts: string[] = [];
+  #lastUpdateMs = 0;
+
+  /** Create it before the first navigation. */
+  constructor(page: Page) {
+    page.on('pageerror', (error) => this.errors.push(`${page.url()}: ${error.message}`));
+    page.on('console', (message) => {
+      if (message.type() === 'error') this.errors.push(`${page.url()}: ${message.text()}`);
+    });
+    page.on('websocket', (socket) => {
+      socket.on('framesent', ({ payload }) => {
+        if (startsQuery.test(String(payload))) this.#starts.push(String(payload));
+      });
+      socket.on('framereceived', ({ payload }) => {
+        if (String(payload).includes('"cluster.delta"')) this.#lastUpdateMs = performance.now();
+      });
+    });
+  }
+
+  /** Stays on a loaded screen until cluster updates have arrived for several seconds, and expects no restart. */
+  async stay(): Promise<void> {
+    const known = this.#starts.length;
+    const untilMs = performance.now() + stayMs;
+    await expect.poll(() => this.#lastUpdateMs, { intervals: [100] }).toBeGreaterThan(untilMs);
+    expect(this.#starts.slice(known), 'queries that restarted without a reason').toEqual([]);
+  }
+}
