@@ -1,19 +1,19 @@
-// app://highwater/: the renderer's files under an origin of their own, with a policy that lets the page load and call
-// nothing else.
+// Serves the renderer's files from their own origin, app://highwater/, with a content security policy that forbids
+// loading or calling anything else.
 
 import { protocol } from 'electron';
 import { pageHeaders, rendererFile } from '../renderer-files.ts';
 
 export const pageOrigin = 'app://highwater';
 
-/** Before the app is ready. */
+/** Must be called before the app is ready. */
 export function registerAppScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: 'app', privileges: { standard: true, secure: true, supportFetchAPI: true } },
   ]);
 }
 
-/** Whether a page, frame or request is our own. */
+/** Whether the URL of a page, frame or request belongs to the app's origin. */
 export function isOurs(url: string): boolean {
   return url === pageOrigin || url.startsWith(`${pageOrigin}/`);
 }

@@ -1,17 +1,20 @@
-// One window: opened where it was, shown when it has something to show, brought back after a crash of its page.
+// One app window. It opens at its saved bounds, stays hidden until its page has rendered, and reloads the page after a
+// renderer crash.
 
 import { BrowserWindow, dialog, screen } from 'electron';
 import { pageOrigin } from './app-protocol.ts';
 import { closingPlace, firstWindow, restoredBounds, smallestWindow, type WindowPlace } from './window-bounds.ts';
 
-/** A page that crashes twice within this time would crash again: a person decides. */
+/**
+ * A second crash within this interval suggests a crash loop, so the user is asked before the page is reloaded again.
+ */
 const crashIntervalMs = 30_000;
 
 export type AppWindowOptions = {
   readonly preload: string;
-  /** The page's own address: `#/@orders-dev/topics`. */
+  /** The page's URL hash, for example `#/@orders-dev/topics`. */
   readonly address: string;
-  /** Where it was; null: the system chooses. */
+  /** The saved bounds, or null to let the system position the window. */
   readonly place: WindowPlace | null;
   onClose(place: WindowPlace): void;
   onClosed(): void;
@@ -50,15 +53,16 @@ export class AppWindow {
     this.#window = window;
     this.#address = address;
     window.once('ready-to-show', () => {
-      // It shows the window as well, so not before there is something to see.
+      // maximize() also shows the window, so it must wait until the page has rendered.
       if (place?.maximized === true) window.maximize();
       window.show();
     });
-    // The title says how the cluster stands; the page's own would overwrite it.
+    // The window title shows the cluster's status. Do not let the page's title overwrite it.
     window.on('page-title-updated', (event) => event.preventDefault());
     window.on('close', () => onClose(closingPlace(window, bounds)));
     window.on('closed', onClosed);
-    // Not held up: Windows would ask its person whether to wait. What is acknowledged is safe in any case.
+    // Do not block the end of the session: Windows would ask the user whether to wait. Acknowledged records are safe
+    // either way.
     window.on('query-session-end', onSessionEnd);
     window.webContents.on('render-process-gone', (_event, details) => {
       if (details.reason !== 'clean-exit') this.#recover(window, details.reason);
@@ -70,18 +74,18 @@ export class AppWindow {
     return this.#window.isFocused();
   }
 
-  /** Where its page is: a person moves on without asking. */
+  /** The page's current URL hash. It is read from the page because the user can navigate without the main process. */
   get hash(): string {
     const url = this.#window.webContents.getURL();
     return url.startsWith(pageOrigin) ? new URL(url).hash : this.#address;
   }
 
-  /** To the front, at the address if one is given. */
+  /** Brings the window to the front, and navigates to `address` unless it is null. */
   show(address: string | null): void {
     if (this.#window.isMinimized()) this.#window.restore();
     this.#window.show();
     this.#window.focus();
-    // The same document: the page's router follows its address.
+    // Only the hash changes, so the document is not reloaded and the page's router handles the navigation.
     if (address !== null) this.#load(address);
   }
 
@@ -97,7 +101,7 @@ export class AppWindow {
     const window = this.#window;
     this.#address = address;
     window.loadURL(`${pageOrigin}/${address}`).catch((error: unknown) => {
-      // A newer navigation, or the window's end, ends an older one.
+      // A load is aborted by a newer navigation or by closing the window. Neither is an error.
       if (!window.isDestroyed() && !String(error).includes('ERR_ABORTED')) console.error('page:', error);
     });
   }

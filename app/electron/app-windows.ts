@@ -1,5 +1,5 @@
-// The windows: one a workspace. Which workspace a window shows stands in its page's address, so a person who switches
-// inside a window takes the window along, and nothing has to be told.
+// Manages the app's windows, one per workspace. A window's workspace is read from its page's URL, so when the user
+// switches workspaces inside a window, the main process needs no notification.
 
 import { readRoute, writeRoute } from '../../renderer/state/route.ts';
 import { AppWindow } from './app-window.ts';
@@ -8,9 +8,9 @@ import type { ShellSettings } from './shell-settings.ts';
 export type AppWindowsOptions = {
   readonly settings: ShellSettings;
   readonly preload: string;
-  /** The workspace of addresses that name none. */
+  /** The ID of the home workspace, which is used for URLs that name no workspace. */
   readonly homeId: string;
-  /** Windows shuts down, or its person logs out. */
+  /** Called when Windows shuts down or the user logs out. */
   onSessionEnd(): void;
 };
 
@@ -22,20 +22,20 @@ export class AppWindows {
     this.#options = options;
   }
 
-  /** The workspace that the person looks at; null when it is another program. */
+  /** The workspace of the focused window, or null if none of the app's windows has the focus. */
   get focusedId(): string | null {
     const focused = this.#focused;
     return focused === null ? null : this.#workspaceOf(focused);
   }
 
-  /** The same; that of the first window when none has the focus. */
+  /** The workspace of the focused window, or else of the first window, or else the home workspace. */
   get currentId(): string {
     const [first] = this.#windows;
     const window = this.#focused ?? first;
     return window === undefined ? this.#options.homeId : this.#workspaceOf(window);
   }
 
-  /** Brings the window of a workspace to the front, opening it if need be, at the hash's place (null: as it is). */
+  /** Brings a workspace's window to the front, opening it if necessary. Navigates to `hash` unless it is null. */
   show(workspaceId: string, hash: string | null = null): void {
     const window = [...this.#windows].find((each) => this.#workspaceOf(each) === workspaceId);
     const address = hash === null ? null : this.#addressOf(workspaceId, hash);
@@ -43,7 +43,7 @@ export class AppWindows {
     this.#open(workspaceId, address ?? this.#addressOf(workspaceId, '#/cluster'));
   }
 
-  /** The window at hand, wherever it is. */
+  /** Like `show`, for the workspace that `currentId` names. */
   showCurrent(hash: string | null = null): void {
     this.show(this.currentId, hash);
   }
@@ -52,7 +52,7 @@ export class AppWindows {
     for (const window of this.#windows) window.close();
   }
 
-  /** `titleOf` says how a workspace stands. */
+  /** Sets each window's title to the text that `titleOf` returns for its workspace. */
   setTitles(titleOf: (workspaceId: string) => string): void {
     for (const window of this.#windows) window.setTitle(titleOf(this.#workspaceOf(window)));
   }
@@ -78,7 +78,7 @@ export class AppWindows {
     return readRoute(hash).workspace ?? this.#options.homeId;
   }
 
-  /** The place within that workspace, whatever the hash says of one. */
+  /** Returns `hash` with its workspace replaced by `workspaceId`. */
   #addressOf(workspaceId: string, hash: string): string {
     const workspace = workspaceId === this.#options.homeId ? null : workspaceId;
     return writeRoute({ ...readRoute(hash), workspace });

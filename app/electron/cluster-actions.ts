@@ -1,4 +1,4 @@
-// What the menu and the tray do with one cluster: its address and its folders, never those of another one.
+// The menu and tray actions that apply to a single cluster: copying its bootstrap address and opening its directories.
 
 import { join } from 'node:path';
 import { clipboard, dialog, shell } from 'electron';
@@ -7,7 +7,7 @@ import type { MenuActions } from './menu.ts';
 
 type ClusterActions = Pick<MenuActions, 'copyBootstrap' | 'openDataDirectory' | 'openBrokerLogs'>;
 
-/** `shown`: the cluster that they are for at the moment, and the address that it had last. */
+/** `shown` returns the cluster that the actions currently apply to, and its last known bootstrap address. */
 export function clusterActions(
   shown: () => { readonly workspace: WorkspaceView | null; readonly lastBootstrap: string | null },
 ): ClusterActions {
@@ -16,7 +16,7 @@ export function clusterActions(
     if (workspace === null) return sayGone();
     const { name, dataDir } = workspace;
     if (dataDir === null) return dialog.showErrorBox(`${name} has no folder on this machine`, 'It runs elsewhere.');
-    // Also with the slashes that Windows' Explorer wants.
+    // join() also converts the slashes to backslashes, which Windows Explorer requires.
     const path = join(dataDir, folder);
     void shell.openPath(path).then((problem) => {
       if (problem !== '') dialog.showErrorBox(`${path} can't be opened`, problem);

@@ -14,21 +14,21 @@ function watch(): ClusterWatch {
   return new ClusterWatch(view as unknown as ClusterView);
 }
 
-test('the standing follows the deltas', () => {
+test('updates the status from cluster deltas', () => {
   const cluster = watch();
   expect(standingText(cluster.standing())).toBe('ready, 2 of 2 brokers up');
   cluster.apply({ number: 1, cluster: { state: 'degraded' }, brokers: [broker(2, 'killed')] });
   expect(cluster.standing()).toEqual({ state: 'degraded', brokersUp: 1, brokerCount: 2, bootstrap: 'a:1' });
 });
 
-test('a broker that dies by itself is an alert, one that a person killed is not', () => {
+test('raises an alert for a broker that exits unexpectedly, but not for one that the user killed', () => {
   expect(alertsOf(died(false))).toEqual([
     { title: 'Broker 2 died', body: 'Its process ended by SIGSEGV.', hash: '#/events' },
   ]);
   expect(alertsOf(died(true))).toEqual([]);
 });
 
-test('the end of a drill is told once, with its verdict and the way to it', () => {
+test('raises an alert with the verdict and a link to the run only when a drill has ended', () => {
   const progress = { runId: 'r-1', title: 'A leader crashes', state: 'running', isOver: false } as DrillProgress;
   expect(drillAlert(progress)).toBeNull();
   expect(drillAlert({ ...progress, state: 'failed', isOver: true })).toEqual({
@@ -38,7 +38,7 @@ test('the end of a drill is told once, with its verdict and the way to it', () =
   });
 });
 
-test('quitting asks for the brokers of every cluster here, and of none elsewhere', () => {
+test('counts the running brokers of all local clusters and ignores external ones', () => {
   const workspace = (kind: string, brokersUp: number | null) =>
     ({ settings: { kind }, figures: brokersUp === null ? null : { brokersUp } }) as unknown as WorkspaceView;
   const workspaces = [workspace('local', null), workspace('local', 3), workspace('local', 2), workspace('external', 9)];

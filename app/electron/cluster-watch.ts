@@ -1,5 +1,5 @@
-// What the tray, the window's title and the notifications need of a cluster, folded from the same snapshot and
-// deltas that the page gets. Pure.
+// Derives the cluster status and the alerts for the tray, the window title and notifications from the same snapshot and
+// deltas that the page receives. Does no I/O.
 
 import type { DrillProgress } from '../../main/contract/drill-views.ts';
 import type { ClusterDelta, ClusterView, JournalEvent } from '../../main/contract/views.ts';
@@ -12,7 +12,7 @@ export type Standing = {
   readonly bootstrap: string;
 };
 
-/** What a person who looks elsewhere should be told. */
+/** The content of a desktop notification. `hash` is the page to open when the notification is clicked. */
 export type Alert = { readonly title: string; readonly body: string; readonly hash: string };
 
 export class ClusterWatch {
@@ -38,13 +38,13 @@ export class ClusterWatch {
   }
 }
 
-/** Of all clusters of this app, not only of the one that it was started with: quitting stops them. */
+/** Counts the running brokers of all local clusters, because quitting stops every one of them. */
 export function brokersToStop({ workspaces }: Pick<WorkspaceList, 'workspaces'>): number {
   const counts = workspaces.map(({ settings, figures }) => (settings.kind === 'local' ? (figures?.brokersUp ?? 0) : 0));
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** What of the journal is worth an alert: nothing that a person asked for. */
+/** Returns the alerts for a journal event. A broker exit that was requested raises none. */
 export function alertsOf({ entry }: JournalEvent): Alert[] {
   if (entry.kind === 'process.exited' && !entry.wanted) {
     const how = entry.signal === null ? `with code ${entry.code}` : `by ${entry.signal}`;
@@ -56,7 +56,7 @@ export function alertsOf({ entry }: JournalEvent): Alert[] {
   return [];
 }
 
-/** Told when a drill ends; null while it runs. */
+/** Returns the alert for a drill that has ended, or null while it is running. */
 export function drillAlert({ isOver, state, title, runId }: DrillProgress): Alert | null {
   if (!isOver) return null;
   const verdicts: Partial<Record<DrillProgress['state'], string>> = {
@@ -67,7 +67,7 @@ export function drillAlert({ isOver, state, title, runId }: DrillProgress): Aler
   return { title: `Drill over: ${title}`, body: verdicts[state] ?? 'It has ended.', hash: `#/drills/runs/${runId}` };
 }
 
-/** One line for the tray and the window. */
+/** Formats the status as one line for the tray and the window title. */
 export function standingText({ state, brokersUp, brokerCount }: Standing): string {
   const words = { starting: 'starting', ready: 'ready', degraded: 'degraded', stopping: 'stopping', failed: 'failed' };
   return `${words[state]}, ${brokersUp} of ${brokerCount} brokers up`;

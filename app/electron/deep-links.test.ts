@@ -11,7 +11,7 @@ test.each([
   ['highwater://cluster/default/groups/billing%20eu', 'default', '#/groups/billing%20eu'],
   ['highwater://cluster/cluster/quorum', 'cluster', '#/quorum'],
   ['highwater://cluster/topics/orders?tab=configs', null, '#/topics/orders?tab=configs'],
-])('%s leads to a place', (link, cluster, hash) => {
+])('parses %s into a cluster and a route', (link, cluster, hash) => {
   expect(parseDeepLink(link)).toEqual({ cluster, hash });
 });
 
@@ -25,11 +25,11 @@ test.each([
   'highwater://cluster/%',
   `highwater://cluster/topics/${'a'.repeat(3000)}`,
   'not a link',
-])('%s leads nowhere', (link) => {
+])('rejects %s', (link) => {
   expect(parseDeepLink(link)).toBeNull();
 });
 
-test('a link is found among other arguments', () => {
+test('finds a link among other command-line arguments', () => {
   expect(deepLinkOf(['/usr/bin/highwater', '--flag', 'highwater://cluster/events'])).toEqual({
     cluster: null,
     hash: '#/events',
@@ -37,7 +37,7 @@ test('a link is found among other arguments', () => {
   expect(deepLinkOf(['/usr/bin/highwater'])).toBeNull();
 });
 
-test('a drill file goes to the page with its text; only YAML is one', () => {
+test("puts a drill file's name and text into the route, and accepts only YAML files as drills", () => {
   const text = 'name: mine\ntitle: "Half & half"\n';
   const hash = drillFileHash('my drill.yaml', text);
   expect(readRoute(hash)).toMatchObject({ screen: 'drills', query: { file: 'my drill.yaml', source: text } });

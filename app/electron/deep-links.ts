@@ -1,14 +1,14 @@
-// What a link from outside (`highwater://cluster/NAME/topics/orders?tab=configs`) or a dropped file may do: show a
-// place in the app. Never an action: any web page can make a person click such a link. Pure.
+// Converts deep links (`highwater://cluster/NAME/topics/orders?tab=configs`) and drill files into routes of the page. A
+// link may only navigate and must never trigger an action, because any web page can get the user to click one.
 
 import { screenFacts } from '../../renderer/state/screen-list.ts';
 
 export const deepLinkScheme = 'highwater';
 
 export type DeepLink = {
-  /** The cluster it speaks of, by id or directory name; null: the one that is open. */
+  /** The cluster's ID, name or directory name, or null for the cluster in the current window. */
   readonly cluster: string | null;
-  /** The page's own address of the place: `#/topics/orders`. */
+  /** The route as a URL hash, for example `#/topics/orders`. */
   readonly hash: string;
 };
 
@@ -16,7 +16,7 @@ const linkCharactersMax = 2048;
 const segmentPattern = /^[\p{L}\p{N}._~ -]{1,249}$/u;
 const clusterPattern = /^[\w.-]{1,64}$/;
 
-/** Null for whatever is not a link to a place of ours. */
+/** Returns null unless `link` is a valid link to one of the app's screens. */
 export function parseDeepLink(link: string): DeepLink | null {
   if (link.length > linkCharactersMax || !URL.canParse(link)) return null;
   const url = new URL(link);
@@ -34,7 +34,7 @@ export function parseDeepLink(link: string): DeepLink | null {
   return { cluster: named ? first : null, hash: `#/${path.map(encodeURIComponent).join('/')}${url.search}` };
 }
 
-/** The link among a command line's arguments, which is where Windows and Linux put it. */
+/** Finds a deep link among command-line arguments, which is how Windows and Linux deliver it. */
 export function deepLinkOf(args: readonly string[]): DeepLink | null {
   for (const arg of args) {
     const link = parseDeepLink(arg);
@@ -43,7 +43,7 @@ export function deepLinkOf(args: readonly string[]): DeepLink | null {
   return null;
 }
 
-/** Where the page opens a drill file. Its text goes along: the page can read no files. */
+/** Returns the route that opens a drill file. The route includes the file's text because the page cannot read files. */
 export function drillFileHash(name: string, source: string): string {
   return `#/drills?${new URLSearchParams({ file: name, source }).toString()}`;
 }

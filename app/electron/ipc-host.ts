@@ -1,18 +1,18 @@
-// Hosts the contract over Electron IPC: the same messages as over the WebSocket, one session a window. Only the main
-// frame of a page of ours is answered.
+// Serves the contract over Electron IPC, with the same messages as the WebSocket transport and one session per window.
+// Only the main frame of the app's own page gets responses.
 
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
 import { openSession, type AppApi, type HostSession } from '../../main/contract/host.ts';
 
-/** The one IPC channel, both ways. */
+/** The only IPC channel, used in both directions. */
 export const ipcChannel = 'highwater';
 
-/** `isOurs` tells whether a sender's page is ours: any other is not answered. */
+/** Starts serving `app`. Messages from a page whose URL fails `isAppUrl` are ignored. */
 export function hostContract(app: AppApi, isOurs: (url: string) => boolean): void {
   const sessions = new Map<number, HostSession>();
   ipcMain.on(ipcChannel, (event: IpcMainEvent, message: unknown) => {
     const { sender, senderFrame } = event;
-    // A frame that is gone, a frame within the page, a page of somebody else: no answer, so that nothing is learnt.
+    // Ignore destroyed frames, subframes and foreign pages. Even an error response would reveal information.
     if (senderFrame === null || senderFrame.parent !== null || !isOurs(senderFrame.url)) return;
     const session = sessions.get(sender.id) ?? open(sender);
     session.receive(message);
@@ -30,7 +30,7 @@ export function hostContract(app: AppApi, isOurs: (url: string) => boolean): voi
       session.close();
       sessions.delete(sender.id);
     };
-    // A reload forgets its subscriptions: so must we.
+    // A reloaded page has lost its subscriptions, so close its session.
     const leave = (details: { readonly isMainFrame: boolean; readonly isSameDocument: boolean }) => {
       if (details.isMainFrame && !details.isSameDocument) close();
     };

@@ -1,18 +1,20 @@
-// What no page may do, whatever it shows: leave our origin, open windows, load from elsewhere, ask for devices. One
-// page of ours, nothing remote.
+// Restricts every page, whatever it displays: it cannot leave the app's origin, open windows, load remote content or
+// access devices.
 
 import { app, session, shell, type Session, type WebContents } from 'electron';
 import { isOurs } from './app-protocol.ts';
 
-/** Copy buttons need this one; reading the clipboard stays forbidden. */
+/** The copy buttons need to write to the clipboard. Reading the clipboard remains forbidden. */
 const grantedPermissions: readonly string[] = ['clipboard-sanitized-write'];
 
 export type LockdownOptions = {
-  /** A file dropped on the page would navigate to it: that is refused, and its address handed on. */
+  /**
+   * Called with the URL of a file that was dropped on the page. The navigation that the drop would cause is blocked.
+   */
   onFileDropped(url: string): void;
 };
 
-/** Once the app is ready, before the first window. */
+/** Must be called after the app is ready and before the first window opens. */
 export function lockDown(options: LockdownOptions): void {
   lockDownSession(session.defaultSession);
   app.on('web-contents-created', (_event, contents) => lockDownContents(contents, options));
@@ -27,17 +29,17 @@ function lockDownSession(own: Session): void {
     (contents, permission) => contents !== null && isGranted(permission, contents.getURL()),
   );
   own.setDevicePermissionHandler(() => false);
-  // Belt and braces: the page's policy says the same, and this holds for foreign pages, too.
+  // Defense in depth: the content security policy forbids the same requests, but this also covers foreign pages.
   own.webRequest.onBeforeRequest(({ url }, answer) => answer({ cancel: !isOurs(url) && !isInternal(url) }));
 }
 
 function lockDownContents(contents: WebContents, { onFileDropped }: LockdownOptions): void {
-  // Links open in the person's browser, and only where the address can't be anything but a web page.
+  // Open links in the user's browser, and only if they are HTTPS URLs without credentials.
   contents.setWindowOpenHandler(({ url }) => {
     if (isPlainWebAddress(url)) void shell.openExternal(url);
     return { action: 'deny' };
   });
-  // Fired for the main frame and for frames within; will-navigate would be a second question about the same thing.
+  // This event fires for the main frame and for subframes, so a will-navigate handler would be redundant.
   contents.on('will-frame-navigate', (event) => {
     if (isOurs(event.url)) return;
     event.preventDefault();

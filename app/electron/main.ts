@@ -1,5 +1,5 @@
-// Electron's main-process entry: one instance, the engine, then the window, menu and tray that show it. What a
-// running app does is in shell.ts.
+// The entry point of Electron's main process. It takes the single-instance lock, prepares the engine, and then creates
+// the windows, menu and tray. The behavior of the running app is in shell.ts.
 
 import { randomUUID } from 'node:crypto';
 import { tmpdir } from 'node:os';
@@ -18,16 +18,16 @@ import { Shell } from './shell.ts';
 import { startOptions } from './start-options.ts';
 
 const distDir = join(__dirname, '..');
-/** Outside the archive: plain Node, which runs it, can't look inside. */
+/** The broker script is outside the asar archive, because brokers run as plain Node processes that cannot read it. */
 const brokerScript = join(distDir, 'broker', 'process.js').replace('app.asar', 'app.asar.unpacked');
 const demoMessagesPerSecond = 200;
-/** As in electron-builder.yml. */
+/** Must match `appId` in electron-builder.yml. */
 const appId = 'io.highwater.app';
 
 async function start(): Promise<void> {
   silenceLibraryWarnings();
   app.setName('Highwater');
-  // Who leaves it out by hand, as root in a container must, gets a window all the same.
+  // Respect an explicit --no-sandbox, which is required to run as root, for example in a container.
   if (!process.argv.includes('--no-sandbox')) app.enableSandbox();
   registerAppScheme();
   if (!app.requestSingleInstanceLock()) {
@@ -36,7 +36,7 @@ async function start(): Promise<void> {
     );
     return app.quit();
   }
-  // A link or a file that opens the app on macOS comes as an event, before the app is ready.
+  // On macOS, a link or file that launches the app arrives as an event before the app is ready.
   let shell: Shell | null = null;
   const early: ((ready: Shell) => void)[] = [];
   const openWith = (event: { preventDefault(): void }, open: (ready: Shell) => void): void => {
@@ -46,7 +46,7 @@ async function start(): Promise<void> {
   };
   app.on('open-url', (event, url) => openWith(event, (ready) => ready.openLink(deepLinkOf([url]))));
   app.on('open-file', (event, path) => openWith(event, (ready) => ready.openDrill(path)));
-  // Windows shows notifications of an installed app only under the name of its shortcut.
+  // Windows shows an installed app's notifications only if this ID matches the one of its shortcut.
   if (process.platform === 'win32') app.setAppUserModelId(appId);
   const localData = machineData();
   if (app.isPackaged) app.setAsDefaultProtocolClient(deepLinkScheme);
@@ -64,12 +64,15 @@ async function start(): Promise<void> {
   hostContract(workspaces, isOurs);
   shell = new Shell({ engine, workspaces, distDir });
   for (const open of early) open(shell);
-  // Also after a file that is no drill: it left nothing but an error.
+  // Also open a window if the app was launched with a file that is not a drill, which showed only an error box.
   if (BrowserWindow.getAllWindows().length === 0) shell.openArguments(args, process.cwd());
   await run(workspaces, engine, options.demo);
 }
 
-/** From here on the page shows what fails, and quitting stops what did start. */
+/**
+ * Starts the home cluster and the demo workload. A failure does not exit the app: the page shows it, and quitting stops
+ * the brokers that did start.
+ */
 async function run(workspaces: Workspaces, engine: Engine, demo: boolean): Promise<void> {
   try {
     await workspaces.startHome();

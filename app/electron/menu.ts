@@ -1,4 +1,5 @@
-// The application menu: what each platform expects, and the app's own places and verbs with their shortcuts. Pure.
+// Templates for the application menu and the tray menu: each platform's standard items, plus the app's screens and
+// actions with their shortcuts.
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { screenFacts } from '../../renderer/state/screen-list.ts';
@@ -19,7 +20,7 @@ export type MenuActions = {
 
 export type MenuChoices = {
   readonly notifies: boolean;
-  /** Null: this build has no releases to look at. */
+  /** Whether to check for updates at startup, or null if this build has no update source. */
   readonly updates: boolean | null;
 };
 
@@ -93,7 +94,7 @@ export function menuTemplate(
           click: ({ checked }) => actions.setNotifies(checked),
         },
         separator,
-        // Each in a window of its own.
+        // Each workspace opens in its own window.
         ...workspaces.map(({ id, name }) => ({
           id: `workspace-${id}`,
           label: name.replaceAll('&', '&&'),
@@ -147,7 +148,7 @@ function macAppMenu(settings: MenuItemConstructorOptions): MenuItemConstructorOp
   };
 }
 
-/** The tray's menu; its first line says how the cluster stands. */
+/** The tray's menu. Its first item shows the cluster's status. */
 export function trayTemplate(standing: string, actions: MenuActions): MenuItemConstructorOptions[] {
   return [
     { id: 'standing', label: `Cluster ${standing}`, enabled: false },

@@ -1,11 +1,11 @@
-// Where the app keeps what belongs to this machine. On Windows `userData` may lie on a server and follow its person from
-// machine to machine: settings may, gigabytes of records, logs and caches may not.
+// Chooses the directory for machine-local data. On Windows, `userData` can be part of a roaming profile that is stored
+// on a server. That suits settings, but not gigabytes of records, logs and caches.
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { app } from 'electron';
 
-/** Call it before the app is ready: from then on Chromium has its own folder open. */
+/** Must be called before the app is ready, because Chromium opens its session directory at that point. */
 export function machineData(): string {
   const userData = app.getPath('userData');
   const local = process.env['LOCALAPPDATA'];

@@ -1,5 +1,5 @@
-// The app's first cluster may find its ports taken, as by a `highwater up` in a terminal. Who opened the app with a click can
-// give it no options: the app asks, and moves the cluster to ports that are free.
+// The home cluster's ports may be in use, for example by `highwater up` in a terminal. A user who started the app from
+// its icon cannot pass options, so the app offers to start the cluster on free ports.
 
 import { dialog } from 'electron';
 import { ClusterError } from '../../main/cluster/cluster-error.ts';
@@ -8,7 +8,7 @@ import { prepareApp, type AppOptions } from '../../main/host/app.ts';
 import { freePortRange } from '../../main/host/workspaces/port-ranges.ts';
 import { nodeRuntime } from '../../main/runtime/node/node-runtime.ts';
 
-/** Null: the person would rather not start. */
+/** Returns null if the user chooses to quit. */
 export async function prepareAsking(options: AppOptions): Promise<Awaited<ReturnType<typeof prepareApp>> | null> {
   try {
     return await prepareApp(options);

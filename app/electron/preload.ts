@@ -1,4 +1,4 @@
-// Exposes {request, subscribe} to the page, and nothing else, ever.
+// Exposes `request` and `subscribe` to the page. Nothing else may be exposed.
 
 import { contextBridge, ipcRenderer } from 'electron';
 import { ContractClient } from '../../main/contract/client.ts';
@@ -8,7 +8,7 @@ const ipcChannel = 'highwater';
 
 const client = new ContractClient(
   (message) => ipcRenderer.send(ipcChannel, message),
-  // Only plain data crosses the context bridge whole: a refusal travels as an object, not as an Error.
+  // The context bridge drops the custom properties of an Error, so a failed request rejects with a plain object.
   (refusal) => refusal,
 );
 ipcRenderer.on(ipcChannel, (_event, message: HostMessage) => client.receive(message));

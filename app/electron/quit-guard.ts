@@ -1,19 +1,19 @@
-// Quitting: asks what becomes of the running brokers, stops them in order, then lets the app go. "Keep running" closes
-// the window and leaves app and brokers in the tray: brokers never outlive their supervisor, by design.
+// Intercepts quitting: asks what to do with the running brokers, shuts them down cleanly, and then lets the app exit.
+// "Keep running" closes the windows and leaves the app in the tray, because brokers never outlive their supervisor.
 //
-// running ─→ asking ─→ running (cancelled, or kept)
-//    └─────────┴────→ stopping ─→ stopped
+// running ─→ asking ─→ running (cancelled, or kept in the tray)
+// └─────────┴────→ stopping ─→ stopped
 
 import { app, BrowserWindow, dialog, type MessageBoxOptions } from 'electron';
 import type { ShellSettings } from './shell-settings.ts';
 
 export type QuitGuardOptions = {
   readonly settings: ShellSettings;
-  /** Brokers that would be stopped. */
+  /** Returns the number of brokers that quitting would stop. */
   brokersUp(): number;
-  /** Controlled shutdown of the whole engine. */
+  /** Performs a controlled shutdown of every cluster. */
   stop(): Promise<void>;
-  /** The person wants the app to go on without, or with, its window. */
+  /** Called when the user chooses to keep the app running in the tray. */
   onKept(): void;
   onCancelled(): void;
 };
@@ -23,7 +23,7 @@ const choices = ['Stop brokers and quit', 'Keep running in the tray', 'Cancel'] 
 export class QuitGuard {
   readonly #options: QuitGuardOptions;
   #phase: 'running' | 'asking' | 'stopping' | 'stopped' = 'running';
-  /** The window is being closed because the person chose to keep the brokers: that is no second question. */
+  /** True while the windows close after "Keep running", so that closing the last one does not prompt again. */
   #closingKept = false;
 
   constructor(options: QuitGuardOptions) {
@@ -35,14 +35,14 @@ export class QuitGuard {
     });
   }
 
-  /** The last window is gone. macOS apps go on without one. */
+  /** Handles the closing of the last window. On macOS, apps keep running without a window. */
   onAllWindowsClosed(): void {
     if (process.platform === 'darwin' || this.#phase === 'stopping') return;
     if (this.#closingKept) this.#closingKept = false;
     else if (this.#options.settings.quit !== 'keep') app.quit();
   }
 
-  /** A signal, or the end of the session: nobody is there to answer. */
+  /** Quits without prompting. Used for signals and the end of the login session, when the user cannot respond. */
   quitUnattended(): void {
     if (this.#phase === 'running' || this.#phase === 'asking') this.#report(this.#stop());
   }
@@ -52,7 +52,7 @@ export class QuitGuard {
     if (settings.quit === 'stop' || brokersUp() === 0) return this.#stop();
     this.#phase = 'asking';
     const { response, checkboxChecked } = await dialog.showMessageBox(question(brokersUp()));
-    // A signal may have come meanwhile.
+    // A signal may have started the shutdown while the dialog was open.
     if (this.#phase !== 'asking') return;
     this.#phase = 'running';
     if (response === 0) {
@@ -60,7 +60,7 @@ export class QuitGuard {
       return this.#stop();
     }
     if (response === 1) {
-      // For closing the window only: else Quit could never quit again.
+      // The saved choice applies only to closing the last window. If it applied to Quit, the app could never be quit.
       if (checkboxChecked) settings.rememberQuit('keep');
       this.#closingKept = BrowserWindow.getAllWindows().length > 0;
       return this.#options.onKept();

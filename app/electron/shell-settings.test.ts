@@ -14,7 +14,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-test('each workspace’s window comes back where it was; the first one also from a file of one window', () => {
+test('restores the bounds of each workspace’s window, also from a file that has only the home window', () => {
   writeFileSync(path, JSON.stringify({ window: place(1) }));
   const settings = new ShellSettings(path, 'default');
   expect(settings.placeOf('default')).toEqual(place(1));
@@ -24,7 +24,7 @@ test('each workspace’s window comes back where it was; the first one also from
   expect([again.placeOf('default'), again.placeOf('orders')]).toEqual([place(1), place(2)]);
 });
 
-test('of very many windows the oldest are forgotten', () => {
+test('keeps only the 100 most recently saved windows', () => {
   const settings = new ShellSettings(path, 'default');
   for (let number = 0; number < 120; number++) settings.rememberPlace(`workspace-${number}`, place(number));
   const { windows } = JSON.parse(readFileSync(path, 'utf8')) as { windows: object };
@@ -32,13 +32,13 @@ test('of very many windows the oldest are forgotten', () => {
   expect(new ShellSettings(path, 'default').placeOf('workspace-119')).toEqual(place(119));
 });
 
-test('a damaged file means the defaults', () => {
+test('uses the defaults when the file has invalid values', () => {
   writeFileSync(path, '{"window": 7, "windows": [1, "two"], "quit": "perhaps"}');
   const settings = new ShellSettings(path, 'default');
   expect([settings.placeOf('default'), settings.quit]).toEqual([null, 'ask']);
 });
 
-test('notifications are on until somebody switches them off, and stay off', () => {
+test('enables notifications by default and remembers that they were disabled', () => {
   expect(new ShellSettings(path, 'default').notifies).toBe(true);
   new ShellSettings(path, 'default').rememberNotifies(false);
   expect(new ShellSettings(path, 'default').notifies).toBe(false);

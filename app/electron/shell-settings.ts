@@ -1,5 +1,6 @@
-// What the shell remembers between starts: where each workspace's window was, what to do with the brokers on quitting,
-// whether to notify, whether to look for updates. A file that can't be read means the defaults: nothing in it is worth failing for.
+// The desktop settings that persist across restarts: each workspace's window bounds, what to do with the brokers on
+// quitting, and whether to show notifications and check for updates. If the file cannot be read, the defaults apply,
+// because none of these settings is worth failing the start for.
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -12,7 +13,7 @@ type Stored = {
   notifies?: unknown;
   updates?: unknown;
 };
-/** Windows whose places are remembered. */
+/** The maximum number of windows whose bounds are saved, in addition to the home window. */
 const placesMax = 100;
 
 export type QuitChoice = 'ask' | 'stop' | 'keep';
@@ -25,7 +26,7 @@ export class ShellSettings {
   #notifies = true;
   #updates = true;
 
-  /** `homeId`: the workspace whose window is the first one. */
+  /** `homeId` is the home workspace, whose bounds are stored under `window` instead of `windows`. */
   constructor(path: string, homeId: string) {
     this.#path = path;
     this.#homeId = homeId;
@@ -37,7 +38,7 @@ export class ShellSettings {
       this.#notifies = stored?.notifies !== false;
       this.#updates = stored?.updates !== false;
     } catch {
-      // The first start, or a damaged file.
+      // The file does not exist yet or is corrupted. Keep the defaults.
     }
   }
 
@@ -49,18 +50,18 @@ export class ShellSettings {
     return this.#quit;
   }
 
-  /** Whether a broker that dies or a drill that ends is told to who looks elsewhere. */
+  /** Whether to show a desktop notification for alerts about a cluster whose window is not focused. */
   get notifies(): boolean {
     return this.#notifies;
   }
 
-  /** Whether every start looks for a new version. */
+  /** Whether to check for a new version at every start. */
   get updates(): boolean {
     return this.#updates;
   }
 
   rememberPlace(workspaceId: string, place: WindowPlace): void {
-    // The youngest stand last: of very many the oldest are forgotten.
+    // Move the entry to the end of the map, because the oldest entries are dropped first.
     this.#places.delete(workspaceId);
     this.#places.set(workspaceId, place);
     this.#write();

@@ -1,4 +1,4 @@
-// The running app around one engine: windows, menu, tray, notifications, links from outside, quitting.
+// Connects the running app's workspaces to the desktop: windows, menu, tray, notifications, deep links and quitting.
 
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -32,7 +32,7 @@ export class Shell {
   readonly #guard: QuitGuard;
   readonly #updates = new Updates((news) => this.#tell({ ...news, hash: '', workspaceId: this.#windows.currentId }));
   #menuNames = '';
-  /** Shown notifications are held until they are gone: a collected one loses its click. */
+  /** Keeps references to visible notifications, because a garbage-collected notification no longer emits clicks. */
   readonly #notifications = new Set<Notification>();
 
   constructor(options: { engine: Engine; workspaces: Workspaces; distDir: string }) {
@@ -51,7 +51,7 @@ export class Shell {
     const actions = this.#actions();
     this.#tray = new ClusterTray({
       iconDir: join(distDir, 'electron', 'tray'),
-      // It shows how that one stands.
+      // The tray shows the home cluster's status, so its actions apply to that cluster.
       actions: { ...actions, ...this.#clusterActions(() => homeId) },
       standing: this.#watch.standing(),
     });
@@ -68,14 +68,14 @@ export class Shell {
     if (settings.updates) void this.#updates.look(false);
   }
 
-  /** What a command line asks to be shown: a drill file, a link, or only the window. */
+  /** Opens the drill file or deep link in the command-line arguments. Without either, it only shows the window. */
   openArguments(args: readonly string[], directory: string): void {
     const drill = args.find((arg) => !arg.startsWith('-') && isDrillFile(arg));
     if (drill === undefined) this.openLink(deepLinkOf(args));
     else this.openDrill(resolve(directory, drill));
   }
 
-  /** Shows the window of the cluster that the link names, at its place; without a name the one at hand. */
+  /** Opens the link's route in the window of the cluster that it names, or in the current window if it names none. */
   openLink(link: DeepLink | null): void {
     if (link === null || link.cluster === null) return this.#windows.showCurrent(link?.hash ?? null);
     const named = this.#workspaceNamed(link.cluster);
@@ -89,12 +89,12 @@ export class Shell {
     });
   }
 
-  /** By id, name, directory name or cluster id. */
+  /** Finds a workspace by its ID, name, directory name or cluster ID. */
   #workspaceNamed(name: string): WorkspaceView | null {
     const { workspaces } = this.#workspaces.list();
     const isNamed = ({ id, dataDir, figures, ...workspace }: WorkspaceView): boolean =>
       [id, workspace.name, dataDir === null ? '' : basename(dataDir), figures?.clusterId].includes(name);
-    // An id is nobody else's; a name may be another's directory.
+    // IDs are unique, so they take precedence. One workspace's name may equal another's directory name.
     return workspaces.find(({ id }) => id === name) ?? workspaces.find(isNamed) ?? null;
   }
 
@@ -105,11 +105,11 @@ export class Shell {
     });
   }
 
-  /** The clusters stand in it by name. */
+  /** Builds the application menu, which lists the clusters by name. */
   #setMenu(actions: MenuActions): void {
     const workspaces = this.#workspaces.list().workspaces.map(({ id, name }) => ({ id, name }));
     const names = JSON.stringify(workspaces);
-    // Menus are rebuilt by the system: only when something in it changed.
+    // Rebuilding a native menu is expensive, so do it only when the list of clusters has changed.
     if (names === this.#menuNames) return;
     this.#menuNames = names;
     const { notifies, updates } = this.#settings;
@@ -122,10 +122,11 @@ export class Shell {
     app.on('activate', () => this.#windows.showCurrent());
     app.on('second-instance', (_event, args, directory) => this.openArguments(args.slice(1), directory));
     app.on('will-quit', () => this.#tray.remove());
-    // After Electron's own handlers, which would ask; nobody is there to answer.
+    // These replace Electron's own signal handlers, which would quit normally and so prompt an absent user.
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
       process.on(signal, () => this.#guard.quitUnattended());
-    // The system then waits until the app has ended. On Windows the windows hear of it.
+    // preventDefault() makes the system wait until the app has exited. Windows sends query-session-end to the windows
+    // instead.
     powerMonitor.on('shutdown', (event?: { preventDefault(): void }) => {
       event?.preventDefault();
       this.#guard.quitUnattended();
@@ -176,7 +177,7 @@ export class Shell {
     if (path !== undefined) this.openDrill(path);
   }
 
-  /** Into the editor of the Drills screen; what is no drill file is refused by name. */
+  /** Opens a drill file in the editor of the Drills screen. A file without a YAML extension is rejected. */
   openDrill(path: string): void {
     if (!isDrillFile(path)) return dialog.showErrorBox('Not a drill file', `${path} does not end in .yaml or .yml`);
     try {
@@ -188,7 +189,7 @@ export class Shell {
     }
   }
 
-  /** Who looks at that cluster sees it there. */
+  /** Skips the notification if the cluster's window is focused, because the user already sees the event there. */
   #tellIfAway(alert: WorkspaceAlert): void {
     if (this.#settings.notifies && this.#windows.focusedId !== alert.workspaceId) this.#tell(alert);
   }

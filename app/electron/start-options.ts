@@ -1,5 +1,5 @@
-// What the command line asks of the app's cluster: the same options as `highwater app`. Chromium's own switches stand
-// on the same line, so that unknown ones are no error.
+// Parses the desktop app's command line, which takes the same options as `highwater app`. Unknown options are ignored
+// because Chromium's switches are on the same command line.
 
 import { parseArgs } from 'node:util';
 import { commands } from '../cli/command-table.ts';

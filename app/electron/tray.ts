@@ -1,5 +1,5 @@
-// The cluster's state where a person sees it with the window closed: a picture that differs in shape, not only in
-// colour, and a menu.
+// The tray icon and its menu, which show the home cluster's state while the window is closed. The icons differ in shape
+// as well as in color.
 
 import { join } from 'node:path';
 import { Menu, nativeImage, Tray } from 'electron';
@@ -31,7 +31,7 @@ export class ClusterTray {
 
   update(standing: Standing): void {
     const text = standingText(standing);
-    // Menus are rebuilt by the system: only when the words change.
+    // Rebuilding a native menu is expensive, so do it only when the text has changed.
     if (text === this.#shown) return;
     this.#shown = text;
     this.#tray.setImage(this.#image(standing.state));
@@ -44,7 +44,7 @@ export class ClusterTray {
   }
 
   #image(state: Standing['state']) {
-    // macOS draws template images in the colour of its menu bar.
+    // macOS recolors template images to suit its menu bar.
     const suffix = process.platform === 'darwin' ? 'Template' : '';
     return nativeImage.createFromPath(join(this.#iconDir, `${pictures[state]}${suffix}.png`));
   }

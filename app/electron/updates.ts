@@ -1,5 +1,5 @@
-// New versions of an installed app, from the releases that its build names in `app-update.yml`. They are downloaded in the
-// background and installed when the app quits, after its brokers have stopped. A build without that file looks nowhere.
+// Updates an installed app from the release source in its `app-update.yml`. A new version is downloaded in the
+// background and installed when the app quits, after its brokers have stopped. A build without that file never checks.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export type UpdateNews = { readonly title: string; readonly body: string };
 export class Updates {
   readonly #tell: (news: UpdateNews) => void;
   #isLooking = false;
-  /** Also one who asked when the app was looking already. */
+  /** Whether the user requested a check, possibly while an automatic one was already in progress. */
   #isPersonWaiting = false;
 
   constructor(tell: (news: UpdateNews) => void) {
@@ -23,7 +23,7 @@ export class Updates {
     return app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'));
   }
 
-  /** `isAsked`: a person waits for the answer, whatever it is. */
+  /** If `isManual` is true, the user requested the check and is shown every outcome, including failures. */
   async look(isAsked: boolean): Promise<void> {
     this.#isPersonWaiting ||= isAsked;
     if (!this.isPossible || this.#isLooking) return;
@@ -53,10 +53,10 @@ export class Updates {
   }
 }
 
-/** Loaded by the first that looks. */
+/** Loads electron-updater on first use. */
 async function loadUpdater(): Promise<AppUpdater> {
   const { autoUpdater } = await import('electron-updater');
-  // A Debian package is installed by an administrator: nobody is asked for a password on quitting.
+  // Installing a Debian package needs root, and quitting should not prompt for a password.
   const kind = join(process.resourcesPath, 'package-type');
   const isDebian = existsSync(kind) && readFileSync(kind, 'utf8').trim() === 'deb';
   autoUpdater.autoDownload = !isDebian;

@@ -8,18 +8,18 @@ const at = (x: number, y: number, width = 1280, height = 800) => ({
   maximized: false,
 });
 
-test('a window comes back where it was', () => {
+test('restores the saved bounds', () => {
   expect(restoredBounds(at(1600, -100), [laptop, external])).toEqual({ x: 1600, y: -100, width: 1280, height: 800 });
 });
 
-test('a window whose screen is gone is placed by the system', () => {
+test('lets the system position a window that is no longer on any screen', () => {
   expect(restoredBounds(at(1600, -100), [laptop])).toBeNull();
   expect(restoredBounds(at(100, 890), [laptop])).toBeNull();
   expect(restoredBounds(at(1400, 10), [laptop])).toBeNull();
   expect(restoredBounds(null, [laptop])).toBeNull();
 });
 
-test('a window of a larger screen that is gone fits the one that is there', () => {
+test('shrinks a window that is larger than the remaining screens', () => {
   expect(restoredBounds(at(0, 0, 2560, 1400), [laptop])).toEqual(laptop);
   expect(restoredBounds(at(20, 0, 2560, 850), [laptop])).toEqual({ x: 0, y: 0, width: 1440, height: 850 });
   expect(restoredBounds(at(1600, 0, 2560, 1400), [laptop])).toBeNull();
@@ -27,11 +27,11 @@ test('a window of a larger screen that is gone fits the one that is there', () =
   expect(restoredBounds(both, [laptop, external])).toEqual(both.bounds);
 });
 
-test('a window is never smaller than its content can bear', () => {
+test('enforces the minimum window size', () => {
   expect(restoredBounds(at(0, 0, 10, 10), [laptop])).toEqual({ x: 0, y: 0, width: 900, height: 600 });
 });
 
-test('what is stored is read with suspicion', () => {
+test('rejects malformed stored bounds', () => {
   expect(readPlace({ bounds: { x: 1, y: 2, width: 3, height: 4 }, maximized: true })).toEqual({
     bounds: { x: 1, y: 2, width: 3, height: 4 },
     maximized: true,

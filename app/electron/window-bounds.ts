@@ -1,4 +1,4 @@
-// Where a window was, checked against the screens that are there now. Pure.
+// Validates saved window bounds against the screens that are currently connected. Does no I/O.
 
 import { isDeepStrictEqual } from 'node:util';
 
@@ -13,12 +13,12 @@ export type WindowPlace = { readonly bounds: Rectangle; readonly maximized: bool
 
 export const smallestWindow = { width: 900, height: 600 } as const;
 export const firstWindow = { width: 1280, height: 800 } as const;
-/** So much of the title bar must be on a screen that a person can take hold of it. */
+/** The part of the title bar that must be on a screen for the user to be able to drag the window. */
 const graspable = { width: 100, height: 30 } as const;
 
 /**
- * Bounds to open with: null (let the system choose) when no screen shows the window any more. One that is larger than all
- * screens together is from a larger one: its buttons would lie outside.
+ * Returns the bounds to open a window with, or null to let the system choose if the window would be off screen. A
+ * window that is larger than all screens together is shrunk, because its buttons would be out of reach.
  */
 export function restoredBounds(place: WindowPlace | null, screens: readonly Rectangle[]): Rectangle | null {
   if (place === null) return null;
@@ -51,8 +51,8 @@ function within(span: Span, screens: readonly Span[]): Span {
 }
 
 /**
- * What is remembered of a window that closes. X11 may tell the size of a maximized window for its normal one as well: then
- * what it was opened with counts.
+ * Returns the bounds to save for a closing window. X11 may report the maximized size as the normal size too. In that
+ * case, the bounds that the window was opened with are saved.
  */
 export function closingPlace(
   window: { isMaximized(): boolean; getBounds(): Rectangle; getNormalBounds(): Rectangle },
@@ -64,7 +64,7 @@ export function closingPlace(
   return { bounds: isUnknown && opened !== null ? opened : bounds, maximized };
 }
 
-/** Reads a stored place; null for whatever is not one. */
+/** Parses stored window bounds. Returns null if they are malformed. */
 export function readPlace(stored: unknown): WindowPlace | null {
   if (typeof stored !== 'object' || stored === null || !('bounds' in stored)) return null;
   const { bounds } = stored;

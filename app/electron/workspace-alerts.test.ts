@@ -3,7 +3,7 @@ import type { JournalEntry } from '../../main/contract/views.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
 import { WorkspaceAlerts, type WorkspaceAlert } from './workspace-alerts.ts';
 
-/** Channels by name and workspace, as the app has them. */
+/** A fake of the app's workspace list and subscriptions, keyed by channel and workspace. */
 class FakeApp {
   readonly #receivers = new Map<string, Set<(payload: never) => void>>();
   workspaces: readonly WorkspaceView[] = [];
@@ -49,7 +49,7 @@ function following(...workspaces: [string, WorkspaceView['state']][]): { app: Fa
   return { app, told };
 }
 
-test('a broker that dies and a drill that ends are told of every cluster, with its name and the way there', () => {
+test('reports dead brokers and finished drills of any cluster, with the cluster name and a link', () => {
   const { app, told } = following(['home', 'running'], ['dev', 'running']);
   app.push('cluster.delta', 'dev', { number: 1, events: [{ entry: died }] });
   app.push('drill.progress', 'dev', { isOver: true, state: 'passed', title: 'A leader dies', runId: 'r' });
@@ -64,13 +64,13 @@ test('a broker that dies and a drill that ends are told of every cluster, with i
   ]);
 });
 
-test('the only cluster needs no name', () => {
+test('omits the cluster name when there is only one cluster', () => {
   const { app, told } = following(['home', 'running']);
   app.push('cluster.delta', 'home', { number: 1, events: [{ entry: died }] });
   expect(told.map(({ title }) => title)).toEqual(['Broker 2 died']);
 });
 
-test('one that is made later is followed, once, and one that is deleted is not', () => {
+test('subscribes once to a new cluster and unsubscribes from a deleted one', () => {
   const { app, told } = following(['home', 'running']);
   app.become(['home', 'running'], ['dev', 'stopped']);
   app.become(['home', 'running'], ['dev', 'running']);
@@ -81,7 +81,7 @@ test('one that is made later is followed, once, and one that is deleted is not',
   expect(told).toHaveLength(1);
 });
 
-test('a cluster that fails is told once, with its problem; what had failed before the start is no news', () => {
+test('reports a cluster failure once with its reason, and ignores clusters that had already failed', () => {
   const { app, told } = following(['home', 'starting'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);
   app.become(['home', 'failed', 'port 19093 is taken'], ['old', 'failed']);

@@ -1,5 +1,5 @@
-// What happens in any cluster of the app and is worth telling somebody who looks elsewhere: brokers that die, drills
-// that end, clusters that fail. Follows workspaces as they come and go.
+// Raises alerts for all of the app's clusters when a broker dies, a drill ends or a cluster fails. Subscribes and
+// unsubscribes as workspaces are created and deleted.
 
 import type { Channel, PushPayloads } from '../../main/contract/contract.ts';
 import type { WorkspaceView } from '../../main/contract/workspace-views.ts';
@@ -28,7 +28,7 @@ export class WorkspaceAlerts {
     source.subscribe('workspaces.changed', null, ({ workspaces }) => this.#follow(workspaces));
   }
 
-  /** Subscriptions outlive a stop and a start of their cluster: one a workspace is enough. */
+  /** A subscription survives restarts of its cluster, so each workspace is subscribed to only once. */
   #follow(workspaces: readonly WorkspaceView[]): void {
     const ids = new Set(workspaces.map(({ id }) => id));
     for (const [id, { end }] of this.#followed) {
@@ -53,7 +53,8 @@ export class WorkspaceAlerts {
   }
 
   #subscribe({ id, settings }: WorkspaceView): () => void {
-    // A cluster elsewhere has no processes of ours that could die, and is asked more often while somebody listens.
+    // An external cluster has no local processes that could die, and a subscriber would make the app poll it more
+    // often.
     if (settings.kind === 'external') return () => undefined;
     const ends = [
       this.#source.subscribe('cluster.delta', id, ({ events = [] }) => this.#raise(id, events.flatMap(alertsOf))),
@@ -67,7 +68,7 @@ export class WorkspaceAlerts {
     };
   }
 
-  /** Where there are several clusters each alert says whose it is. */
+  /** Prefixes each alert's title with the cluster name if there are several clusters. */
   #raise(workspaceId: string, alerts: readonly Alert[]): void {
     if (alerts.length === 0) return;
     const { workspaces } = this.#source.list();

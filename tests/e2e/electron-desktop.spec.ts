@@ -1,6 +1,6 @@
-// What the desktop app does with the operating system: tray, menu, links, notifications, what it remembers, what it
-// says when it can't start. On the double only (the system's own tray or dialog can't be read); what that proves stands
-// in tests/support/electron-double/host.ts.
+// Tests the desktop app's integration with the operating system: tray, menu, deep links, notifications and startup
+// errors. Runs only on the Electron double, because a test cannot inspect native trays and dialogs. See
+// tests/support/electron-double/host.ts for the limits of the double.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
@@ -39,7 +39,7 @@ const menuClick = (id: string) =>
   app.evaluate(({ Menu }, name) => Menu.getApplicationMenu()?.getMenuItemById(name)?.click() ?? null, id);
 const hash = () => new URL(page.url()).hash;
 
-test('the tray says how the cluster stands, and leads back to the window', async () => {
+test('the tray shows the cluster status, and clicking it restores the window', async () => {
   const tray = () =>
     app.evaluate(({ double }) => {
       const [first] = double.trays;
@@ -64,7 +64,7 @@ test('the tray says how the cluster stands, and leads back to the window', async
   expect(await isMinimized()).toBe(false);
 });
 
-test('a page that was loaded again is served as before, and the one before it is forgotten', async () => {
+test('a reloaded page gets a new session, and the old session is closed', async () => {
   const listeners = () =>
     app.evaluate(({ BrowserWindow }) =>
       BrowserWindow.getAllWindows()[0]?.webContents.listenerCount('did-start-navigation'),
@@ -77,7 +77,7 @@ test('a page that was loaded again is served as before, and the one before it is
   expect(await listeners()).toBe(before);
 });
 
-test('the menu goes to the places of the app, copies the address and opens the data', async () => {
+test('the menu navigates, copies the bootstrap address and opens the data and log directories', async () => {
   await menuClick('go-topics');
   await expect.poll(hash).toBe('#/topics');
   await menuClick('go-cluster');
@@ -90,7 +90,7 @@ test('the menu goes to the places of the app, copies the address and opens the d
   expect(opened).toEqual([[data, join(data, 'highwater/logs')], []]);
 });
 
-test('a second start shows the first one’s window, at the place its link names, and ends', async () => {
+test('a second instance passes its link or drill file to the first one and exits', async () => {
   const start = async (...args: string[]) => {
     const second = await launchDouble({ args: [`--user-data-dir=${userData}`, ...args] });
     expect(await second.exited).toBe(0);
@@ -108,7 +108,7 @@ test('a second start shows the first one’s window, at the place its link names
   expect(hash()).toContain('#/drills');
 });
 
-test('a file dropped on the window is opened as a drill, never as a page', async () => {
+test('a file dropped on the window opens as a drill, never as a page', async () => {
   const drop = (url: string) =>
     app.evaluate(({ BrowserWindow }, address) => {
       const event = { url: address, isMainFrame: true, refused: false, preventDefault: () => (event.refused = true) };
@@ -129,7 +129,7 @@ test('a file dropped on the window is opened as a drill, never as a page', async
   ]);
 });
 
-test('who looks elsewhere is told that a broker died, and led to the events', async () => {
+test('notifies about a dead broker while the window is not focused, and a click opens the Events screen', async () => {
   await app.evaluate(({ BrowserWindow, double }) => {
     double.notifications.splice(0);
     BrowserWindow.getAllWindows()[0]?.blur();
@@ -145,7 +145,7 @@ test('who looks elsewhere is told that a broker died, and led to the events', as
   await expect.poll(hash).toBe('#/events');
 });
 
-test('who looks at one cluster is told what happens in another', async () => {
+test('notifies about one cluster while another cluster’s window is focused', async () => {
   const told = () => app.evaluate(({ double }) => double.notifications.map(({ title }) => title));
   const request = (name: string, input: object = {}) =>
     page.evaluate(
@@ -186,7 +186,7 @@ test('who looks at one cluster is told what happens in another', async () => {
   await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[1]?.close() ?? null);
 });
 
-test('the menu is for the cluster in the window at hand, the tray for the one that it shows', async () => {
+test('menu actions apply to the focused window’s cluster, and tray actions to the home cluster', async () => {
   await menuClick('workspace-orders-dev');
   await expect
     .poll(() => app.evaluate(({ BrowserWindow }) => BrowserWindow.getFocusedWindow()?.webContents.getURL()))
@@ -205,7 +205,7 @@ test('the menu is for the cluster in the window at hand, the tray for the one th
   expect(await copied()).not.toBe(shown);
 });
 
-test('a cluster that can’t be prepared is an error box with the way out, and no window', async () => {
+test('shows an error box with advice and exits when the cluster cannot be prepared', async () => {
   const file = join(temporary.path, 'a-file');
   writeFileSync(file, '');
   const failing = await launchDouble({
@@ -216,7 +216,7 @@ test('a cluster that can’t be prepared is an error box with the way out, and n
   expect(failing.output()).toContain('give a directory that you own with --data');
 });
 
-test('who finds the ports of the cluster taken is asked, and gets it on others', async () => {
+test('offers free ports when the cluster’s ports are in use', async () => {
   const other = createServer();
   await new Promise<void>((resolve) => other.listen(0, '127.0.0.1', resolve));
   const { port } = other.address() as AddressInfo;

@@ -11,7 +11,7 @@ import { electronArguments } from '../support/electron-double/launch.ts';
 import { packExecutable } from '../support/packaged-app.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-test('the package shows its cluster, kills and starts a broker, and quits in order', async () => {
+test('the packaged app shows its cluster, kills and restarts a broker, and shuts down cleanly', async () => {
   const temporary = temporaryDirectory();
   const executable =
     process.env['HIGHWATER_INSTALLED_APP'] ?? (await packExecutable(dirname(electronBinary() ?? ''), temporary.path));

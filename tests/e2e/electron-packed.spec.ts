@@ -1,5 +1,5 @@
-// The package as electron-builder makes it: what is in it, how its fuses are set, and that the packed main, preload,
-// page and broker start from nothing but what is in it. On the double; signing and installers are not tried here.
+// Tests the package that electron-builder creates: its contents, its fuses, and that the main process, preload script,
+// page and broker start from the package alone. Runs on the Electron double, and does not cover signing or installers.
 
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -27,7 +27,7 @@ const wantedUnpacked = [
 const allowed = /^(package\.json$|dist\/(electron|broker|drills|renderer)\/|node_modules\/)/;
 const foreign = /\.(map|ts|mts|cts|md)$|(^|\/)(test|tests|__tests__)\/|dist\/cli|snappyjs|valibot/;
 
-test('the package holds what it needs and no more, and starts', async () => {
+test('the package contains only the required files, and starts', async () => {
   const temporary = temporaryDirectory();
   try {
     const packaged = await packApp(temporary.path);
@@ -67,7 +67,7 @@ test('the package holds what it needs and no more, and starts', async () => {
         return (globalThis as unknown as Scope).highwater.request('drill.list', {});
       });
       expect(drills.length).toBeGreaterThan(0);
-      // Outside a package the scheme belongs to whatever else is installed.
+      // Only the packaged app registers the URL scheme, so that a checkout does not take it from an installed app.
       const clients = await app.evaluate(
         ({ app: electronApp }) => (electronApp as unknown as { protocolClients: string[] }).protocolClients,
       );

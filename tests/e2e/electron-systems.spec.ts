@@ -1,6 +1,6 @@
-// What macOS, Windows and Linux ask of a desktop app: opening a file at the start, ending when the system does, keeping
-// data where it belongs. On the double, which says what such a system says; what that proves stands in
-// tests/support/electron-double/host.ts.
+// Tests platform-specific behavior: opening a file at launch, system shutdown, data directories and updates. Runs on
+// the Electron double, which emits each platform's events. See tests/support/electron-double/host.ts for the limits of
+// the double.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -32,7 +32,7 @@ async function start(name: string, args: readonly string[], env: Readonly<Record
   return { app: started, page, userData };
 }
 
-/** Stopped in order: the broker said so in its directory, and is gone. */
+/** Asserts that the broker wrote its clean-shutdown marker and exited. */
 function expectOrderlyEnd(data: string, pid: number): void {
   expect(existsSync(join(data, 'node-1/.kafka_cleanshutdown'))).toBe(true);
   expect(isAlive(pid)).toBe(false);
@@ -45,7 +45,7 @@ function brokerPid(data: string): number {
   return running.brokers[0]?.pid ?? 0;
 }
 
-test('a drill file that opens the app on macOS is in the editor; what is no drill leaves the window', async () => {
+test('on macOS, a drill file that launches the app opens in the editor, and another file still opens the window', async () => {
   const drill = join(temporary.path, 'opened.drill.yaml');
   writeFileSync(drill, 'name: opened\ntitle: Opened by the Finder\n');
   const { page } = await start('finder', [`--data=${join(temporary.path, 'a')}`, `--open-file=${drill}`]);
@@ -58,7 +58,7 @@ test('a drill file that opens the app on macOS is in the editor; what is no dril
   ]);
 });
 
-test('a system that shuts down waits until the brokers have stopped in order', async () => {
+test('a system shutdown is delayed until the brokers have stopped cleanly', async () => {
   const data = join(temporary.path, 'shutdown');
   const { app: shell, page } = await start('shutdown-user', [`--data=${data}`]);
   await expect(new ClusterPage(page).header()).toContainText('Ready');
@@ -73,7 +73,7 @@ test('a system that shuts down waits until the brokers have stopped in order', a
   expectOrderlyEnd(data, pid);
 });
 
-test('on Windows clusters and caches stay on the machine, and the end of a session ends the app', async () => {
+test('on Windows, clusters and caches are stored outside the roaming profile, and logging out quits the app', async () => {
   const local = join(temporary.path, 'Local');
   mkdirSync(local);
   const { app: shell, page, userData } = await start('Roaming', ['--as=win32'], { LOCALAPPDATA: local });
@@ -91,7 +91,7 @@ test('on Windows clusters and caches stay on the machine, and the end of a sessi
   expectOrderlyEnd(data, pid);
 });
 
-/** As if it had been installed, with `releases` as the place where new versions are. */
+/** Starts the app as if it were installed, with `releases` as its update server. */
 async function startInstalled(
   name: string,
   releases: Server,
@@ -115,7 +115,7 @@ async function startInstalled(
   return app;
 }
 
-test('an installed app downloads a new version, says so, and installs it when it quits', async () => {
+test('an installed app downloads a new version, notifies the user, and installs it on quitting', async () => {
   const appImage = join(temporary.path, 'Highwater.AppImage');
   const ran = join(temporary.path, 'ran');
   writeFileSync(appImage, 'the old version');
@@ -124,7 +124,7 @@ test('an installed app downloads a new version, says so, and installs it when it
   const file = { url: 'Highwater-9.0.0.AppImage', sha512, size: newer.length };
   const release = { version: '9.0.0', files: [file], path: file.url, sha512, releaseDate: '2030-01-01T00:00:00.000Z' };
   const server = createServer((request, response) => {
-    // JSON is YAML.
+    // JSON is valid YAML.
     response.end(request.url?.startsWith('/latest-linux.yml') === true ? JSON.stringify(release) : newer);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -142,7 +142,7 @@ test('an installed app downloads a new version, says so, and installs it when it
   }
 });
 
-test('who asks for updates while the app looks for them by itself is told how that ends', async () => {
+test('a manual update check during an automatic one reports the outcome', async () => {
   const waiting: ServerResponse[] = [];
   const server = createServer((_request, response) => void waiting.push(response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

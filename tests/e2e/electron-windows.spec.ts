@@ -1,5 +1,5 @@
-// The desktop app's windows: one a workspace, found again by links, the menu and a second start, and back where they were.
-// On the double of Electron, and on the real thing where it is (docs/TESTING.md).
+// Tests the desktop app's windows: there is one per workspace, links and the menu select the right one, and their
+// bounds are restored. Runs on the Electron double, and on real Electron if it is installed (docs/TESTING.md).
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,8 +35,8 @@ test.afterAll(async () => {
 const menuClick = (id: string) =>
   app.evaluate(({ Menu }, name) => Menu.getApplicationMenu()?.getMenuItemById(name)?.click() ?? null, id);
 
-test('each workspace has a window of its own; links, the menu and a switch inside a window find the right one', async () => {
-  // Electron lists windows in no order; the older one has the lower id.
+test('each workspace has its own window, which links and the menu find even after a switch inside a window', async () => {
+  // Electron lists windows in no defined order. Older windows have lower IDs.
   const windows = () =>
     app.evaluate(({ BrowserWindow }) =>
       BrowserWindow.getAllWindows()
@@ -73,7 +73,7 @@ test('each workspace has a window of its own; links, the menu and a switch insid
   await link('highwater://cluster/orders-dev/topics');
   await expect.poll(places).toEqual(['#/cluster', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(1);
-  // The same again brings that window to the front, whether by id or by name; the home cluster's stays where it is.
+  // A link or menu item focuses the workspace's existing window and leaves the other window's route unchanged.
   await link('highwater://cluster/rehearsal/groups');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/topics']);
   await expect.poll(focused).toBe(0);
@@ -82,10 +82,10 @@ test('each workspace has a window of its own; links, the menu and a switch insid
   await expect
     .poll(async () => (await windows()).map(({ title }) => title))
     .toEqual([expect.stringContaining('cluster ready'), 'Highwater: Orders dev, stopped']);
-  // The menu's places are those of the window at hand.
+  // The Go menu navigates in the focused window.
   await menuClick('go-events');
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/events']);
-  // One that is closed leaves the app and the other window alone, and comes back where it was.
+  // Closing a window does not affect the app or the other window, and it reopens with the same bounds.
   const bounds = { x: 90, y: 95, width: 1100, height: 760 };
   await app.evaluate(({ BrowserWindow }, [id, to]) => BrowserWindow.fromId(id)?.setBounds(to) ?? null, [
     await newest(),
@@ -97,7 +97,7 @@ test('each workspace has a window of its own; links, the menu and a switch insid
   await expect.poll(places).toEqual(['#/groups', '#/@orders-dev/cluster']);
   expect((await windows()).at(-1)?.bounds).toEqual(bounds);
   await close(await newest());
-  // Who switches inside a window takes it along: it is that workspace's window from then on.
+  // After the user switches workspaces inside a window, that window belongs to the new workspace.
   const goTo = (address: string) =>
     page.evaluate((to) => {
       (globalThis as unknown as { location: { hash: string } }).location.hash = to;
@@ -110,7 +110,7 @@ test('each workspace has a window of its own; links, the menu and a switch insid
   await expect.poll(places).toEqual(['#/cluster']);
 });
 
-test('the window comes back where it was, maximized or not; a signal quits without asking @signals', async ({}, testInfo) => {
+test('restores the window’s bounds and maximized state, and quits on SIGTERM without prompting @signals', async ({}, testInfo) => {
   const remembered = () =>
     (JSON.parse(readFileSync(join(userData, 'shell.json'), 'utf8')) as { window: object }).window;
   const quit = async () => {
@@ -128,7 +128,7 @@ test('the window comes back where it was, maximized or not; a signal quits witho
   await expect(new ClusterPage(await app.window()).header()).toContainText('Ready');
   await expect.poll(isMaximized).toEqual([true]);
   const smaller = { x: 70, y: 80, width: 1000, height: 700 };
-  // Not within the question: while the system moves a window, Electron may forget that somebody waits for the answer.
+  // Unmaximize after evaluate() has returned: Electron may lose the pending result while the system moves the window.
   await app.evaluate(({ BrowserWindow }) => setImmediate(() => BrowserWindow.getAllWindows()[0]?.unmaximize()) && null);
   await expect.poll(isMaximized).toEqual([false]);
   await app.evaluate(({ BrowserWindow }, to) => BrowserWindow.getAllWindows()[0]?.setBounds(to) ?? null, smaller);

@@ -1,6 +1,6 @@
-// The desktop app, its shipped main and preload bundles, with brokers that are real processes. The same spec runs on a
-// double of Electron (project electron-double; what that proves stands in tests/support/electron-double/host.ts) and on
-// Electron's own binary where that is installed (project electron).
+// Tests the desktop app's built main and preload bundles with real broker processes. The spec runs on the Electron
+// double (project electron-double; see tests/support/electron-double/host.ts for its limits) and on real Electron if it
+// is installed (project electron).
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -15,11 +15,11 @@ const temporary = temporaryDirectory();
 const data = join(temporary.path, 'cluster');
 let app: ShellApp;
 let page: Page;
-/** Another site, which would answer the page. */
+/** A server on another origin that would accept the page's requests. */
 const elsewhere = createServer((_, response) => response.setHeader('access-control-allow-origin', '*').end());
 const elsewhereUrl = (): string => `http://127.0.0.1:${(elsewhere.address() as AddressInfo).port}/`;
 
-// One app for the file: starting it is most of the time.
+// All tests share one app, because starting it takes most of the time.
 test.describe.configure({ mode: 'serial' });
 test.setTimeout(120_000);
 
@@ -45,14 +45,14 @@ function brokerPids(): number[] {
   return running.brokers.map((broker) => broker.pid);
 }
 
-/** Answers every question of the app's from now on with the button of that index. */
+/** Makes every later message box return the button with this index. */
 async function answerQuestionsWith(response: number): Promise<void> {
   await app.evaluate(({ dialog }, button) => {
     dialog.showMessageBox = () => Promise.resolve({ response: button, checkboxChecked: false });
   }, response);
 }
 
-test('the window opens with the live cluster: requests and pushes go over IPC', async () => {
+test('the window shows the live cluster, with requests and pushes sent over IPC', async () => {
   const cluster = new ClusterPage(page);
   await expect(cluster.header()).toContainText('Ready');
   const row = cluster.partition('orders', 0);
@@ -70,7 +70,7 @@ test('the window opens with the live cluster: requests and pushes go over IPC', 
   await cluster.brokerAction(leader, 'Start');
   await expect(cluster.replica(row, leader)).toHaveAccessibleName(/in sync/);
 
-  // A request that the engine refuses comes back as a refusal, whole.
+  // A request that the engine rejects reaches the page with its error code and message intact.
   const refused = await page.evaluate(() =>
     (globalThis as unknown as { highwater: { request(name: string, input: object): Promise<unknown> } }).highwater
       .request('broker.start', { brokerId: 77 })
@@ -79,7 +79,7 @@ test('the window opens with the live cluster: requests and pushes go over IPC', 
   expect(refused).toMatchObject({ code: 'UNKNOWN_BROKER', message: 'there is no broker 77' });
 });
 
-test('the page is sandboxed: no Node, an API of two functions, nothing from elsewhere', async () => {
+test('the page is sandboxed: it has no Node, only two API functions, and no access to other origins', async () => {
   const [window] = await app.evaluate(({ BrowserWindow }) =>
     BrowserWindow.getAllWindows().map(({ webContents }) => ({
       url: webContents.getURL(),
@@ -118,7 +118,7 @@ test('the page is sandboxed: no Node, an API of two functions, nothing from else
   expect(seen.policy).not.toContain('ws:');
 });
 
-test('the page can’t be led away, and opens no windows', async () => {
+test('the page cannot navigate to another origin or open windows', async () => {
   await app.evaluate(({ BrowserWindow, shell }) => {
     const scope = globalThis as unknown as { asked: string[]; external: string[] };
     scope.asked = [];
@@ -137,8 +137,8 @@ test('the page can’t be led away, and opens no windows', async () => {
   await expect.poll(() => record('asked')).toEqual([`${elsewhereUrl()} refused`]);
   const place = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.getURL());
   expect(await place()).toMatch(/^app:\/\/highwater\//);
-  // On the real thing Playwright goes on waiting for the navigation that was refused, until there is another. On the double
-  // the end of the refused one can still be on its way, and would end the reload instead.
+  // On real Electron, Playwright keeps waiting for the blocked navigation until another one starts. On the double, the
+  // abort of the blocked navigation may still be in flight and would cancel the reload.
   await expect(async () => void (await page.reload())).toPass();
   await expect(new ClusterPage(page).grid()).toBeVisible();
 
@@ -153,7 +153,7 @@ test('the page can’t be led away, and opens no windows', async () => {
   expect(await app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length)).toBe(1);
 });
 
-test('only the main frame of our own page is answered', async () => {
+test('IPC responds only to the main frame of the app’s own page', async () => {
   const answers = await app.evaluate(async ({ ipcMain }) => {
     let lastId = 1000;
     const ask = async (senderFrame: object | null) => {
@@ -180,7 +180,7 @@ test('only the main frame of our own page is answered', async () => {
   expect(answers).toEqual({ own: 1, frameWithin: 0, elsewhere: 0, lookalike: 0, gone: 0 });
 });
 
-test('quitting asks: cancel, keep in the tray, and at last stop the brokers in order', async () => {
+test('the quit dialog can cancel, keep the app in the tray, or stop the brokers cleanly', async () => {
   const windows = () => app.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length);
   const quit = () => app.evaluate(({ app: electronApp }) => setImmediate(() => electronApp.quit()) && null);
   const pids = brokerPids();

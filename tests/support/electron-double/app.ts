@@ -1,4 +1,4 @@
-// Electron's `app`: life cycle, paths, the single-instance lock.
+// A double of Electron's `app`: the life cycle, paths and the single-instance lock.
 
 import { EventEmitter } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, watch, writeFileSync } from 'node:fs';
@@ -19,11 +19,11 @@ export class DoubleApp extends EventEmitter {
   #hasLock = false;
   #windows: () => readonly Closable[] = () => [];
   #closeBrowser: () => Promise<void> = () => Promise.resolve();
-  /** What was asked of the operating system, for the specs. */
+  /** These fields record the app's calls, for specs to inspect. */
   readonly protocolClients: string[] = [];
   isSandboxEnabled = false;
   userModelId: string | null = null;
-  /** Windows that close because the app quits are no reason to quit. */
+  /** True while the app quits, so that closing the last window does not emit window-all-closed. */
   isQuitting = false;
 
   constructor(isPackaged: boolean) {
@@ -94,7 +94,10 @@ export class DoubleApp extends EventEmitter {
     return true;
   }
 
-  /** A file with the holder's pid; a second instance leaves its command line where the first one sees it. */
+  /**
+   * The lock is a file with the holder's pid. A second instance writes its command line to a directory that the first
+   * one watches.
+   */
   requestSingleInstanceLock(): boolean {
     const lock = join(this.#userData, 'double.lock');
     const mailbox = join(this.#userData, 'double-second-instances');
@@ -102,7 +105,7 @@ export class DoubleApp extends EventEmitter {
     try {
       if (!isRunning(Number(readFileSync(lock, 'utf8')))) rmSync(lock);
     } catch {
-      // Nobody holds it.
+      // There is no lock file.
     }
     try {
       writeFileSync(lock, String(process.pid), { flag: 'wx' });
@@ -146,7 +149,7 @@ export class DoubleApp extends EventEmitter {
         rmSync(path);
         this.emit('second-instance', new PreventableEvent(), argv, process.cwd());
       } catch {
-        // Half written: another change follows.
+        // The file is only partly written. The watcher fires again when the write completes.
       }
     }
   }

@@ -1,4 +1,4 @@
-// Electron's `BrowserWindow` and `webContents`, each over a page of the browser.
+// Doubles of Electron's `BrowserWindow` and `webContents`. Each window is backed by a Chromium page.
 
 import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
@@ -80,7 +80,7 @@ class WebContents extends EventEmitter implements PageOwner {
   send(channel: string, ...args: unknown[]): void {
     if (this.#destroyed) throw new Error('Object has been destroyed');
     const call = [this.#names.deliver, channel, structuredClone(args)] as const;
-    // A page that is leaving or gone loses its messages, as a renderer process does.
+    // As in Electron, messages to a page that is navigating or closed are dropped.
     void this.#page
       ?.then((page) =>
         page.evaluate(([deliver, name, values]) => {
@@ -95,7 +95,7 @@ class WebContents extends EventEmitter implements PageOwner {
   }
 
   mayNavigate(url: string, isMainFrame: boolean): boolean {
-    // What main code loads is not asked about; what the page does is.
+    // As in Electron, only navigations that the page starts emit these events, not those from the main process.
     if (isMainFrame && this.#loading !== null) return true;
     const names = isMainFrame ? ['will-frame-navigate', 'will-navigate'] : ['will-frame-navigate'];
     return names.every((name) => {
@@ -132,7 +132,7 @@ class WebContents extends EventEmitter implements PageOwner {
     if (preload !== undefined) {
       await page.addInitScript({ content: preloadScript(readFileSync(preload, 'utf8'), this.#names) });
     }
-    // Also within the document, as a page's router does.
+    // This also fires for same-document navigations, such as those of the page's router.
     page.on('framenavigated', (frame) => {
       if (frame === page.mainFrame()) this.#url = chromium.protocol.fromBrowser(frame.url());
     });
@@ -219,7 +219,7 @@ export function windowClass(world: World) {
     isMinimized(): boolean {
       return this.#minimized;
     }
-    /** As on X11: the size of the whole screen may be told for the normal one, too. */
+    /** As on X11, getNormalBounds() returns the size of the whole screen while the window is maximized. */
     maximize(): void {
       this.#maximized = true;
       this.show();
@@ -249,7 +249,7 @@ export function windowClass(world: World) {
       return this.#destroyed;
     }
 
-    /** Whether it closed. */
+    /** Returns false if a listener prevented the window from closing. */
     close(): boolean {
       const event = new PreventableEvent();
       this.emit('close', event);

@@ -1,5 +1,5 @@
-// The browser beneath the double: one profile, each window a page of it, every request answered by the app's own
-// scheme handler or refused. Nothing here ever reaches the network.
+// The Chromium instance behind the double. It has one profile and one page per window. Every request is either served
+// by the app's scheme handler or blocked, so none reaches the network.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,17 +14,17 @@ import {
 import { chromiumArguments, chromiumPath } from '../../e2e/chromium.ts';
 import type { DoubleProtocol, DoubleSession } from './session.ts';
 
-/** What a window wants to know of its page. */
+/** The callbacks through which a window controls and observes its page. */
 export type PageOwner = {
-  /** Electron's permission handlers take it. */
+  /** The `webContents` object that is passed to Electron's permission handlers. */
   readonly contents: unknown;
-  /** Whether the page may go there. */
+  /** Whether the page may navigate to `url`. */
   mayNavigate(url: string, isMainFrame: boolean): boolean;
   onNavigation(url: string, isMainFrame: boolean): void;
   onWindowOpen(url: string): void;
 };
 
-/** Electron's name of a permission and Chromium's. */
+/** Maps Electron's permission names to Chromium's. */
 const permissions: readonly (readonly [electron: string, chromium: string])[] = [
   ['notifications', 'notifications'],
   ['geolocation', 'geolocation'],
@@ -42,7 +42,10 @@ export class ChromiumHost {
   readonly #owners = new Map<Page, PageOwner>();
   #context: BrowserContext | null = null;
   #ownPagesExpected = 0;
-  /** A pop-up and what it wanted to load are told apart from each other, in either order: whichever came first waits. */
+  /**
+   * A pop-up and its blocked first request are reported separately, in either order. These queues hold whichever
+   * arrives first.
+   */
   readonly #refused: string[] = [];
   readonly #popUps: ((url: string) => void)[] = [];
 
@@ -52,7 +55,7 @@ export class ChromiumHost {
     this.#userDataDir = join(options.userDataDir, 'chromium');
   }
 
-  /** Resolves with the port on which the spec reaches the same pages. */
+  /** Launches Chromium and resolves with the debugging port through which the spec connects to the same pages. */
   async open(): Promise<number> {
     const executablePath = chromiumPath();
     const context = await chromium.launchPersistentContext(this.#userDataDir, {
@@ -70,7 +73,7 @@ export class ChromiumHost {
     await this.#context?.close();
   }
 
-  /** A new page, before anything is loaded into it. The profile's first page stays empty, to keep the browser alive. */
+  /** Opens a blank page for a window. The profile's initial page is left unused, to keep the browser alive. */
   async openPage(owner: PageOwner, origin: string): Promise<Page> {
     const context = this.#context;
     if (context === null) throw new Error('a window can be opened only once the app is ready');
@@ -90,7 +93,8 @@ export class ChromiumHost {
       this.#ownPagesExpected -= 1;
       return;
     }
-    // A pop-up: Electron asks before it opens one, we after. Its first request is refused in any case.
+    // This page is a pop-up. Electron calls the window-open handler before opening one, but the double can only do so
+    // afterwards. The pop-up's first request is always blocked.
     void Promise.all([page.opener(), this.#wantedUrl()])
       .then(([opener, url]) => (opener === null ? undefined : this.#owners.get(opener)?.onWindowOpen(url)))
       .finally(() => page.close());
@@ -132,7 +136,7 @@ export class ChromiumHost {
   }
 }
 
-/** Null for a pop-up's first request, which comes before its page. */
+/** Returns null for a pop-up's first request, which is made before its page exists. */
 function frameOf(request: PageRequest): Frame | null {
   try {
     return request.frame();

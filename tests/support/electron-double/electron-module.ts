@@ -1,4 +1,4 @@
-// Puts the double's parts together as the module that `require('electron')` gives.
+// Assembles the double's parts into the module that `require('electron')` returns.
 
 import { EventEmitter } from 'node:events';
 import { DoubleApp } from './app.ts';

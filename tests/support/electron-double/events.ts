@@ -1,5 +1,3 @@
-// Electron's preventable events.
-
 export class PreventableEvent {
   defaultPrevented = false;
   preventDefault(): void {

@@ -1,12 +1,16 @@
-// A double of the slice of Electron that app/electron uses, over Playwright's Chromium. This process plays Electron's
-// main process: it gives `require('electron')` the double and runs the shipped main bundle unchanged. It proves our
-// main and preload code. It does not prove Chromium's sandbox, the true app:// origin, contextBridge's own cloning,
-// native menus, trays, focus, fuses or reading from an asar archive: for those there is the real binary.
+// A test double, built on Playwright's Chromium, of the parts of Electron that app/electron uses. This process acts as
+// Electron's main process: it makes `require('electron')` return the double and runs the built main bundle unchanged.
 //
-// Usage: node host.js MAIN_BUNDLE [--packaged] [--as=PLATFORM] [--open-file=PATH] [ARGS as Electron would get them]
-// `--as`: the app takes this system for another; `--open-file`: as macOS says it, before the app is ready; `--resources`:
-// where the packed app's resources lie.
-// Over Node's IPC channel it evaluates functions with the electron module, as Playwright's `electronApp.evaluate`.
+// The double tests the app's main and preload code. Only real Electron can test Chromium's sandbox, the real app://
+// origin, contextBridge's cloning, native menus, trays, focus, fuses and reading from an asar archive.
+//
+// Usage: node host.js MAIN_BUNDLE [--packaged] [OPTIONS] [ELECTRON_ARGS]
+// - `--as=PLATFORM` overrides `process.platform`.
+// - `--open-file=PATH` emits open-file before the app is ready, as macOS does.
+// - `--resources=DIR` sets `process.resourcesPath`.
+//
+// Like Playwright's `electronApp.evaluate`, it evaluates functions that it receives over Node's IPC channel, passing
+// them the electron module.
 
 import Module from 'node:module';
 import { dirname } from 'node:path';
@@ -22,7 +26,7 @@ const ofDouble = /^--(packaged$|as=|open-file=|resources=)/;
 const args = rest.filter((each) => !ofDouble.test(each));
 const valueOf = (name: string): string | undefined =>
   rest.find((each) => each.startsWith(`--${name}=`))?.slice(name.length + 3);
-// Electron's own line: the executable, in development the app's folder, the arguments.
+// Mimic Electron's argv: the executable, the app's path unless it is packaged, and then the arguments.
 process.argv = [process.execPath, ...(isPackaged ? [] : [mainBundle]), ...args];
 
 const electron = createElectron({ isPackaged, onReady: (debuggingPort) => process.send?.({ debuggingPort }) });
@@ -35,7 +39,7 @@ loader._load = (request, ...others) => (request === 'electron' ? electron : load
 process.on('message', (message: Evaluation) => {
   void evaluate(message).then((answer) => process.send?.({ id: message.id, ...answer }));
 });
-// The test is gone: nobody will end this app.
+// Exit if the test process has died, because nothing else would stop this one.
 process.on('disconnect', () => process.exit(1));
 
 Object.defineProperty(process, 'resourcesPath', { value: valueOf('resources') ?? dirname(mainBundle) });

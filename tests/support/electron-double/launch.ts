@@ -1,5 +1,5 @@
-// Starts the app for a spec, on the double or on Electron's own binary, behind one face: evaluate in the main process,
-// the window's page, the process.
+// Starts the app for a spec, on the double or on real Electron. Both have the same interface, which gives access to the
+// main process and the window's page.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -14,7 +14,7 @@ import type { createElectron } from './electron-module.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** What functions in the main process get: Electron's module, and what only the double knows. */
+/** The argument of functions that are evaluated in the main process. `double` exists only on the double. */
 export type ElectronModule = typeof Electron & {
   readonly double: ReturnType<typeof createElectron>['double'];
 };
@@ -22,7 +22,7 @@ export type ElectronModule = typeof Electron & {
 export type LaunchOptions = {
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The packed app's main bundle instead of the built one. */
+  /** The main bundle of a packaged app, to run instead of the one in dist/. */
   readonly packagedMain?: string;
 };
 
@@ -35,16 +35,16 @@ export type ShellApp = {
     run: (electron: ElectronModule, argument: Argument) => Result | Promise<Result>,
     argument?: Argument,
   ): Promise<Result>;
-  /** The page of the only window, once there is one. */
+  /** Waits for the first window and returns its page. */
   window(): Promise<Page>;
-  /** Ends what is left. */
+  /** Stops the app if it is still running. */
   dispose(): Promise<void>;
 };
 
-/** What this machine's Electron needs besides: `--disable-gpu` where it has no graphics. */
+/** Extra arguments that Electron needs on this machine, such as `--disable-gpu` if there is no GPU. */
 export const electronArguments = (process.env['ELECTRON_ARGS'] ?? '').split(' ').filter((each) => each !== '');
 
-/** What the specs of a Playwright project run on. */
+/** Returns the launcher for a Playwright project. */
 export function launchFor(project: string): (options: LaunchOptions) => Promise<ShellApp> {
   return project === 'electron' ? launchElectron : launchDouble;
 }
@@ -66,8 +66,8 @@ async function launchElectron(options: LaunchOptions): Promise<ShellApp> {
     exited: exitOf(child),
     output,
     async evaluate(run, argument) {
-      // Node's inspector holds an answer weakly until it is told, and a busy start loses one now and then. What the specs
-      // ask and do is the same when it is done twice.
+      // Node's inspector holds only a weak reference to a pending result, which is occasionally collected during a busy
+      // start. Retrying is safe because the functions that specs evaluate are idempotent.
       for (;;) {
         try {
           return (await app.evaluate(run as never, argument as never)) as never;
@@ -136,7 +136,9 @@ export async function launchDouble(options: LaunchOptions): Promise<ShellApp> {
 
 let host: Promise<string> | null = null;
 
-/** The host as one file of plain JavaScript, beside the packages it needs; made once for all launches of a worker. */
+/**
+ * Bundles host.ts into one JavaScript file under node_modules, where it can resolve its packages. Runs once per worker.
+ */
 function hostBundle(): Promise<string> {
   return (host ??= bundleHost());
 }
@@ -167,7 +169,7 @@ function exitOf(child: ChildProcess): Promise<number | null> {
   return new Promise((resolve) => child.once('exit', (code) => resolve(code)));
 }
 
-/** As a person would: asks first. What still runs after that is killed. */
+/** Sends SIGTERM, and then SIGKILL if the process has not exited within 20 seconds. */
 async function end(child: ChildProcess): Promise<void> {
   const isGone = () => child.exitCode !== null || child.signalCode !== null;
   if (isGone()) return;

@@ -1,4 +1,4 @@
-// Electron's `Menu`: strict where Electron is, so that a wrong role or shortcut fails here too.
+// A double of Electron's `Menu`. It validates roles and accelerators, so that an invalid one fails the specs.
 
 type Template = {
   id?: string;

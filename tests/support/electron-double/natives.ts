@@ -1,4 +1,4 @@
-// What Electron hands to the operating system: recorded, for the specs to read under `double`.
+// Doubles of Electron's native UI modules. They record their calls, which specs read from `double`.
 
 import { EventEmitter } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -62,7 +62,7 @@ export function createNatives() {
       errorBoxes.push({ title, content });
       console.error(`[error box] ${title}: ${content}`);
     },
-    /** Waits until the spec answers, as for a person. */
+    /** Stays pending until the spec chooses a button. */
     showMessageBox(...given: [Box] | [unknown, Box]): Promise<BoxAnswer> {
       const box = (given[1] ?? given[0]) as Box;
       console.error(`[message box] ${box.message ?? ''}: ${box.detail ?? ''}`);
@@ -86,7 +86,7 @@ export function createNatives() {
     nativeImage: { createFromPath: (path: string): Image => ({ path, isEmpty: () => !existsSync(path) }) },
     screen: { getAllDisplays: () => [{ workArea: wholeScreen }] },
     powerMonitor: new EventEmitter(),
-    /** Not Electron's: what the double saw. */
+    /** The recorded calls. This is not part of Electron's API. */
     double: { errorBoxes, opened, trays, notifications, questions },
   };
 }

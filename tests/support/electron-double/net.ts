@@ -1,4 +1,4 @@
-// Electron's `net.request`: Chromium's way out, here Node's own.
+// A double of Electron's `net.request` that uses Node's HTTP client instead of Chromium's.
 
 import { request as httpRequest, type ClientRequest } from 'node:http';
 

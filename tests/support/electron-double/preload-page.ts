@@ -1,7 +1,8 @@
-// How a sandboxed preload script runs in the double: before the page's own scripts, with `require('electron')` only,
-// its API handed to the page as copies. Runs in the page's own world: the double does not prove isolation.
+// Runs a sandboxed preload script in the double. It runs before the page's scripts, can require only `electron`, and
+// passes copies of values to the page. It shares the page's JavaScript world, so the double does not test context
+// isolation.
 
-/** `send` and `deliver` are the names of the hidden ways between page and double. */
+/** `send` and `deliver` are the names of the hidden globals that carry messages between the page and the double. */
 export function preloadScript(source: string, names: { send: string; deliver: string }): string {
   return `(${runPreload.toString()})(${JSON.stringify(names)}, function (require, module, exports) {${source}\n});`;
 }
@@ -9,13 +10,13 @@ export function preloadScript(source: string, names: { send: string; deliver: st
 type Names = { readonly send: string; readonly deliver: string };
 type Preload = (require: (name: string) => unknown, module: object, exports: object) => void;
 
-/** Stringified into the page: uses nothing from outside itself. */
+/** This function is serialized into the page, so it must not reference anything outside itself. */
 function runPreload(names: Names, preload: Preload): void {
   type Scope = Record<string, unknown> & { top: unknown };
   const page = globalThis as unknown as Scope;
   const send = page[names.send] as (channel: string, args: unknown[]) => void;
   Reflect.deleteProperty(page, names.send);
-  // As in Electron: frames within the page get no preload.
+  // As in Electron, the preload script does not run in subframes.
   if (page.top !== page) return;
 
   const listeners = new Map<string, ((event: object, ...args: unknown[]) => void)[]>();

@@ -1,4 +1,5 @@
-// Electron's `protocol` and `session`: what they were told, asked by the browser for each request.
+// Doubles of Electron's `protocol` and `session`. They store the app's handlers, which the Chromium host consults for
+// requests and permissions.
 
 type Handler = (request: Request) => Response | Promise<Response>;
 type PermissionAnswer = (granted: boolean) => void;
@@ -23,7 +24,10 @@ export class DoubleProtocol {
     return this.#handlers.get(url.slice(0, url.indexOf(':')));
   }
 
-  /** Chromium routes no request of an unknown scheme, so that `app://host/` is shown as `http://host.app.localhost/`. */
+  /**
+   * Chromium cannot intercept requests with an unknown scheme, so `app://host/` is mapped to
+   * `http://host.app.localhost/`.
+   */
   toBrowser(url: string): string {
     const [, scheme, host, rest] = /^([a-z]+):\/\/([^/?#]*)(.*)$/.exec(url) ?? [];
     if (scheme === undefined || host === undefined || !this.#standard.has(scheme)) return url;
@@ -52,10 +56,10 @@ export class DoubleSession {
   }
 
   setDevicePermissionHandler(): void {
-    // Headless Chromium has no devices to give.
+    // Headless Chromium has no devices.
   }
 
-  /** As in Electron, everything is granted where nobody refuses. */
+  /** As in Electron, a permission is granted unless a handler denies it. */
   isGranted(contents: unknown, permission: string): boolean {
     if (this.#permissionCheck?.(contents, permission, '', {}) === false) return false;
     let granted = true;
