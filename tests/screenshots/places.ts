@@ -35,8 +35,9 @@ const text = (page: Page, words: string | RegExp): Promise<unknown> =>
   page.locator('main').getByText(words).first().waitFor();
 
 export const places: readonly Place[] = [
+  at('cluster', '#/cluster', (page) => page.getByRole('banner').getByText('Ready', { exact: true }).waitFor()),
   {
-    name: 'cluster',
+    name: 'failover',
     show: async (page) => {
       await goInPage(page, '#/cluster');
       await ask(page, 'Kill');
