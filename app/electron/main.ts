@@ -12,8 +12,8 @@ import { silenceLibraryWarnings } from '../library-warnings.ts';
 import { isOurs, registerAppScheme, serveApp } from './app-protocol.ts';
 import { deepLinkOf, deepLinkScheme } from './deep-links.ts';
 import { hostContract } from './ipc-host.ts';
-import { machineData } from './places.ts';
-import { prepareAsking } from './port-question.ts';
+import { machineData } from './local-data-dir.ts';
+import { prepareAsking } from './port-prompt.ts';
 import { Shell } from './shell.ts';
 import { startOptions } from './start-options.ts';
 
