@@ -1,5 +1,5 @@
-// Stands between a client and the brokers and notes which versions of which APIs the client asks for. Brokers' own
-// addresses in answers are exchanged for the tap's, so that a client stays with it whatever broker it goes to.
+// A proxy between a client and the brokers that records which versions of which APIs the client requests. Broker ports
+// in responses are replaced with the proxy's ports, so the client stays on the proxy whichever broker it contacts.
 
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { Node } from '../benchmarks/clusters/cluster.ts';
@@ -20,7 +20,7 @@ const frameBytesMax = 0x7fffffff;
 
 export class Tap {
   readonly #servers: readonly Server[];
-  /** The tap's port in the place of a broker's. */
+  /** Maps a broker's port to the proxy port in front of it. */
   readonly #portFor = new Map<number, number>();
   readonly #asked = new Map<string, Set<number>>();
   readonly #sockets = new Set<Socket>();
@@ -42,7 +42,7 @@ export class Tap {
     return [...this.#portFor.values()].map((port) => `127.0.0.1:${port}`).join(',');
   }
 
-  /** What was asked since the last time. */
+  /** Returns the API versions requested since the previous call. */
   take(): AskedVersions {
     const rows = [...this.#asked].sort(([a], [b]) => a.localeCompare(b));
     this.#asked.clear();
@@ -85,7 +85,7 @@ export class Tap {
     if (naming.has(api.key)) waiting.set(frame.readInt32BE(4), { api, version });
   }
 
-  /** The whole frame, length first. */
+  /** Returns the response frame with its length prefix and with broker ports replaced. */
   #renamed(frame: Buffer, waiting: Map<number, Asked>): Buffer {
     const correlationId = peekCorrelationId(frame);
     const asked = waiting.get(correlationId);
@@ -102,7 +102,7 @@ export class Tap {
     return Buffer.concat(encodeResponse(api, version, correlationId, answer as object).chunks);
   }
 
-  /** Every `port` that is a broker's becomes the tap's. */
+  /** Recursively replaces every `port` field that holds a broker's port with the matching proxy port. */
   #exchanged(value: unknown): unknown {
     if (Array.isArray(value)) return value.map((each) => this.#exchanged(each));
     if (typeof value !== 'object' || value === null || value instanceof Buffer) return value;

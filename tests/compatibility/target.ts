@@ -1,4 +1,5 @@
-// The cluster that the clients talk to: one of ours, one of Apache Kafka, or one that runs already.
+// The cluster that the clients run against: a Highwater cluster, an Apache Kafka cluster, or one that is already
+// running.
 
 import { startApacheKafka } from '../benchmarks/clusters/apache-cluster.ts';
 import type { Cluster, Node } from '../benchmarks/clusters/cluster.ts';
@@ -9,7 +10,7 @@ export type Target = {
   readonly label: string;
   readonly nodes: readonly Node[];
   readonly bootstrap: string;
-  /** Null for one that runs already: its nodes can't be killed. */
+  /** Null for a cluster that was already running, whose nodes cannot be killed. */
   readonly cluster: Cluster | null;
   stop(): Promise<void>;
 };

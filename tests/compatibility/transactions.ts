@@ -1,6 +1,6 @@
-// The step `transactions`: what a client's program said it committed is what a reader of committed records finds, to
-// the last record; what it aborted is in the log and not seen, nor are the offsets that it sent within; a producer whose
-// id another one took is fenced.
+// The `transactions` step. It checks that a read_committed consumer sees exactly the records that the client program
+// reported as committed, that aborted records are in the log but invisible, that offsets sent in aborted transactions
+// are not committed, and that a producer is fenced when another one takes its transactional id.
 
 import { Kafka, logLevel } from 'kafkajs';
 import { until } from '../benchmarks/clusters/cluster.ts';
@@ -11,7 +11,7 @@ import type { Surroundings } from './scenario.ts';
 const patienceMs = 60_000;
 const abortedTransactions = ['t1', 't4', 't7'];
 const committedCount = 71;
-/** Transaction t commits offset t + 1 of partition t % 3: those of partition 1 were all aborted. */
+/** Transaction t commits offset t + 1 for partition t % 3. Every transaction for partition 1 is aborted. */
 const committedOffsets = '0:10 1:-1 2:9';
 
 export async function checkTransactions(
@@ -42,7 +42,10 @@ export async function checkTransactions(
   }
 }
 
-/** Of the group that is called like the producer. They are there once the markers are. */
+/**
+ * Waits for the expected offsets of the group named after the transactional id. They become visible once the
+ * transaction markers are written.
+ */
 async function untilOffsets(kafka: Kafka, groupId: string, topic: string): Promise<void> {
   const admin = kafka.admin();
   await admin.connect();

@@ -1,4 +1,4 @@
-// Which browser the tests drive: the one named in the environment, then Playwright's own, then the system's.
+// Finds the browser for the tests: HIGHWATER_CHROMIUM first, then Playwright's own Chromium, then the system's.
 
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
@@ -13,7 +13,10 @@ export function chromiumPath(): string | undefined {
   return candidates.find((path) => path !== undefined && existsSync(path));
 }
 
-/** Chromium heeds the last list only: these are switched off by Playwright. */
+/**
+ * Features that Playwright disables. They are repeated here because Chromium uses only the last `--disable-features`
+ * flag.
+ */
 const playwrightsFeatures = [
   'AutoDeElevate',
   'AvoidUnnecessaryBeforeUnloadCheckSync',
@@ -30,10 +33,13 @@ const playwrightsFeatures = [
   'ThirdPartyStoragePartitioning',
   'Translate',
 ];
-/** Pages of the browser's own address bar: each window loads them, which takes longer than opening ours. */
+/** Address bar features. Every window loads their internal pages, which takes longer than loading the app. */
 const addressBar = ['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup'];
 
-/** Chromium refuses its sandbox to root, as in containers. */
+/**
+ * Returns Chromium's launch flags. The sandbox is disabled for root (common in containers), where Chromium cannot use
+ * it.
+ */
 export function chromiumArguments(): string[] {
   const features = `--disable-features=${[...playwrightsFeatures, ...addressBar].join(',')}`;
   return process.getuid?.() === 0 ? ['--no-sandbox', features] : [features];

@@ -1,5 +1,5 @@
-// Groups, Quorum, Brokers, Events, Producers and Settings on a real cluster, through the page, by keyboard where that
-// is shorter; what the page says is held against what a client that nobody here wrote is told.
+// Tests the Groups, Quorum, Brokers, Events, Producers, Access and Settings screens on a real cluster. What the page
+// shows is compared with what kafkajs, an independent client, receives.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -7,7 +7,7 @@ import { TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 import { ShareMember } from '../support/share-member.ts';
 
-/** One cluster for all: each test looks at another side of it. */
+/** All tests share one cluster, since each covers a different screen. */
 const test = base.extend<{ app: Page }, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
@@ -38,7 +38,7 @@ async function go(page: Page, screen: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: screen }).click();
 }
 
-test('a group is watched, refuses a reset while it is active, and is reset and deleted when it is not', async ({
+test('shows a group, refuses an offset reset while it is active, and resets and deletes it once it is empty', async ({
   app,
   cluster,
 }) => {
@@ -66,7 +66,8 @@ test('a group is watched, refuses a reset while it is active, and is reset and d
   await expect(app.getByText('Empty', { exact: true })).toBeVisible();
   await app.getByRole('button', { name: 'Reset offsets…' }).click();
   await expect(dialog).toContainText(/Will read [\d,]+ again and skip 0/);
-  // What was typed a moment ago is not previewed yet: Enter must not do what nobody has seen.
+  // Submit must be disabled until the preview reflects the latest input. Otherwise Enter would apply a reset that the
+  // user has not seen.
   const isWaiting = await dialog.getByRole('textbox', { name: 'Partitions' }).evaluate(async (input) => {
     Object.assign(input, { value: '0' });
     input.dispatchEvent(new Event('input', { bubbles: true }));
@@ -76,7 +77,7 @@ test('a group is watched, refuses a reset while it is active, and is reset and d
   expect(isWaiting).toBe(true);
   await expect(dialog.getByRole('button', { name: 'Reset 1 partition' })).toBeEnabled();
   await dialog.getByRole('textbox', { name: 'Partitions' }).fill('');
-  // An emptied time is not 1970.
+  // An empty time field is an error, not timestamp 0.
   await dialog.getByLabel('Go to').selectOption('timestamp');
   await dialog.getByLabel('Time', { exact: true }).fill('');
   await expect(dialog.getByRole('alert')).toHaveText('Choose a time.');
@@ -86,11 +87,11 @@ test('a group is watched, refuses a reset while it is active, and is reset and d
   await expect(dialog).toBeHidden();
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();
-  // There was a topic `orders` already: the demo has its own.
+  // A topic named `orders` already exists, so the demo workload uses the prefix `demo-`.
   const [offsets] = await admin.fetchOffsets({ groupId: 'demo-billing', topics: ['demo-orders'] });
   expect(offsets?.partitions.map(({ offset }) => offset)).toEqual(['0', '0', '0', '0', '0', '0']);
 
-  // The way back stands in the notice and on the page, and goes by keyboard.
+  // Undo is offered both in the notice and on the page, and works by keyboard.
   await expect(app.getByRole('region', { name: 'Notices' }).getByRole('button', { name: 'Undo' })).toBeVisible();
   await app.getByRole('button', { name: 'Undo reset' }).press('Enter');
   await expect(app.getByText('The old offsets of demo-billing are back.')).toBeVisible();
@@ -107,13 +108,13 @@ test('a group is watched, refuses a reset while it is active, and is reset and d
   await admin.disconnect();
 });
 
-test('a share group is named as one, and no rate is made up for it', async ({ app, cluster }) => {
+test('labels a share group as such and shows no lag or rates for it', async ({ app, cluster }) => {
   const member = await ShareMember.join(cluster.ready.bootstrap, 'couriers', 'orders');
   await go(app, 'Groups');
   const row = app.getByRole('grid', { name: 'Consumer groups' }).getByRole('row', { name: /couriers/ });
   await expect(row).toContainText('share');
   await expect(row).toContainText('1');
-  // Lag, consumed, produced, time to drain: those after state, members and partitions.
+  // Columns 3 to 6 are lag, consumed, produced and time to drain.
   for (const column of [3, 4, 5, 6]) await expect(row.getByRole('gridcell').nth(column)).toHaveText('—');
   await app.getByRole('link', { name: 'couriers' }).click();
   await expect(app.getByRole('button', { name: 'Reset offsets…' })).toBeDisabled();
@@ -124,7 +125,7 @@ test('a share group is named as one, and no rate is made up for it', async ({ ap
   await member.leave();
 });
 
-test('a rebalance is drawn: who came, which partitions moved between members, how long they were unassigned', async ({
+test('shows for a rebalance which member joined, which partitions moved and how long they were unassigned', async ({
   app,
   cluster,
 }) => {
@@ -151,9 +152,9 @@ test('a rebalance is drawn: who came, which partitions moved between members, ho
   await expect(newest).toContainText('+1');
   const lanes = app.getByRole('group', { name: 'Members over time' });
   await expect(lanes).toContainText('packer');
-  // However short that was.
+  // The unassigned period is drawn even if it was very short.
   await expect(lanes.getByRole('img', { name: /^6 partitions for/ })).toBeVisible();
-  // What the page says moved is what the new member was given.
+  // The partitions shown as moved are the ones that the new member was assigned.
   const moves = app.getByRole('grid', { name: 'Moved partitions' });
   for (const partition of second.partitions) {
     await expect(moves.getByRole('row', { name: `orders-${partition}` })).toContainText(/packer.*sorter.*m?s/);
@@ -167,7 +168,10 @@ test('a rebalance is drawn: who came, which partitions moved between members, ho
   await first.consumer.disconnect();
 });
 
-test('a broker’s config is refused and set in Kafka’s words; its log file is there', async ({ app, cluster }) => {
+test('rejects an invalid broker config with Kafka’s message, sets a valid one, and shows the broker’s log file', async ({
+  app,
+  cluster,
+}) => {
   await go(app, 'Brokers');
   await app.getByRole('link', { name: 'Broker 1' }).click();
   await expect(app.getByRole('figure', { name: 'Resident memory' })).toContainText('MB');
@@ -199,7 +203,7 @@ test('a broker’s config is refused and set in Kafka’s words; its log file is
   await expect(app.getByRole('log')).toContainText('phase running');
 });
 
-test('the controller is killed: the election’s messages, the new leader in the metadata log, and why', async ({
+test('after the controller is killed, shows the election messages, the leader change in the metadata log, and its event', async ({
   app,
 }) => {
   await go(app, 'Quorum');
@@ -249,7 +253,7 @@ test('the controller is killed: the election’s messages, the new leader in the
   await expect(app.getByRole('contentinfo')).toContainText('3 of 3 brokers up');
 });
 
-test('a preset is measured here, and code for it can be copied', async ({ app, cluster }) => {
+test('measures a producer preset and shows client code for the cluster', async ({ app, cluster }) => {
   await go(app, 'Producers');
   const presets = app.getByRole('region', { name: 'Presets side by side' });
   await expect(presets.getByRole('checkbox')).toHaveCount(8);
@@ -274,7 +278,7 @@ test('a preset is measured here, and code for it can be copied', async ({ app, c
   await expectAccessible(app);
 });
 
-test('a transaction that a client leaves open is seen, and its producer fenced', async ({ app, cluster }) => {
+test('shows an open transaction and fences its producer', async ({ app, cluster }) => {
   const producer = kafkaFor(cluster.ready.bootstrap).producer({
     transactionalId: 'settlement',
     idempotent: true,
@@ -293,13 +297,13 @@ test('a transaction that a client leaves open is seen, and its producer fenced',
   await expectAccessible(app);
   await app.getByRole('button', { name: 'Fence…' }).click();
   await app.getByRole('dialog').getByRole('button', { name: 'Fence it' }).click();
-  // What was open is aborted for the new epoch, in which there is no transaction yet.
+  // Fencing aborts the open transaction, and the new producer epoch has no transaction yet.
   await expect(row).toContainText('None');
   await expect(transaction.commit()).rejects.toThrow();
   await producer.disconnect();
 });
 
-test('a client is limited, a user gets a password, and without an authorizer the page says what follows', async ({
+test('adds a client quota and a SCRAM user, and explains that access is unrestricted without an authorizer', async ({
   app,
 }) => {
   await go(app, 'Access');

@@ -1,5 +1,6 @@
-// A cluster that is not the app's, through the page: tested step by step, connected, used behind the same screens, guarded
-// because people depend on it, disconnected. The cluster is another `highwater up` that wants TLS and a login.
+// Tests an external cluster through the page: testing the connection, connecting, using the regular screens, the
+// safeguards for production clusters, and disconnecting. The external cluster is a second `highwater up` that requires
+// TLS and SASL.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -33,7 +34,11 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-test('a production cluster elsewhere is tested, connected, used with care and left', async ({ url, theirs, page }) => {
+test('tests, adds and disconnects a production cluster, and guards it against changes', async ({
+  url,
+  theirs,
+  page,
+}) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
@@ -42,10 +47,10 @@ test('a production cluster elsewhere is tested, connected, used with care and le
   await form.getByRole('button', { name: 'production' }).click();
   await expect(form.getByRole('switch', { name: /^Read-only/ })).toBeChecked();
   await form.getByRole('switch', { name: /^Read-only/ }).click();
-  // As copied out of a client's configuration.
+  // The field accepts a line pasted from a client's configuration.
   await form.getByLabel('Bootstrap').fill(`bootstrap.servers=${theirs.ready.securedBootstrap ?? ''}`);
 
-  // With the wrong protocol the test says what is wrong; with the right one every stage passes.
+  // With the wrong protocol, the connection test names the problem. With the right one, every stage passes.
   await form.getByRole('button', { name: 'Test', exact: true }).click();
   await expect(form.getByRole('status')).toContainText('No Kafka broker answered');
   await expect(form).toContainText('requires TLS');
@@ -66,7 +71,7 @@ test('a production cluster elsewhere is tested, connected, used with care and le
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).not.toContainText('_schemas');
   await expectAccessibleInBothThemes(page);
 
-  // What takes something away waits for the name.
+  // Destructive actions require typing the cluster's name.
   await page.goto(`${url}#/@shop/topics/invoices`);
   await page.getByRole('button', { name: 'Actions for topic invoices' }).click();
   await page.getByRole('menuitem', { name: 'Delete topic…' }).click();
@@ -84,7 +89,7 @@ test('a production cluster elsewhere is tested, connected, used with care and le
   await clusters.choose('Shop', 'Disconnect');
   await expect(clusters.row('Shop')).toContainText('Disconnected');
 
-  // Its password is kept: nobody types it again, and no page is shown it.
+  // The saved password stays in use, so it need not be entered again, but it is never sent to the page.
   await clusters.choose('Shop', 'Edit connection');
   await expect(clusters.dialog().getByLabel('Password')).toHaveValue('');
   const readOnly = clusters.dialog().getByRole('switch', { name: /^Read-only/ });
@@ -96,14 +101,14 @@ test('a production cluster elsewhere is tested, connected, used with care and le
   await expect(clusters.details('Shop')).toContainText('refused: read-only');
   await clusters.choose('Shop', 'Connect');
   await expect(clusters.row('Shop')).toContainText('Connected');
-  // Refused at once: nobody types a name for that.
+  // A read-only connection refuses the change immediately, without asking for the cluster's name.
   await page.goto(`${url}#/@shop/topics/invoices`);
   await page.getByRole('button', { name: 'Actions for topic invoices' }).click();
   await page.getByRole('menuitem', { name: 'Delete topic…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete topic' }).click();
   await expect(page.getByText('this connection is read-only: nothing was changed')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  // So are made-up messages, after their dialog said where they would go.
+  // Generating messages is refused too. The dialog first names the cluster that would receive them.
   await page.goto(`${url}#/@shop/messages/invoices`);
   await page.getByRole('button', { name: 'Generate' }).click();
   const generate = page.getByRole('dialog', { name: 'Generate messages into invoices' });
@@ -116,7 +121,7 @@ test('a production cluster elsewhere is tested, connected, used with care and le
   await admin.disconnect();
 });
 
-test('a client’s configuration fills in the connection, with its authority and its schema registry', async ({
+test('fills in a connection, its CA certificate and its schema registry from a client configuration', async ({
   url,
   theirs,
   page,
@@ -170,7 +175,7 @@ test('a client’s configuration fills in the connection, with its authority and
   await expect(page.getByText(registryUrl)).toBeVisible();
   await expect(page.getByRole('row', { name: /invoices-value.*BACKWARD \(default\)/ })).toBeVisible();
 
-  // Another connection uses the same registry, without its login.
+  // A second connection uses the shared registry without entering its credentials again.
   await clusters.open(url);
   await page.getByRole('button', { name: 'Connect', exact: true }).click();
   await form.getByLabel('Name', { exact: true }).fill('Second');

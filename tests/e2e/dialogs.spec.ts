@@ -1,4 +1,5 @@
-// Dialogs against the fixture cluster: what was typed is kept, what may be lost is named first, and no refusal goes unheard.
+// Tests dialogs and keyboard handling against the fixture cluster: input is preserved, possible data loss is shown
+// before it happens, and every rejected request is reported.
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -19,7 +20,7 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
   },
 });
 
-test('a click beside a dialog closes it, unless something was typed there', async ({ page, open }) => {
+test('a click outside a dialog closes it unless it has user input', async ({ page, open }) => {
   await open('#/topics');
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: 'Create a topic' });
@@ -35,7 +36,7 @@ test('a click beside a dialog closes it, unless something was typed there', asyn
   await expect(dialog).toHaveCount(0);
 });
 
-test('what is refused after its form was closed is told all the same', async ({ page, open, server }) => {
+test('reports a request that is rejected after its dialog was closed', async ({ page, open, server }) => {
   const request = server.cluster.request.bind(server.cluster);
   let refuse = (): void => undefined;
   const isClosed = new Promise<void>((resolve) => (refuse = resolve));
@@ -56,7 +57,7 @@ test('what is refused after its form was closed is told all the same', async ({ 
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Seven is too many.');
 });
 
-test('a cluster that was made but did not start is changed by the next try, not made again', async ({
+test('retrying after a new cluster failed to start updates that cluster instead of creating another', async ({
   page,
   open,
   server,
@@ -84,7 +85,7 @@ test('a cluster that was made but did not start is changed by the next try, not 
   expect(sent).toEqual(['workspaces.create', 'workspaces.start', 'workspaces.update', 'workspaces.start']);
 });
 
-test('how many records are older than a time is asked once, however often the figures move', async ({ page, open }) => {
+test('the Delete records dialog requests offsets only once across cluster updates', async ({ page, open }) => {
   const seen = countFrames(page, '"topic.offsetsAt"');
   await open('#/topics/orders');
   await page.getByRole('button', { name: 'Actions for topic orders' }).click();
@@ -111,7 +112,7 @@ test('a typed partition count survives updates of its topic', async ({ page, ope
   await expect(count).toHaveValue('12');
 });
 
-test('a partition’s page names what an unclean election may lose before it asks for one', async ({
+test('the partition page shows what an unclean election may lose before requesting one', async ({
   page,
   open,
   server,
@@ -126,7 +127,7 @@ test('a partition’s page names what an unclean election may lose before it ask
   expect(seen.sent).toBe(0);
 });
 
-test('trouble of internal topics is not hidden with them', async ({ page, open, server }) => {
+test('the offline filter includes internal topics', async ({ page, open, server }) => {
   for (const brokerId of [1, 2, 3]) await server.cluster.request('broker.kill', { brokerId });
   await open('#/topics?show=offline');
   await expect(
@@ -170,7 +171,7 @@ test('the palette searches messages for text that is not a command, and kills no
   expect(kills.sent).toBe(0);
 });
 
-test('messages that are sent behind a closed dialog come from where they were chosen, and are told of', async ({
+test('a copy of messages continues after its dialog is closed and reports its result in a notice', async ({
   page,
   open,
   server,
@@ -202,7 +203,7 @@ test('messages that are sent behind a closed dialog come from where they were ch
   expect(from).toEqual(['orders']);
 });
 
-test('the palette resets offsets also of the group that is shown', async ({ page, open }) => {
+test('the palette opens the offset reset dialog for the group that is already shown', async ({ page, open }) => {
   await open('#/groups/demo-readers?reset=open');
   const dialog = page.getByRole('dialog', { name: 'Reset offsets of demo-readers' });
   await expect(dialog).toBeVisible();
@@ -215,10 +216,10 @@ test('the palette resets offsets also of the group that is shown', async ({ page
   await expect(dialog).toBeVisible();
 });
 
-test('the keyboard goes on where a row was that went away', async ({ page, open, server }) => {
+test('keyboard navigation continues from the position of a deleted row', async ({ page, open, server }) => {
   await open('#/topics');
   await page.getByRole('grid', { name: 'Topics' }).focus();
-  // inventory.changes, orders, payments …
+  // The rows are inventory.changes, orders and payments, so this selects orders.
   for (let row = 0; row < 2; row++) await page.keyboard.press('ArrowDown');
   await server.cluster.request('topics.delete', { topics: ['orders'] });
   await expect(page.getByRole('row', { name: /^orders|Select orders/ })).toHaveCount(0);
@@ -227,12 +228,12 @@ test('the keyboard goes on where a row was that went away', async ({ page, open,
   await expect(page.getByRole('heading', { name: 'payments' })).toBeVisible();
 });
 
-test('from the search box one comes to the first that was found', async ({ page, open }) => {
+test('ArrowDown moves from the search box to the first match', async ({ page, open }) => {
   await open('#/topics');
   await page.getByRole('grid', { name: 'Topics' }).focus();
   await page.keyboard.press('End');
   await page.keyboard.press('/');
-  // Of inventory.changes, orders and payments the last was active, and is not found.
+  // The active row, payments, does not match the search. inventory.changes and orders do.
   await page.keyboard.type('or');
   await expect(page.getByRole('row', { name: /payments/ })).toHaveCount(0);
   await page.keyboard.press('ArrowDown');
@@ -240,7 +241,7 @@ test('from the search box one comes to the first that was found', async ({ page,
   await expect(page.getByRole('heading', { name: 'inventory.changes' })).toBeVisible();
 });
 
-test('a config that was refused after its editor was closed is told all the same', async ({ page, open, server }) => {
+test('reports a config change that is rejected after its editor was closed', async ({ page, open, server }) => {
   const request = server.cluster.request.bind(server.cluster);
   let refuse = (): void => undefined;
   const isClosed = new Promise<void>((resolve) => (refuse = resolve));
@@ -262,7 +263,7 @@ test('a config that was refused after its editor was closed is told all the same
   await expect(notices).toContainText('retention.ms of orders was not changed (POLICY_VIOLATION)');
 });
 
-test('a leader is called so beside an offset of six digits, also in a small window', async ({ page, open, server }) => {
+test('the leader label stays visible next to a six-digit offset', async ({ page, open, server }) => {
   await open('#/cluster');
   server.freeze(true);
   const cell = page.getByRole('gridcell', { name: /: leader, log end/ }).first();
@@ -275,7 +276,7 @@ test('a leader is called so beside an offset of six digits, also in a small wind
   expect(isWhole).toBe(true);
 });
 
-test('a notice stays while the keyboard is in it', async ({ page, open }) => {
+test('a notice stays open while it has keyboard focus', async ({ page, open }) => {
   await page.clock.install();
   await open('#/cluster');
   await page.getByRole('button', { name: 'Actions for broker 2' }).click();

@@ -1,5 +1,5 @@
-// Three drills through the page, on real brokers: predict, watch, read the verdict, scrub back, set two runs side by
-// side, take the report along. Each state of the screen passes axe.
+// Runs drills through the page on real brokers: predicting the outcome, watching the run, reading the verdict,
+// replaying it, comparing two runs and downloading the report. Each state of the screen is checked with axe.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -32,13 +32,13 @@ async function run(page: Page, title: string, answers: readonly string[] = []): 
   await expect(page.getByRole('button', { name: 'Stop and heal' })).toBeVisible();
 }
 
-test('predict, run, verdict, replay, comparison and report', async ({ app, page }) => {
+test('runs, replays, compares and stops drills, and downloads a report', async ({ app, page }) => {
   await page.goto(app.url);
   await page.getByRole('link', { name: 'Drills' }).click();
   await expect(page.getByRole('heading', { name: 'A leader dies' })).toBeVisible();
   await expectAccessible(page, 'library');
 
-  // The first: what was predicted stands beside what happened.
+  // First drill: the verdict shows the prediction next to the outcome.
   await run(page, 'A leader dies', ['No']);
   const steps = page.getByRole('list', { name: 'Steps' });
   await expect(steps).toContainText('Kill the leader of payments-0');
@@ -50,7 +50,7 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   const evidence = page.getByRole('region', { name: 'Evidence' });
   await expectAccessible(page, 'run');
 
-  // Back to before the fault, when nobody was out of the ISR, and to after the election.
+  // Replay to before the fault, when the ISR was complete, and then to after the election.
   await steps.getByRole('button', { name: 'Kill the leader of payments-0' }).click();
   await page.getByRole('button', { name: 'Previous event' }).click();
   const matrix = page.getByRole('table', { name: 'Partitions of the drill by broker' });
@@ -60,7 +60,7 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   await expect(matrix).toContainText('2 of 3');
   await expect(matrix).toContainText('offline');
 
-  // Closer, from event to event, and back to the whole.
+  // Zoom in with the button and by dragging, then reset the zoom.
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('epoch 1');
   await page.getByRole('button', { name: 'Look closer' }).click();
@@ -75,7 +75,7 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   await page.keyboard.press('0');
   await expect(page).not.toHaveURL(/from=/);
 
-  // From a client's error to the election that it waited for, and the phases between.
+  // Jump from a client's error to the election that the client waited for, and check the phases in between.
   await page
     .getByRole('row', { name: /drill-payments-0/ })
     .getByRole('button', { name: /^election of broker/ })
@@ -95,12 +95,12 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   expect(decided.map((each) => Math.abs(each - shown) < 0.06)).toContain(true);
   await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
   await expectAccessible(page, 'waterfall');
-  // Only the run moves to what is far down in it, never the frame around it.
+  // Scrolling to the end of the run must not scroll the app's frame.
   await page.getByRole('heading', { name: 'How clients came through' }).evaluate((head) => head.scrollIntoView());
   await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
   expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
 
-  // The second: what the verdict counts is what a foreign client reads.
+  // Second drill: the verdict's record counts match what kafkajs reads.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'acks=1 loses what acks=all keeps');
   await expect(verdict).toContainText('Passed', { timeout: 60_000 });
@@ -115,7 +115,7 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   expect(lost).toBeGreaterThan(0);
   expect((acknowledged ?? 0) - (lost ?? 0)).toBe(new Set(names).size);
 
-  // Beside the first run, and as a file.
+  // Compare with the first run, and download the report.
   await page.getByLabel('Compare with').selectOption({ index: 1 });
   await expect(page.getByRole('heading', { name: 'What differs' })).toBeVisible();
   const download = page.waitForEvent('download');
@@ -124,7 +124,7 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   expect(report).toContain('acks=1 loses what acks=all keeps');
   expect(report).not.toMatch(/<script|(src|href)="/);
 
-  // The third is stopped by hand: the cluster is healed, and the run is kept.
+  // Third drill: stopping it manually heals the cluster and keeps the run.
   await page.getByRole('link', { name: 'Drills' }).first().click();
   await run(page, 'min.insync.replicas rejects writes');
   await expect(steps).toContainText('Kill a follower of payments-0');
@@ -136,14 +136,17 @@ test('predict, run, verdict, replay, comparison and report', async ({ app, page 
   await expectAccessible(page, 'runs');
 });
 
-test('a drill of one’s own: written with mistakes, mended, kept while one looks elsewhere', async ({ app, page }) => {
+test('the drill editor reports mistakes, keeps edits across screens, and opens a dropped file', async ({
+  app,
+  page,
+}) => {
   await page.goto(app.url);
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByRole('button', { name: 'Edit the file' }).click();
   const editor = page.getByRole('textbox', { name: 'Drill file' });
   await editor.click();
   await page.keyboard.press('ControlOrMeta+End');
-  // With every letter that is a shortcut elsewhere.
+  // The text contains letters that are keyboard shortcuts outside the editor.
   await page.keyboard.type('  losst: 0 # tick it');
   await expect(editor).toContainText('losst: 0 # tick it');
   await expect(page.getByRole('alert')).toContainText('did you mean "lost"?');
@@ -156,7 +159,7 @@ test('a drill of one’s own: written with mistakes, mended, kept while one look
   await page.getByRole('button', { name: 'Undo all changes' }).click();
   await expect(page.getByText('What do you expect?')).toBeVisible();
 
-  // As text: these tests know nothing of a browser's own types.
+  // The script is a string because the tests are compiled without DOM types.
   const files = await page.evaluateHandle(`(() => {
     const transfer = new DataTransfer();
     transfer.items.add(new File(['name: mine\\ntitle: Mine\\n'], 'mine.yaml'));
@@ -168,7 +171,7 @@ test('a drill of one’s own: written with mistakes, mended, kept while one look
   await expect(page.getByRole('alert')).toContainText('steps is missing');
 });
 
-test('transactions have a lane: decided, ended, and the zombie fenced', async ({ app, page }) => {
+test('the timeline has a transaction lane that shows a zombie producer being fenced', async ({ app, page }) => {
   await page.goto(app.url);
   await page.getByRole('link', { name: 'Drills' }).click();
   await run(page, 'A zombie is fenced');

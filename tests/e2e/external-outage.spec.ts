@@ -1,5 +1,5 @@
-// An external cluster that fails, on real processes and through the page: a frozen broker, then all of them dead. And what a
-// read-only connection says where something would be changed.
+// Tests how the page shows a failing external cluster on real processes: first one frozen broker, then all brokers
+// killed. Also checks the notice that a read-only connection shows in dialogs that would change the cluster.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
@@ -27,10 +27,10 @@ const test = base.extend<{ url: string; theirs: TestCluster }>({
   },
 });
 
-/** From the signal to the word on the page. */
+/** Maximum time from signaling a broker until the page shows its new state. */
 const shownWithinMs = 5000;
 
-test('a frozen broker is unreachable within 5 s, the others stay; with all dead the page is greyed', async ({
+test('shows a frozen broker as unreachable within 5 s, and the last known state once all brokers are dead', async ({
   url,
   theirs,
   page,

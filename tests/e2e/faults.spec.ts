@@ -1,11 +1,14 @@
-// Faults on the Cluster screen: laid from a broker's menu, listed while they are on, healed one by one or all at once.
+// Tests faults on the Cluster screen: adding them, listing the active ones, and healing them individually or all at
+// once.
 
 import { expect, test } from '@playwright/test';
 import { startFixtureServer } from '../../renderer/dev/fixture-server.ts';
 import { expectAccessible } from '../support/accessible.ts';
 import { ClusterPage } from './pages/cluster-page.ts';
 
-test('a cut laid from the menu is listed until it is healed, and told in the journal', async ({ page }) => {
+test('a network cut added from a broker’s menu is listed until it is healed, and appears in the events', async ({
+  page,
+}) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
   const clusterPage = new ClusterPage(page);
   await clusterPage.open(server.url);
@@ -25,9 +28,7 @@ test('a cut laid from the menu is listed until it is healed, and told in the jou
   await server.close();
 });
 
-test('the network is changed as a matrix: a preset says what would follow, one link is mended by keyboard', async ({
-  page,
-}) => {
+test('the network matrix previews the effect of a preset and heals a single link by keyboard', async ({ page }) => {
   const server = await startFixtureServer('healthy', { staticDir: 'dist/renderer' });
   const clusterPage = new ClusterPage(page);
   await clusterPage.open(server.url);
@@ -47,7 +48,7 @@ test('the network is changed as a matrix: a preset says what would follow, one l
   await network.getByRole('button', { name: 'Apply' }).click();
   await expect(faults.getByRole('listitem')).toHaveText(['broker 1 ↔ broker 2 cut', 'broker 1 ↔ broker 3 cut']);
 
-  // From broker 1 to broker 2, that way alone.
+  // Heal only the direction from broker 1 to broker 2.
   await network.getByRole('switch', { name: 'Both ways' }).click();
   await grid.focus();
   await page.keyboard.press('Home');

@@ -1,12 +1,12 @@
-// A broker is added from the page, gets its part of what the others hold, and is removed again: nothing is left on it, and
-// clients are told of the brokers that there are.
+// Adds a broker through the page, checks that it receives its share of the replicas, and removes it again. Afterwards
+// every partition must still have three replicas, and clients must see only the remaining brokers.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
 import { TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
-test('a broker is added with its part of the replicas, and hands them over before it goes', async ({ page }) => {
+test('an added broker receives its share of the replicas and hands them back when it is removed', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral');
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();

@@ -1,5 +1,5 @@
-// The other drill on real brokers: the active controller is frozen, another node takes its place, and the sleeper
-// follows when it wakes up. All through the page, without reloading.
+// Freezes the active controller of a real cluster through the page. Another node must take over, and the frozen node
+// must become a follower when it resumes. The page is never reloaded.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
@@ -15,10 +15,13 @@ const test = base.extend<{ cluster: TestCluster }>({
 
 test.setTimeout(120_000);
 
-/** Elections take a second; on a busy machine much longer. */
+/** An election takes about a second, but much longer on a busy machine. */
 const eventually = { timeout: 30_000 };
 
-test('a frozen controller loses its crown to another node, and follows when it wakes up', async ({ cluster, page }) => {
+test('a frozen controller is replaced by another node and becomes a follower when resumed', async ({
+  cluster,
+  page,
+}) => {
   const clusterPage = new ClusterPage(page);
   await clusterPage.open(cluster.ready.uiUrl ?? '');
   await expect(clusterPage.crown()).toBeVisible();

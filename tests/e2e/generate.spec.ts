@@ -1,4 +1,5 @@
-// Made-up messages through the page: by a schema with a hot key, by a template, stopped by hand and by the clock.
+// Tests the message generator through the page: from a schema with a hot key, stopped manually, and from a template,
+// stopped by its time limit.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -16,7 +17,7 @@ const order = JSON.stringify({
   ],
 });
 
-test('a topic is filled by its schema at a rate, and stops when somebody says so', async ({ page }) => {
+test('generates messages from a schema or a template at the requested rate until stopped', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
@@ -34,7 +35,7 @@ test('a topic is filled by its schema at a rate, and stops when somebody says so
     await dialog.getByLabel('Messages per second').fill('200');
     await dialog.getByRole('button', { name: 'Start' }).click();
     const bar = page.getByRole('region', { name: 'Messages generated into orders' });
-    // Half a thousand at 200/s: what it achieves is shown by then.
+    // The achieved rate must be within about 10 % of the requested 200/s.
     await expect(bar.getByText(/\b(?:1[89]\d|20\d|21\d)\/s of 200\/s wanted, [\d,]+ written/)).toBeVisible();
     await page.getByRole('button', { name: 'Refresh' }).first().click();
     await expect(page.getByRole('row', { name: /customer-\d+.*"email":"[a-z.]+@example/ }).first()).toBeVisible();

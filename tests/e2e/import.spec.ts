@@ -1,5 +1,5 @@
-// A large file through the import dialog into a real cluster, stopped once on the way. IMPORT_LINES=1000000 makes it a
-// measurement that is printed. IMPORT_LINE_BYTES=1000 makes a gigabyte of them.
+// Imports a large file into a real cluster through the import dialog, stopping and continuing once. Set
+// IMPORT_LINES=1000000 to print timings, and add IMPORT_LINE_BYTES=1000 for a file of one gigabyte.
 
 import { createWriteStream, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,11 @@ const linesAsked = process.env['IMPORT_LINES'];
 const lines = Number(linesAsked ?? 20_000);
 const note = 'x'.repeat(Math.max(0, Number(process.env['IMPORT_LINE_BYTES'] ?? 0) - 110));
 
-test('a large file is written record by record while the page stays awake', async ({ cluster, page, browser }) => {
+test('imports every record of a large file exactly once across a stop and a continue', async ({
+  cluster,
+  page,
+  browser,
+}) => {
   test.setTimeout(120_000 + lines);
   const folder = mkdtempSync(join(tmpdir(), 'highwater-import-'));
   const file = join(folder, 'orders.jsonl');
@@ -67,7 +71,7 @@ test('a large file is written record by record while the page stays awake', asyn
   rmSync(folder, { recursive: true });
 });
 
-/** Chromium's format; `tdur` is CPU time, both in µs. */
+/** An event in Chromium's trace format. `dur` is wall-clock time and `tdur` is CPU time, both in µs. */
 type TraceEvent = {
   readonly name: string;
   readonly pid: number;
@@ -78,7 +82,9 @@ type TraceEvent = {
   readonly args: { readonly name?: string; readonly chrome_mojo_event_info?: { readonly mojo_interface_tag?: string } };
 };
 
-/** Of the threads that run pages, without what this test itself asks the page. */
+/**
+ * Finds the longest task on the renderer's main threads, ignoring tasks caused by this test's own DevTools commands.
+ */
 function longestTask(trace: Buffer): { readonly cpuMs: number; readonly ms: number } {
   const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: readonly TraceEvent[] };
   const threadOf = ({ pid, tid }: TraceEvent): string => `${pid} ${tid}`;

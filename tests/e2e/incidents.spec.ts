@@ -1,5 +1,6 @@
-// An incident through the page: the same screens as always, a bar on all of them, and nothing that gives the cause away.
-// It is found in what clients log, mended on the topic's own screen, and told afterwards. Each state passes axe.
+// Plays an incident through the page. The regular screens gain an on-call bar but must not reveal the cause. The test
+// finds the cause in the client logs, fixes it on the topic's screen and reads the report. Each state is checked with
+// axe.
 
 import { expect } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
@@ -10,14 +11,17 @@ import { expectAccessible } from '../support/accessible.ts';
 import { goInPage } from '../support/go-in-page.ts';
 import { test } from '../support/ui-cluster.ts';
 
-/** The easy incident of this name, as somebody would be given it. */
+/** Finds the first seed that selects the named incident at the easy level. */
 function seedOf(name: string): number {
   const catalog = fileURLToPath(new URL('../../main/rehearsal/drills/catalog', import.meta.url));
   const plans = new DrillLibrary(nodeRuntime().disk, catalog).plans();
   for (let seed = 0; ; seed++) if (chooseIncident(plans, 'first', seed).name === name) return seed;
 }
 
-test('on call: noticed on another screen, found, mended, told', async ({ cluster, page }) => {
+test('an incident is noticed from another screen, diagnosed, fixed and explained in the report', async ({
+  cluster,
+  page,
+}) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/drills/on-call`);
   await page.getByRole('button', { name: 'Easy' }).click();
   await page.getByLabel('Seed').fill(String(seedOf('incident-topic-setting')));
@@ -28,13 +32,13 @@ test('on call: noticed on another screen, found, mended, told', async ({ cluster
   await expect(log).toContainText('MESSAGE_TOO_LARGE', { timeout: 60_000 });
   await expectAccessible(page, 'on call');
 
-  // Elsewhere everything is as always, with a line on top.
+  // Other screens look as usual, except for the on-call bar.
   await goInPage(page, '#/events');
   const bar = page.getByRole('region', { name: 'On call' });
   await bar.getByRole('button', { name: 'Something is wrong' }).click();
   await expect(page.getByRole('row', { name: /max\.message\.bytes/ }).first()).toBeVisible();
   await expect(page.getByRole('row', { name: /Drill/ })).toHaveCount(0);
-  // As good as the line's own button.
+  // The navigation entry leads to the same screen as the bar's button.
   const entry = page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'On call' });
   await entry.click();
   await expect(entry).toHaveAttribute('aria-current', 'page');

@@ -8,7 +8,7 @@ import { goInPage } from '../support/go-in-page.ts';
 import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 
-test('_schemas is never a default topic, and writing to it needs a confirmation', async ({ page }) => {
+test('_schemas is never the default topic, and writing to it requires confirmation', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await registerSchema(cluster.ready.schemaRegistryUrl ?? '', 'other-value', { schema: '"string"' });

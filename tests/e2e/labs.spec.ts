@@ -1,6 +1,9 @@
-// The labs on real brokers. Key skew: what the page computes is where a client that nobody here wrote sends its keys; the
-// lag climbs, the cure drains it, and nothing is left behind. Delivery semantics: its counts are that client's counts.
-// Rebalances: what moved is what each protocol has to move.
+// Tests the labs on real brokers:
+// - Key skew: the computed partition matches the one kafkajs chooses, the lag grows, the fix drains it, and the lab
+//   cleans up after itself.
+// - Delivery semantics: the lab's counts match what kafkajs reads.
+// - Rebalances: each protocol moves the expected number of partitions.
+// - Compaction and retention: kafkajs reads the expected remaining records.
 
 import { expect } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -8,7 +11,10 @@ import { goInPage } from '../support/go-in-page.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { test } from '../support/ui-cluster.ts';
 
-test('a skew is computed, run, cured while it runs, and cleaned up', async ({ cluster, page }) => {
+test('the key skew lab computes a skew, runs it, applies the fix during the run, and cleans up', async ({
+  cluster,
+  page,
+}) => {
   const kafka = kafkaFor(cluster.ready.bootstrap);
   const admin = kafka.admin();
   await admin.connect();
@@ -21,7 +27,7 @@ test('a skew is computed, run, cured while it runs, and cleaned up', async ({ cl
   await expect(now).toContainText('falls behind by');
   await expect(cured).toContainText('keep their order by composite key only');
 
-  // Where any other client puts the key.
+  // The lookup must show the same partition that kafkajs chooses for the key.
   await page.getByLabel('Type a key').fill('customer-é');
   const lookup = page.getByRole('group', { name: 'Where does a key go?' });
   const partition = Number(/→ partition (\d+)/.exec((await lookup.textContent()) ?? '')?.[1]);
@@ -32,7 +38,7 @@ test('a skew is computed, run, cured while it runs, and cleaned up', async ({ cl
   expect(sent[0]?.partition).toBe(partition);
   await producer.disconnect();
 
-  // Without a cure that splits them, hot keys stay whole however many partitions there are.
+  // Unless the fix splits hot keys, each stays on one partition regardless of the partition count.
   await cured.getByLabel('Key of a record').selectOption('plain key');
   await cured.getByRole('spinbutton', { name: 'Partitions' }).fill('24');
   await expect(cured).toContainText('keys move');
@@ -51,18 +57,21 @@ test('a skew is computed, run, cured while it runs, and cleaned up', async ({ cl
   await page.getByRole('button', { name: 'Apply' }).click();
   await expect(page.getByRole('status')).toContainText(/drained in [\d.]+ s/, { timeout: 90_000 });
 
-  // It ends by itself, and takes its topic and its group along.
+  // The run ends on its own and deletes its topic and group.
   await expect(page.getByRole('button', { name: 'Run it again' })).toBeVisible();
   await expect.poll(async () => (await admin.listTopics()).includes('highwater-lab-keys')).toBe(false);
   expect((await admin.listGroups()).groups.map(({ groupId }) => groupId)).not.toContain('highwater-lab-keys');
   await admin.disconnect();
-  // Its members said goodbye; they were not missed until their sessions ended.
+  // The members left the group explicitly instead of timing out.
   await goInPage(page, '#/events');
   const gone = page.getByRole('row', { name: /highwater-lab-keys lost member worker-1/ });
   await expect(gone.first()).toContainText('left the group');
 });
 
-test('lost answers make duplicates without idempotence, each with its biography', async ({ cluster, page }) => {
+test('lost responses cause duplicates without idempotence, and each duplicate shows its history', async ({
+  cluster,
+  page,
+}) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/delivery`);
   await page.getByRole('button', { name: 'Run Answers lost' }).click();
   const cell = (way: string) => page.getByRole('button', { name: new RegExp(`^${way}, Answers lost: `) });
@@ -92,7 +101,7 @@ test('lost answers make duplicates without idempotence, each with its biography'
   await expect(page.getByRole('slider', { name: 'Moment of the run' })).toBeVisible();
 });
 
-test('a member leaves: sticky protocols move its partitions only', async ({ cluster, page }) => {
+test('when a member leaves, sticky protocols move only its partitions', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/rebalances?event=leaves`);
   await page.getByRole('button', { name: 'Run it on this cluster' }).click();
   const group = (title: string) => page.getByRole('region', { name: title });
@@ -103,7 +112,7 @@ test('a member leaves: sticky protocols move its partitions only', async ({ clus
   await expectAccessible(page, 'rebalances');
 });
 
-test('compaction leaves the last update of each key, as any client reads it', async ({ cluster, page }) => {
+test('the compaction lab keeps the latest update of each key', async ({ cluster, page }) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/labs/log`);
   const write = page.getByRole('button', { name: 'Write 1,000 updates' });
   for (let count = 0; count < 3; count++) {
@@ -113,7 +122,8 @@ test('compaction leaves the last update of each key, as any client reads it', as
   await expect(page.getByRole('status')).toContainText('A cleaning ran since', { timeout: 60_000 });
   await expectAccessible(page, 'cleaned');
   const left = await readAll(kafkaFor(cluster.ready.bootstrap), 'lab-compaction');
-  // Of the segments that are closed the last record of each key is left; the active one, half of the last click, is whole.
+  // Closed segments keep only the latest record per key. The active segment, which holds half of the last 1,000
+  // updates, is not compacted.
   expect(new Set(left.map(({ key }) => key)).size).toBe(20);
   expect(left.length).toBeLessThan(1500);
   expect(left.at(-1)?.value).toContain('"update":');

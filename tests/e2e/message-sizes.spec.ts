@@ -1,5 +1,5 @@
-// Messages of 10 bytes, 1 MB and 15 MB through the page, on a real cluster: produced, read, exported, produced again and
-// sent to another topic. What arrives is held against the bytes that went in.
+// Produces, reads, exports, reproduces and copies messages of 10 bytes, 1 MB and 15 MB through the page on a real
+// cluster. Each result is compared with the original bytes.
 
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
 import { createHash, randomBytes } from 'node:crypto';
@@ -25,7 +25,7 @@ async function downloaded(page: Page, button: Locator): Promise<string> {
   return download.path();
 }
 
-/** Hashes of all values in the order of the offsets, from the page's own export. */
+/** Exports the topic through the page and returns the hashes of all values in offset order. */
 async function exportedHashes(page: Page): Promise<string[]> {
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Export messages' });
@@ -38,7 +38,10 @@ async function exportedHashes(page: Page): Promise<string[]> {
     .map(({ value }) => hashOf(value ?? Buffer.of()));
 }
 
-test('10 bytes, 1 MB and 15 MB are produced, read, exported, produced again and sent on', async ({ cluster, page }) => {
+test('messages of 10 bytes, 1 MB and 15 MB stay intact when produced, read, exported, produced again and copied', async ({
+  cluster,
+  page,
+}) => {
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();
   const configEntries = [{ name: 'max.message.bytes', value: '16000000' }];
@@ -90,7 +93,7 @@ test('10 bytes, 1 MB and 15 MB are produced, read, exported, produced again and 
   expect((await exportedHashes(page)).toSorted()).toEqual([...hashes, hashes[2]].toSorted());
 });
 
-test('a hundred messages of 90 KB are exported whole', async ({ cluster, page }) => {
+test('exports a hundred messages of 90 KB without truncation', async ({ cluster, page }) => {
   const kafka = kafkaFor(cluster.ready.bootstrap);
   await createTopic(kafka, 'reports', 3, 1);
   const messages = Array.from({ length: 100 }, () => ({ value: randomBytes(90_000) }));

@@ -1,5 +1,5 @@
-// Messages beyond browsing, against the fixture cluster: import, picking, sending on, comparing, exporting a range,
-// schemas of one's own.
+// Tests the Messages screen against the fixture cluster: importing, selecting, copying, comparing, exporting a range,
+// and user-defined schemas.
 
 import { expect, test as base, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ const test = base.extend<{ server: FixtureServer }>({
 
 const messages = (page: Page) => page.getByRole('grid', { name: /Messages of/ });
 
-test('lines are imported as the preview shows them, each with what became of it', async ({ page, server }) => {
+test('imports lines as previewed and shows the result of each', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/payments`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into payments' });
@@ -59,7 +59,7 @@ test('an import warns when timestamps are past the retention of its topic', asyn
 const importFile = (name: string): string =>
   fileURLToPath(new URL(`../../main/serde/import/fixtures/${name}`, import.meta.url));
 
-test('a file is imported once its open questions are answered', async ({ page, server }) => {
+test('imports a file once the questions about its ambiguous format are answered', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/payments`);
   await page.getByRole('button', { name: 'Import' }).click();
   const dialog = page.getByRole('dialog', { name: 'Import into payments' });
@@ -90,13 +90,13 @@ test('a file is imported once its open questions are answered', async ({ page, s
   await expect(preview.getByRole('row', { name: /Zürich/ })).toBeVisible();
 });
 
-test('picked messages are compared and sent to another topic with their origin', async ({ page, server }) => {
+test('compares selected messages and copies them to another topic', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   const rows = messages(page)
     .getByRole('row')
     .filter({ has: page.getByRole('checkbox') });
   await rows.nth(0).getByRole('checkbox').check();
-  // By keyboard: the arrow moves, x picks.
+  // Select the second message by keyboard: the arrow keys move and x selects.
   await messages(page).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
@@ -114,7 +114,7 @@ test('picked messages are compared and sent to another topic with their origin',
   await expect(dialog.getByText('2 messages written to payments')).toBeVisible();
 });
 
-test('all that matches is exported, and the searched range is said', async ({ page, server }) => {
+test('exports all matching messages and shows the searched offset range', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=1&text=customer-1`);
   await expect(page.getByText(/searched offsets [\d,]+ to [\d,]+ of [\d,]+ to [\d,]+/)).toBeVisible();
   await page.getByRole('button', { name: 'Export' }).click();
@@ -132,7 +132,7 @@ test('all that matches is exported, and the searched range is said', async ({ pa
   expect(lines.slice(1).every((line) => line.startsWith('1,') && line.includes('customer-1'))).toBe(true);
 });
 
-test('a schema is checked while it is pasted, and reads the values', async ({ page, server }) => {
+test('validates a pasted schema and decodes values with it', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?partition=0`);
   await page.getByLabel('Read values as').selectOption('Schemas…');
   const dialog = page.getByRole('dialog', { name: 'Manage saved schemas' });
@@ -146,14 +146,14 @@ test('a schema is checked while it is pasted, and reads the values', async ({ pa
   await expectAccessible(page, '', '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Save and use' }).click();
   await expect(page.getByLabel('Read values as')).toHaveValue('schema:order');
-  // The fixture's values are JSON: the schema does not fit, and the message says why.
+  // The fixture's values are JSON, so the Avro schema does not match. The details must explain why.
   await messages(page)
     .getByRole('row', { name: /customer-/ })
     .filter({ hasNotText: 'tombstone' })
     .first()
     .click();
   await expect(page.getByText(/The selected decoder failed: at byte 8: \d+ bytes are left over/)).toBeVisible();
-  // What has no value is not unreadable.
+  // A tombstone is not reported as unreadable.
   await page.getByLabel('Filter expression').fill('value == null');
   await page.keyboard.press('Enter');
   await messages(page)
@@ -162,12 +162,12 @@ test('a schema is checked while it is pasted, and reads the values', async ({ pa
     .click();
   await expect(page.getByText('null: a tombstone')).toBeVisible();
   await expect(page.getByText('The selected decoder failed')).toHaveCount(0);
-  // Offered the next time, in every topic.
+  // The filter expression is remembered and suggested after a reload.
   await page.reload();
   await expect(page.locator('#message-filters option')).toHaveAttribute('value', 'value == null');
 });
 
-test('a filter expression that came with a link waits for a click', async ({ page, server }) => {
+test('a filter expression from a link is applied only after a click', async ({ page, server }) => {
   await page.goto(`${server.url}#/messages/orders?where=${encodeURIComponent('partition == 0')}`);
   const notice = page.getByText('This link has a filter expression:');
   await expect(notice).toContainText('partition == 0');

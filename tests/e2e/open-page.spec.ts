@@ -1,5 +1,5 @@
-// How the page opens at work, on a machine that others use, too: what `highwater app` gives to the browser says nothing
-// on its command line, is its owner's only, and leaves no token in the address bar or the history.
+// Tests that opening the page is safe on a shared machine. `highwater app` passes the browser a file that only its
+// owner can read, so no secret appears on the command line, and no token stays in the address bar.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { cliPath, eventually, temporaryDirectory } from '../support/cluster.ts';
 
-test('the browser is let in by a file of its owner, once, and the token is nowhere to be seen', async ({
+test('the browser is authorized once through an owner-only file, and the token is never exposed', async ({
   page,
   browser,
 }) => {

@@ -1,4 +1,4 @@
-// A person's own program through the page: probed, understood, replayed, and kept as a drill that runs it again.
+// Probes a user's program through the page, replays the failure, and saves it as a drill that reproduces it.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { test } from '../support/ui-cluster.ts';
 
 const service = fileURLToPath(new URL('../processes/probed-service.mjs', import.meta.url));
 
-test('the moment that breaks a program is found, replayed, and kept as a drill', async ({ cluster, page }, info) => {
+test('finds the moment that breaks a program, replays it, and saves it as a drill', async ({ cluster, page }, info) => {
   await page.goto(cluster.ready.uiUrl ?? '');
   await page.getByRole('link', { name: 'Drills', exact: true }).click();
   await page.getByRole('tab', { name: 'Your program' }).click();
@@ -36,7 +36,7 @@ test('the moment that breaks a program is found, replayed, and kept as a drill',
   await download.saveAs(drill);
   expect(readFileSync(drill, 'utf8')).toContain('commits-first');
 
-  // One click from the mark to what the brokers and the program did.
+  // A finding links to the replay of what the brokers and the program did.
   await page
     .getByRole('link', { name: /killed after it/ })
     .first()
@@ -45,7 +45,7 @@ test('the moment that breaks a program is found, replayed, and kept as a drill',
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText('Killed after it');
   await expectAccessible(page, 'replay');
 
-  // The file brings a command: it is shown, and runs only when it is allowed.
+  // The drill file contains a command, which is shown and runs only after confirmation.
   await page.getByRole('link', { name: 'Drills', exact: true }).first().click();
   await page.locator('input[type=file]').setInputFiles(drill);
   await page.getByRole('button', { name: 'Run it' }).click();

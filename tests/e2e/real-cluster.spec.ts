@@ -1,5 +1,5 @@
-// The drill through the page, on real brokers: kill the leader, see the election, the ISR and the way back, without
-// reloading. What the page says is held against what a client that nobody here wrote is told.
+// Kills a partition leader through the page on real brokers, and follows the election, the ISR change and the recovery
+// without reloading. What the page shows is compared with what kafkajs, an independent client, receives.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
@@ -9,7 +9,7 @@ import { ClusterPage } from './pages/cluster-page.ts';
 
 type App = { readonly url: string; readonly bootstrap: string };
 
-/** One app for both tests: the first one leaves all brokers running. */
+/** Both tests share one app. The first test leaves all brokers running. */
 const test = base.extend<object, { app: App }>({
   app: [
     async ({}, use) => {
@@ -32,7 +32,7 @@ const test = base.extend<object, { app: App }>({
 
 test.setTimeout(120_000);
 
-test('killing a leader through the page: new leader, higher epoch, smaller ISR, and the way back', async ({
+test('killing a leader shows a new leader, a higher epoch and a smaller ISR, and restarting it restores the ISR', async ({
   app,
   page,
 }) => {
@@ -57,7 +57,7 @@ test('killing a leader through the page: new leader, higher epoch, smaller ISR, 
   await expect.poll(() => cluster.leaderEpoch(row)).toBeGreaterThan(epoch);
   await expect(cluster.event(/ISR|in sync/i).first()).toBeVisible();
 
-  // A foreign client is told the same leader.
+  // kafkajs must see the same leader.
   const shown = Number(/^Broker (\d+)/.exec((await cluster.leader(row).getAttribute('aria-label')) ?? '')?.[1]);
   const admin = kafkaFor(app.bootstrap).admin();
   await admin.connect();
@@ -74,7 +74,7 @@ test('killing a leader through the page: new leader, higher epoch, smaller ISR, 
   await admin.disconnect();
 });
 
-test('a topic made on the page is there for any client, with Kafka’s own words when it can’t be', async ({
+test('a topic created on the page is visible to clients, and a duplicate name shows Kafka’s error', async ({
   app,
   page,
 }) => {
@@ -88,7 +88,7 @@ test('a topic made on the page is there for any client, with Kafka’s own words
   await expect(dialog).toBeHidden();
   const admin = kafkaFor(app.bootstrap).admin();
   await admin.connect();
-  // The broker that is asked may be a moment behind the one that the page looks through.
+  // The broker that kafkajs queries may lag briefly behind the one that the page uses.
   await expect.poll(() => admin.listTopics()).toContain('from-the-page');
   await admin.disconnect();
 

@@ -1,11 +1,11 @@
-// One walk through topics, configs, messages and segments on real brokers, held against what a client that nobody
-// here wrote is told.
+// Tests topics, configs, messages and segments on real brokers. What the page shows is compared with what kafkajs, an
+// independent client, receives.
 
 import { expect, test as base } from '@playwright/test';
 import { TestCluster } from '../support/cluster.ts';
 import { kafkaFor } from '../support/kafkajs.ts';
 
-/** One cluster for both: each test has a topic of its own. */
+/** Both tests share one cluster, and each uses its own topic. */
 const test = base.extend<object, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
@@ -19,7 +19,10 @@ const test = base.extend<object, { cluster: TestCluster }>({
 
 test.setTimeout(150_000);
 
-test('a replica that the page moves is where any client is told', async ({ cluster, page }) => {
+test('a reassignment made on the page is visible to clients, and its throttle is removed afterwards', async ({
+  cluster,
+  page,
+}) => {
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({
@@ -42,7 +45,7 @@ test('a replica that the page moves is where any client is told', async ({ clust
   };
   await expect.poll(told).toEqual({ replicas: [3, 2], isr: [2, 3] });
   await expect(dialog.getByRole('alert')).toHaveCount(0);
-  // The throttle goes with the move, whether or not anybody looks on.
+  // The throttle is removed when the reassignment ends, even if no page is open.
   await page.goto('about:blank');
   const throttled = async () => {
     const { resources } = await admin.describeConfigs({
@@ -59,7 +62,7 @@ test('a replica that the page moves is where any client is told', async ({ clust
   await admin.disconnect();
 });
 
-test('what the page creates, configures and writes, any client finds; and its bytes lie in a segment', async ({
+test('a topic, config and record created on the page are visible to clients, and the record is shown in its segment', async ({
   cluster,
   page,
 }) => {
@@ -69,7 +72,7 @@ test('what the page creates, configures and writes, any client finds; and its by
   await expect(dialog.getByRole('group', { name: 'Default configs' })).toContainText('retention.ms');
   await dialog.getByLabel('Name', { exact: true }).fill('shipments');
   await dialog.getByLabel('Replication factor').fill('4');
-  // Kafka's own words, before anything was sent for good.
+  // Validation shows Kafka's error before the form is submitted.
   await expect(dialog.getByRole('alert')).toContainText('INVALID_REPLICATION_FACTOR');
   await dialog.getByLabel('Replication factor').fill('3');
   await dialog.getByRole('button', { name: 'Create topic' }).click();

@@ -1,4 +1,4 @@
-// A schema registry that goes away and comes back, through the page: what is said of messages and of what one is about to send.
+// Tests how the message list and the Produce dialog behave while a schema registry is down and after it returns.
 
 import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,7 +8,7 @@ import { createTopic, kafkaFor } from '../support/kafkajs.ts';
 import { registerSchema } from '../support/schema-registry.ts';
 import { WorkspacesPage } from './pages/workspaces-page.ts';
 
-/** In front of a registry: it can be stopped while its cluster runs on. */
+/** An HTTP proxy in front of a registry. Closing it simulates a registry outage while the cluster keeps running. */
 class Door {
   readonly #target: string;
   #server: Server | null = null;
@@ -70,7 +70,7 @@ async function produce(page: Page, value: string): Promise<void> {
   await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
 }
 
-test('without its registry the page says what can’t be read or written, and goes on when it is back', async ({
+test('reports what cannot be decoded or encoded during a registry outage, and recovers afterwards', async ({
   cluster,
   door,
   page,
@@ -108,7 +108,7 @@ test('without its registry the page says what can’t be read or written, and go
   await refusal.getByRole('button', { name: 'Try again' }).click();
   await expect(refusal).toBeHidden();
   await expect(page.getByLabel('Value as')).toHaveValue('schema:orders-value');
-  // The schema is here: what is sent needs no registry.
+  // The schema is already loaded, so producing no longer needs the registry.
   await door.close();
   await produce(page, '{"city": "Rome"}');
   await page.keyboard.press('Escape');

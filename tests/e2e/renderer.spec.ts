@@ -1,5 +1,5 @@
-// The page against the fixture cluster: what it shows, what the keyboard does, what it says when things break.
-// The drill on real brokers is in its own spec; here nothing of the engine runs.
+// Tests the page against the fixture cluster: its content, keyboard handling and error states. The engine does not run
+// here. real-cluster.spec.ts covers real brokers.
 
 import { expect, test as base } from '@playwright/test';
 import type { Scenario } from '../../renderer/dev/fixture-world.ts';
@@ -23,7 +23,7 @@ const test = base.extend<Fixtures>({
     const complaints: string[] = [];
     page.on('pageerror', (error) => complaints.push(error.message));
     page.on('console', (message) => {
-      // That the host is out of reach is logged by the browser itself and can't be caught.
+      // The browser itself logs connection failures, and the page cannot suppress them.
       const unreachable = /WebSocket|net::ERR_/.test(message.text());
       if (message.type() === 'error' && !unreachable) complaints.push(message.text());
     });
@@ -43,10 +43,10 @@ test('a healthy cluster is shown with its address, brokers, leaders and groups',
   await expect(clusterPage.groups()).toContainText('demo-readers');
 });
 
-test.describe('half a day from UTC', () => {
+test.describe('in a time zone 12 hours or more from UTC', () => {
   test.use({ timezoneId: 'Pacific/Auckland' });
 
-  test('times are of the person’s zone, or of UTC if that is chosen', async ({ start, clusterPage, page }) => {
+  test('shows times in the local time zone, or in UTC when selected', async ({ start, clusterPage, page }) => {
     await clusterPage.open((await start('healthy')).url);
     const time = page.locator('time[datetime]').first();
     const inUtc = async (): Promise<string> =>
@@ -62,14 +62,17 @@ test.describe('half a day from UTC', () => {
   });
 });
 
-test('figures move without reloading', async ({ start, clusterPage }) => {
+test('figures update without a reload', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   const cell = clusterPage.leader(clusterPage.partition('orders', 0));
   const before = await cell.textContent();
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('killing a leader from its menu shows the loss, the election and the way back', async ({ start, clusterPage }) => {
+test('killing a leader from its menu shows the failure, the election and the recovery', async ({
+  start,
+  clusterPage,
+}) => {
   await clusterPage.open((await start('healthy')).url);
   const { topic, number } = await clusterPage.nameOf(clusterPage.partitionLedBy('orders', 2));
   const row = clusterPage.partition(topic, number);
@@ -77,7 +80,7 @@ test('killing a leader from its menu shows the loss, the election and the way ba
   await clusterPage.brokerAction(2, 'Kill');
 
   await expect(clusterPage.brokerHead(2)).toContainText('Killed');
-  // "leader down" first, and "offline" once another one leads: a slow browser may see only the second.
+  // The cell shows "leader down" first and "offline" after the election. A slow browser may see only the latter.
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/leader down|offline/);
   await expect(clusterPage.leader(row)).toHaveAccessibleName(/Broker [13]: leader/);
   await expect.poll(() => clusterPage.leaderEpoch(row)).toBe(epoch + 1);
@@ -90,7 +93,7 @@ test('killing a leader from its menu shows the loss, the election and the way ba
   await expect(clusterPage.replica(row, 2)).toHaveAccessibleName(/in sync/);
 });
 
-test('freezing the active controller moves the crown, and its event leads to its cause', async ({
+test('freezing the active controller shows its successor, and the event links to its cause', async ({
   start,
   clusterPage,
 }) => {
@@ -104,7 +107,7 @@ test('freezing the active controller moves the crown, and its event leads to its
   await expect(details).toContainText('Node 2 won the quorum election of epoch 5.');
 });
 
-test('a topic is created, refused with Kafka’s own error, and deleted after one question', async ({
+test('rejects a duplicate topic with Kafka’s error, creates a new one, and deletes it after confirmation', async ({
   start,
   clusterPage,
 }) => {
@@ -126,13 +129,16 @@ test('a topic is created, refused with Kafka’s own error, and deleted after on
   await expect(clusterPage.partition('audit', 1)).toBeHidden();
 });
 
-test('the filter finds partitions, says when there are none, and Escape clears it', async ({ start, clusterPage }) => {
+test('the partition filter finds matches, reports when there are none, and clears on Escape', async ({
+  start,
+  clusterPage,
+}) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.page.keyboard.press('/');
   await clusterPage.page.keyboard.type('pay 3');
   await expect(clusterPage.partition('payments', 3)).toBeVisible();
   await expect(clusterPage.partition('orders', 0)).toBeHidden();
-  // The address has it: a link opens the same partitions.
+  // The filter is part of the URL, so it survives a reload.
   await clusterPage.page.reload();
   await expect(clusterPage.partition('payments', 3)).toBeVisible();
   await expect(clusterPage.partition('orders', 0)).toBeHidden();
@@ -142,7 +148,7 @@ test('the filter finds partitions, says when there are none, and Escape clears i
   await expect(clusterPage.partition('orders', 0)).toBeVisible();
 });
 
-test('the whole drill works by keyboard', async ({ start, clusterPage }) => {
+test('a broker can be killed and its menus opened by keyboard alone', async ({ start, clusterPage }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.run('Kill broker 3');
   await expect(clusterPage.brokerHead(3)).toContainText('Killed');
@@ -157,7 +163,11 @@ test('the whole drill works by keyboard', async ({ start, clusterPage }) => {
   await expect(clusterPage.grid()).toBeFocused();
 });
 
-test('the palette does what the screen’s own buttons and a broker’s menu do', async ({ start, clusterPage, page }) => {
+test('the palette offers the actions of a broker’s menu and of the current screen', async ({
+  start,
+  clusterPage,
+  page,
+}) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.run('Cut off broker 2');
   await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Fault: ');
@@ -168,7 +178,7 @@ test('the palette does what the screen’s own buttons and a broker’s menu do'
   await expect(page.getByRole('menuitem', { name: /JSON lines/ })).toBeVisible();
 });
 
-test('the question mark tells what every key does', async ({ start, clusterPage, page }) => {
+test('the question mark key lists the keyboard shortcuts', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await page.keyboard.press('?');
   await expect(clusterPage.dialog()).toContainText('pause or resume the view');
@@ -185,7 +195,7 @@ test('truncated text is shown in full in a tooltip', async ({ start, clusterPage
   );
 });
 
-test('a tooltip follows what it tells of while it is read', async ({ start, clusterPage, page }) => {
+test('an open tooltip updates with the underlying figures', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('healthy')).url);
   await clusterPage.leader(clusterPage.partition('orders', 0)).hover();
   const tooltip = page.locator('[role=tooltip]');
@@ -195,7 +205,7 @@ test('a tooltip follows what it tells of while it is read', async ({ start, clus
   await expect(tooltip).toContainText('Log end');
 });
 
-test('figures of a busy cluster keep to their places', async ({ start, clusterPage, page }) => {
+test('the figures of a busy cluster do not overflow their containers', async ({ start, clusterPage, page }) => {
   await clusterPage.open((await start('large')).url);
   const latency = clusterPage
     .workload()
@@ -204,7 +214,7 @@ test('figures of a busy cluster keep to their places', async ({ start, clusterPa
     .locator('dd');
   await expect(latency).toHaveText(/^4\.2\s*s$/);
   expect(await latency.evaluate((figure) => figure.scrollWidth <= figure.clientWidth)).toBe(true);
-  // No number is cut in the middle: what has no room is left out as a whole, and told by the tooltip.
+  // Numbers are never truncated. Text that does not fit is omitted entirely and shown in the tooltip.
   const leads = clusterPage.brokerHead(1).getByText(/^leads/);
   await expect(leads).not.toHaveCSS('text-overflow', 'ellipsis');
   expect(await leads.evaluate((words) => words.scrollWidth <= words.clientWidth)).toBe(true);
@@ -213,17 +223,17 @@ test('figures of a busy cluster keep to their places', async ({ start, clusterPa
   await expect(page.locator('[role=tooltip]')).toContainText(/^leads [\d,]+ of [\d,]+ replicas/);
 });
 
-test('in a narrow window no action of the screen is out of reach', async ({ start, clusterPage, page }) => {
+test('the screen’s actions stay reachable in a narrow window', async ({ start, clusterPage, page }) => {
   await page.setViewportSize({ width: 1000, height: 700 });
   await clusterPage.open((await start('healthy')).url);
   await expect(page.getByRole('button', { name: 'Create topic' })).toBeInViewport({ ratio: 1 });
-  // Half a screen, or a page made twice as large: one gets there sideways.
+  // At half-screen width or 200 % zoom, the button is reached by scrolling horizontally.
   await page.setViewportSize({ width: 640, height: 500 });
   await page.getByRole('button', { name: 'Create topic' }).click();
   await expect(clusterPage.dialog()).toBeVisible();
 });
 
-test('a paused view stands still while the cluster goes on, and catches up', async ({ start, clusterPage }) => {
+test('a paused view holds back updates and catches up when resumed', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   await clusterPage.page.keyboard.press('Space');
@@ -237,7 +247,7 @@ test('a paused view stands still while the cluster goes on, and catches up', asy
   await expect(cell).not.toHaveText(before ?? '');
 });
 
-test('a lost connection is said, counted down and mended', async ({ start, clusterPage }) => {
+test('reports a lost connection and reconnects', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.open(server.url);
   server.disconnect(true);
@@ -248,7 +258,7 @@ test('a lost connection is said, counted down and mended', async ({ start, clust
   await expect(clusterPage.page.getByRole('alert')).toBeHidden();
 });
 
-test('a missed delta is noticed and healed by a new snapshot', async ({ start, clusterPage }) => {
+test('recovers from a missed delta by loading a new snapshot', async ({ start, clusterPage }) => {
   const server = await start('empty');
   await clusterPage.open(server.url);
   await expect(clusterPage.matrix()).toContainText('No topics yet');
@@ -258,13 +268,13 @@ test('a missed delta is noticed and healed by a new snapshot', async ({ start, c
   await expect(clusterPage.partition('missed', 0)).toBeVisible();
 });
 
-test('a wrong token is explained instead of tried for ever', async ({ start, clusterPage }) => {
+test('reports a wrong token instead of retrying forever', async ({ start, clusterPage }) => {
   const server = await start('healthy');
   await clusterPage.page.goto(server.url.replace('token=fixture', 'token=old'));
   await expect(clusterPage.page.getByRole('alert')).toContainText('The engine refused this page');
 });
 
-test('ten thousand partitions: few rows exist, the grid says how many there are, End reaches the last', async ({
+test('with 10,000 partitions, the grid renders few rows, reports the full row count, and End reaches the last row', async ({
   start,
   clusterPage,
 }) => {
@@ -276,13 +286,13 @@ test('ten thousand partitions: few rows exist, the grid says how many there are,
   await expect(clusterPage.partition('stream.199', 49)).toBeVisible();
 });
 
-test('axe finds a text that is too pale', async ({ page }) => {
+test('the accessibility check detects low-contrast text', async ({ page }) => {
   await page.setContent('<main><h1 style="color: #999; background: #fff">Pale</h1></main>');
   await expect(expectAccessible(page)).rejects.toThrow('color-contrast at h1');
 });
 
-test('axe finds nothing in either theme', async ({ start, clusterPage, page }) => {
-  // Two readings of a page of a thousand elements, and of what lies over it.
+test('the Cluster screen has no axe violations in either theme', async ({ start, clusterPage, page }) => {
+  // axe is slow here: it checks about a thousand elements and each overlay in both themes.
   test.setTimeout(240_000);
   const server = await start('healthy');
   await clusterPage.open(server.url);
@@ -319,7 +329,7 @@ for (const [scenario, words] of [
   ['failed', 'port 19093 is taken'],
   ['silent', 'Loading the cluster'],
 ] as const) {
-  test(`the ${scenario} state says what is going on, and axe finds nothing`, async ({ start, clusterPage, page }) => {
+  test(`the ${scenario} state is explained and has no axe violations`, async ({ start, clusterPage, page }) => {
     await clusterPage.page.goto((await start(scenario)).url);
     await expect(page.getByRole('main')).toContainText(words);
     await expectAccessible(page, scenario, null);

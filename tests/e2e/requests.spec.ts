@@ -1,5 +1,5 @@
-// The Requests screen on real brokers, with a producer that nobody here wrote: it appears, what it sends is taken apart,
-// and when its leader changes the screen shows the refusal, what clients do about it, and the next attempt.
+// Tests the Requests screen on real brokers with a kafkajs producer: the client is listed, its requests are decoded,
+// and after a leader change the screen shows the error, how clients react to it, and the retry.
 
 import { expect, test as base } from '@playwright/test';
 import { electLeadersApi } from '../../main/wire/protocol/messages/elect-leaders.ts';
@@ -12,7 +12,7 @@ const topic = 'parcels';
 
 type Sender = { stop(): Promise<void> };
 
-/** One cluster for all: each test leaves its brokers running and in sync. */
+/** All tests share one cluster, so each must leave the brokers running and in sync. */
 const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
   cluster: [
     async ({}, use) => {
@@ -32,7 +32,7 @@ const test = base.extend<{ sender: Sender }, { cluster: TestCluster }>({
 
 test.setTimeout(150_000);
 
-/** One record after another, each waiting for the one before. */
+/** Starts a producer that sends one record at a time, waiting for each acknowledgement. */
 async function startSender(bootstrap: string, clientId = 'parcel-service'): Promise<Sender> {
   const producer = kafkaFor(bootstrap, clientId).producer();
   await producer.connect();
@@ -60,13 +60,13 @@ const allInSync = (cluster: TestCluster) =>
 const leaderOf = async (cluster: TestCluster): Promise<number> =>
   (await cluster.status()).partitions.find((each) => each.topic === topic)?.leader ?? -1;
 
-test('a foreign producer is seen, its requests are taken apart, and a new leader shows as refusal and retry', async ({
+test('lists an external producer, decodes its requests, and shows a leader change as an error and a retry', async ({
   cluster,
   page,
   sender,
 }) => {
   void sender;
-  // The pointer may rest where the list will be: that holds back what comes later, not all there is.
+  // Hovering over the list holds back new rows, but must not hold back the initial ones.
   await page.mouse.move(640, 600);
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
   const clients = page.getByRole('grid', { name: 'Clients' });
@@ -88,7 +88,8 @@ test('a foreign producer is seen, its requests are taken apart, and a new leader
   await expect(details.getByRole('region', { name: /^Bytes of the answer/ })).toBeVisible();
   await expectAccessible(page);
 
-  // The leader dies, and comes back as a follower; then it is given the partition back under the producer's hands.
+  // Kill the leader and restart it as a follower. A preferred election then moves leadership back while the producer is
+  // writing.
   const first = await leaderOf(cluster);
   await cluster.broker('kill', first);
   await expect.poll(() => leaderOf(cluster)).not.toBe(first);
@@ -117,7 +118,10 @@ test('a foreign producer is seen, its requests are taken apart, and a new leader
   await expect(requests.getByRole('img', { name: 'tried again' }).first()).toBeVisible();
 });
 
-test('what brokers ask each other is behind a switch, and pausing ends the recording', async ({ cluster, page }) => {
+test('inter-broker requests are shown only when enabled, and pausing stops the recording', async ({
+  cluster,
+  page,
+}) => {
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
   const clients = page.getByRole('grid', { name: 'Clients' });
   const requests = page.getByRole('grid', { name: 'Requests, newest first' });
@@ -128,12 +132,12 @@ test('what brokers ask each other is behind a switch, and pausing ends the recor
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('Paused: nothing is recorded')).toBeVisible();
   const count = await requests.getAttribute('aria-rowcount');
-  // Brokers go on meanwhile: each answers for the status, and beats its heart.
+  // Let time pass in which the brokers handle status requests and heartbeats.
   for (let round = 0; round < 3; round++) await cluster.status();
   expect(await requests.getAttribute('aria-rowcount')).toBe(count);
 });
 
-test('a message is held, says what its sender does meanwhile, and goes on or breaks its connection', async ({
+test('holds a request, explains what its sender does meanwhile, and releases or drops it', async ({
   cluster,
   page,
   sender,
@@ -145,7 +149,7 @@ test('a message is held, says what its sender does meanwhile, and goes on or bre
   await page.getByRole('button', { name: 'Hold a message' }).click();
   const dialog = page.getByRole('dialog', { name: 'Hold a message' });
   await dialog.getByLabel('From').selectOption('parcel-service');
-  // The only one that it writes to.
+  // The dialog preselects the only broker that this client writes to.
   await expect(dialog.getByLabel('To')).toHaveValue(`${await leaderOf(cluster)}`);
   await dialog.getByRole('button', { name: 'Hold the next one' }).click();
   await expect(held.getByText(/^Produce from parcel-service to broker \d for parcels-0$/)).toBeVisible();
@@ -153,7 +157,7 @@ test('a message is held, says what its sender does meanwhile, and goes on or bre
   await expect(held.getByRole('treeitem', { name: 'name parcels' })).toBeVisible();
   await expectAccessible(page);
   await held.getByRole('button', { name: 'Release' }).click();
-  // What came of it stays to be read, and has the keyboard.
+  // The outcome stays on screen and takes the keyboard focus.
   await expect(held).toContainText(/was released after .*parcel-service asked broker \d for Produce/);
   await expect(held).toBeFocused();
   await held.getByRole('button', { name: 'Close the held message' }).click();
@@ -161,14 +165,15 @@ test('a message is held, says what its sender does meanwhile, and goes on or bre
   const rows = requests.getByRole('row', { name: /Produce.*parcels-0/ });
   await rows.first().click();
 
-  // The next one like the chosen one, from its details; dropped, its sender finds the connection broken and tries again.
+  // Hold the next request of the same kind from the details panel. Dropping it closes the connection, and the sender
+  // retries.
   const details = page.getByRole('complementary', { name: 'Chosen request' });
   await details.getByRole('button', { name: 'Hold the next' }).click();
   await held.getByRole('button', { name: 'Drop' }).click();
   await expect(held).toContainText(/was dropped after .*parcel-service asked broker \d for Produce.*: ok/);
 });
 
-test('two clients are laid side by side under the same fault', async ({ cluster, page, sender }) => {
+test('compares how two clients react to the same fault', async ({ cluster, page, sender }) => {
   void sender;
   const other = await startSender(cluster.ready.bootstrap, 'invoice-service');
   await page.goto(`${cluster.ready.uiUrl ?? ''}#/requests`);
@@ -183,7 +188,8 @@ test('two clients are laid side by side under the same fault', async ({ cluster,
   await comparison.getByRole('combobox', { name: 'since' }).selectOption({ index: 0 });
   for (const name of ['parcel-service', 'invoice-service']) {
     const steps = comparison.getByRole('list', { name: new RegExp(`^Steps of ${name}`) }).getByRole('listitem');
-    // What it asked the dead one nobody can tell; then it looks for the new leader, and is well again.
+    // Requests to the dead broker are not recorded. The visible steps are the metadata refresh and a successful
+    // Produce.
     await expect(steps.filter({ hasText: 'Metadata' }).first()).toBeVisible();
     await expect(steps.last()).toContainText(/Produce to broker \d.*ok/);
   }

@@ -1,4 +1,5 @@
-// Values that are typed as a form: it and the JSON beside it are the same value, whoever changed it last.
+// Tests entering a value in a schema-based form. The form and the JSON editor must show the same value, whichever was
+// edited last.
 
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -27,7 +28,7 @@ async function openProduce(page: Page, url: string, topic: string): Promise<Loca
   return page.getByRole('dialog', { name: `Produce to ${topic}` });
 }
 
-test('a form and the JSON of a value are the same', async ({ page }) => {
+test('the form and the JSON editor of a value stay in sync', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
@@ -50,7 +51,7 @@ test('a form and the JSON of a value are the same', async ({ page }) => {
     await field('address.city').fill('Zürich');
     await form.getByRole('button', { name: 'Item of tags' }).click();
     await field('tags[0]').fill('new');
-    // Enter is the next item, not the button that sends.
+    // Enter adds the next item instead of submitting the dialog.
     await field('tags[0]').press('Enter');
     await expect(field('tags[1]')).toBeFocused();
     await form.getByRole('combobox', { name: 'Type of note' }).selectOption('string');
@@ -81,7 +82,7 @@ test('a form and the JSON of a value are the same', async ({ page }) => {
   }
 });
 
-test('without a registry messages are written by a pasted schema', async ({ page }) => {
+test('encodes messages with a pasted schema when there is no registry', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1');
   try {
     await createTopic(kafkaFor(cluster.ready.bootstrap), 'plain', 1, 1);

@@ -1,4 +1,4 @@
-// Messages of the three schema formats through the page: produced from JSON, read back, filtered, exported.
+// Produces, reads, filters and exports Avro, Protobuf and JSON Schema messages through the page.
 
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
@@ -34,7 +34,7 @@ const json = JSON.stringify({
 async function openProduce(page: Page, topic: string): Promise<Locator> {
   await page.getByRole('button', { name: 'Produce' }).first().click();
   const dialog = page.getByRole('dialog', { name: `Produce to ${topic}` });
-  // Its schemas are there: the plain editor has given way to theirs.
+  // Wait until the schemas have loaded and the schema editor has replaced the plain one.
   await expect(dialog.getByRole('button', { name: 'Insert example' }).first()).toBeVisible();
   return dialog;
 }
@@ -45,7 +45,7 @@ async function produce(dialog: Locator, value: string): Promise<void> {
   await expect(dialog.getByText(/^Partition 0, offset \d+, in/)).toBeVisible();
 }
 
-/** Reads, filters and exports what was produced: `kept` fits the expression, `other` does not. */
+/** Reads, filters and exports the produced messages. `kept` matches the expression and `other` does not. */
 async function expectReadable(page: Page, expression: string, kept: string, other: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).first().click();
   for (const text of [kept, other]) await expect(page.getByRole('row', { name: text })).toBeVisible();
@@ -66,7 +66,7 @@ async function expectReadable(page: Page, expression: string, kept: string, othe
   await dialog.getByRole('button', { name: 'Close' }).first().click();
 }
 
-test('messages of three formats are produced, read, filtered and exported', async ({ page }) => {
+test('produces, reads, filters and exports Avro, Protobuf and JSON Schema messages', async ({ page }) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     const [ui, registry] = [cluster.ready.uiUrl ?? '', cluster.ready.schemaRegistryUrl ?? ''];
@@ -80,7 +80,7 @@ test('messages of three formats are produced, read, filtered and exported', asyn
     await page.goto(`${ui}#/messages/orders`);
     const orders = await openProduce(page, 'orders');
     const value = orders.getByRole('textbox', { name: 'Value' });
-    // One for the key, and one for the value, whose schema may come later.
+    // There is one button for the key and one for the value, whose schema may load later.
     const examples = orders.getByRole('button', { name: 'Insert example' });
     await expect(examples).toHaveCount(2);
     await examples.last().click();
@@ -111,7 +111,7 @@ test('messages of three formats are produced, read, filtered and exported', asyn
       '{"id":7,"city":"Oslo","paid_at":"2026-01-31T12:00:00.000Z"}',
     );
 
-    // The header that names the schema goes with the value.
+    // "Produce again" keeps the header that identifies the value's schema.
     await page.getByRole('row', { name: '{"id":5,"reason":"broken"}' }).click();
     await page.getByRole('button', { name: /Produce again/ }).click();
     const refund = page.getByRole('dialog', { name: 'Produce to payments' });
@@ -130,7 +130,7 @@ test('messages of three formats are produced, read, filtered and exported', asyn
     await produce(parcels, '{"id": 6, "status": "new"}');
     await expectReadable(page, 'value.id < 6', '{"id":5,"status":"sent"}', '{"id":6,"status":"new"}');
 
-    // Once more, with one field changed: the form shows it as its schema reads it.
+    // "Produce again" shows the value decoded with its schema, ready for editing.
     await page.getByRole('row', { name: '{"id":5,"status":"sent"}' }).click();
     await page.getByRole('button', { name: /Produce again/ }).click();
     const again = page.getByRole('dialog', { name: 'Produce to parcels' });

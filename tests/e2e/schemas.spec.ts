@@ -1,5 +1,5 @@
-// The schema registry of a local cluster through the page: schemas registered with a check before, versions with their
-// changes in words, and messages read by the schema that they name.
+// Tests a local cluster's schema registry through the page: the compatibility check before registration, the
+// description of changes between versions, and decoding messages by their schema id.
 
 import { expect, test } from '@playwright/test';
 import { expectAccessible } from '../support/accessible.ts';
@@ -10,7 +10,9 @@ const avro = (...fields: object[]) => JSON.stringify({ type: 'record', name: 'Or
 const id = { name: 'id', type: 'long' };
 const note = { name: 'note', type: 'string' };
 
-test('a schema is registered, changed, refused, and read from messages', async ({ page }) => {
+test('registers and evolves a schema, rejects an incompatible version, and decodes messages with it', async ({
+  page,
+}) => {
   const cluster = await TestCluster.up('--ui', '--ephemeral', '--brokers', '1', '--schema-registry');
   try {
     await page.goto(`${cluster.ready.uiUrl ?? ''}#/schemas`);
@@ -46,7 +48,7 @@ test('a schema is registered, changed, refused, and read from messages', async (
     await createTopic(kafka, 'orders', 1, 1);
     const producer = kafka.producer();
     await producer.connect();
-    // A zero, schema id 2, then 5 and "hi" in Avro's binary form.
+    // Magic byte 0, schema id 2, then 5 and "hi" in Avro's binary encoding.
     const short = Buffer.from('00000000020a046869', 'hex');
     const long = Buffer.concat([Buffer.from('00000000020ad00f', 'hex'), Buffer.alloc(1000, 'x')]);
     await producer.send({ topic: 'orders', messages: [{ value: short }, { value: long }] });

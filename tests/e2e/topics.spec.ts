@@ -1,5 +1,5 @@
-// Topics, partitions down to the byte, and messages, against the fixture cluster: what is shown, what can be changed,
-// what Kafka would refuse, and that every screen passes axe.
+// Tests the topic, partition and message screens against the fixture cluster: their content, editing, Kafka's
+// validation errors, and accessibility with axe.
 
 import { expect, test as base } from '@playwright/test';
 import { type FixtureServer, startFixtureServer } from '../../renderer/dev/fixture-server.ts';
@@ -22,7 +22,7 @@ const test = base.extend<{ server: FixtureServer; open: (place: string) => Promi
   },
 });
 
-test('the frame leads everywhere by rail, keys, palette and address, and back', async ({ page, open }) => {
+test('navigates by URL, keyboard shortcut, history, palette and navigation rail', async ({ page, open }) => {
   await open('#/topics?filter=pay');
   const topics = page.getByRole('grid', { name: 'Topics' });
   await expect(topics.getByRole('row', { name: /payments/ })).toBeVisible();
@@ -40,7 +40,7 @@ test('the frame leads everywhere by rail, keys, palette and address, and back', 
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toBeVisible();
 });
 
-test('topics are sorted and opened by keyboard; a dead broker marks what it leaves short', async ({
+test('sorts topics, opens one by keyboard, and marks under-replicated topics when a broker dies', async ({
   page,
   open,
   server,
@@ -64,7 +64,7 @@ test('topics are sorted and opened by keyboard; a dead broker marks what it leav
   ).toBeVisible();
 });
 
-test('a config shows where it comes from, is refused in Kafka’s words while typing, and is overridden and given back', async ({
+test('a config shows its source, is validated with Kafka’s message while typing, and can be overridden and reverted', async ({
   page,
   open,
 }) => {
@@ -86,7 +86,7 @@ test('a config shows where it comes from, is refused in Kafka’s words while ty
   await expect(page.getByRole('button', { name: 'Save' })).toBeDisabled();
 });
 
-test('who comes back to a screen finds it as it was, also while nobody answers', async ({ page, open, server }) => {
+test('returning to a screen shows its previous data even while disconnected', async ({ page, open, server }) => {
   await open('#/topics/orders?tab=configs');
   const config = page
     .getByRole('grid', { name: 'Configs of orders' })
@@ -99,7 +99,7 @@ test('who comes back to a screen finds it as it was, also while nobody answers',
   await expect(config).toBeVisible();
 });
 
-test('beside a batch the list gives up columns instead of cutting them', async ({ page, open }) => {
+test('the batch list drops columns instead of overflowing when a batch’s details are open', async ({ page, open }) => {
   await open('#/topics/orders/1');
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   const producer = batches.getByRole('columnheader', { name: 'Producer' });
@@ -112,10 +112,7 @@ test('beside a batch the list gives up columns instead of cutting them', async (
   expect(isCut).toBe(false);
 });
 
-test('a partition is taken apart: segments, index lookups, batches, and bytes beside their meaning', async ({
-  page,
-  open,
-}) => {
+test('the partition page shows segments, index lookups, batches, and annotated bytes', async ({ page, open }) => {
   await open('#/topics/orders/1');
   const batches = page.getByRole('grid', { name: /Batches of segment/ });
   await batches.getByRole('row').nth(3).click();
@@ -152,7 +149,7 @@ test('a partition is taken apart: segments, index lookups, batches, and bytes be
   await expect(page.getByRole('grid', { name: /Producers of/ })).toContainText('1001');
 });
 
-test('replicas are moved by hand: weighed before, followed, done', async ({ page, open }) => {
+test('a manual reassignment shows a preview, its progress and its completion', async ({ page, open }) => {
   await open('#/topics/inventory.changes');
   await page.getByRole('button', { name: 'Actions for topic inventory.changes' }).click();
   await page.getByRole('menuitem', { name: 'Move replicas…' }).click();
@@ -170,7 +167,7 @@ test('replicas are moved by hand: weighed before, followed, done', async ({ page
   await expect(leaders.getByRole('option')).toHaveCount(wanted);
 });
 
-test('topics are selected for what is done to several: a plan across them, and deletion', async ({ page, open }) => {
+test('selected topics can be reassigned or deleted together', async ({ page, open }) => {
   await open('#/topics');
   const topics = page.getByRole('grid', { name: 'Topics' });
   await topics.getByLabel('Select orders', { exact: true }).check();
@@ -193,7 +190,10 @@ test('topics are selected for what is done to several: a plan across them, and d
   await expect(topics.getByRole('row', { name: /^orders/ })).toHaveCount(0);
 });
 
-test('what scans a log is asked for once, however often the figures move', async ({ page, open }) => {
+test('the compaction forecast, which scans the log, is requested only once across cluster updates', async ({
+  page,
+  open,
+}) => {
   let asked = 0;
   let deltas = 0;
   page.on('websocket', (socket) => {
@@ -207,12 +207,15 @@ test('what scans a log is asked for once, however often the figures move', async
   expect(asked).toBe(1);
 });
 
-test('a partition says what retention will take and what a cleaning would leave', async ({ page, open }) => {
+test('the partition forecast shows what retention will delete and what compaction would keep', async ({
+  page,
+  open,
+}) => {
   await open('#/topics/orders/0?tab=forecast');
   const segments = page.getByRole('grid', { name: 'Segments and retention' });
   await expect(segments.getByRole('row', { name: /in \d.*|at the next check/ }).first()).toBeVisible();
   await page.getByRole('button', { name: 'in 7 d' }).click();
-  // All three segments are younger than two days, the retention that is set here.
+  // All three segments are within the topic's retention of two days now, and past it in seven days.
   await expect(page.getByText(/Gone in 7 d/)).toBeVisible();
   await expect(page.getByText('3 segments', { exact: false }).first()).toBeVisible();
   const records = page.getByRole('grid', { name: 'Records and compaction' });
@@ -220,7 +223,7 @@ test('a partition says what retention will take and what a cleaning would leave'
   await expectAccessible(page, 'forecast');
 });
 
-test('messages are searched by text and expression, read in full, and exported as shown', async ({ page, open }) => {
+test('opens a message’s details, filters messages by expression, and exports them', async ({ page, open }) => {
   await open('#/messages/orders');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });
   await grid.getByRole('row').nth(2).click();
@@ -242,7 +245,7 @@ test('messages are searched by text and expression, read in full, and exported a
     if (texts.length === 0) return 0;
     return Math.min(...texts.map((text) => Number(/"amount":(\d+)/.exec(text)?.[1])));
   };
-  // What was there before the filter goes when the first answer comes.
+  // The unfiltered rows remain until the first filtered response arrives.
   await expect.poll(smallest).toBeGreaterThan(850);
 
   const download = page.waitForEvent('download');
@@ -251,7 +254,7 @@ test('messages are searched by text and expression, read in full, and exported a
   expect((await download).suggestedFilename()).toBe('orders.ndjson');
 });
 
-test('a live view follows, pauses while the log goes on, and shows what was produced here', async ({ page, open }) => {
+test('a live view follows the log, can be paused, and shows a message produced on the page', async ({ page, open }) => {
   await open('#/messages/inventory.changes?from=live');
   const grid = page.getByRole('grid', { name: 'Messages of inventory.changes' });
   await expect(grid.getByRole('row').nth(3)).toBeVisible();
@@ -274,7 +277,7 @@ test('a live view follows, pauses while the log goes on, and shows what was prod
   await expect(grid.getByRole('row', { name: /greeting/ })).toBeVisible();
 });
 
-test('what was produced here stands in the list at once, and what came since is counted', async ({
+test('a message produced on the page is listed immediately, and Refresh counts newer messages', async ({
   page,
   open,
   server,
@@ -299,7 +302,7 @@ test('what was produced here stands in the list at once, and what came since is 
   await expect(page.getByRole('button', { name: /^Refresh \([\d,]+ new\)$/ })).toBeVisible();
 });
 
-test('from a search the keyboard goes on into the list, and from nowhere too', async ({ page, open }) => {
+test('keyboard focus moves into the list from the search box, and when nothing has focus', async ({ page, open }) => {
   await open('#/topics');
   await expect(page.getByRole('grid', { name: 'Topics' })).toBeVisible();
   await page.keyboard.press('/');
@@ -321,7 +324,7 @@ test('from a search the keyboard goes on into the list, and from nowhere too', a
   await expect(page.getByRole('heading', { name: 'billing' })).toBeVisible();
 });
 
-test('comfortable rows are higher in every list', async ({ page, open }) => {
+test('the comfortable density makes rows 8 pixels taller', async ({ page, open }) => {
   await open('#/topics');
   const row = page.getByRole('grid', { name: 'Topics' }).getByRole('row', { name: /orders/ });
   const compact = (await row.boundingBox())?.height ?? 0;
@@ -331,7 +334,7 @@ test('comfortable rows are higher in every list', async ({ page, open }) => {
   await expect.poll(async () => (await row.boundingBox())?.height).toBe(compact + 8);
 });
 
-test('Escape closes what is on top: the dialog first, then the details', async ({ page, open }) => {
+test('Escape closes the dialog first, then the details panel', async ({ page, open }) => {
   await open('#/messages/orders');
   await page.getByRole('grid', { name: 'Messages of orders' }).getByRole('row').nth(2).click();
   const details = page.getByRole('complementary', { name: 'Chosen message' });
@@ -344,7 +347,7 @@ test('Escape closes what is on top: the dialog first, then the details', async (
   await expect(details).toBeHidden();
 });
 
-test('a row that is looked at stays the same one in its place while hundreds come in above it', async ({
+test('a scrolled live view keeps its rows in place while hundreds of messages arrive above them', async ({
   page,
   open,
 }) => {
@@ -365,11 +368,8 @@ test('a row that is looked at stays the same one in its place while hundreds com
   expect(await seen.boundingBox()).toEqual(before);
 });
 
-test('a live row that one picked at the top stays there to be read, and there is a way back to the newest', async ({
-  page,
-  open,
-}) => {
-  // Few enough that the picked one is not among those that leave the view.
+test('a selected live row stays in view, and “To the newest” returns to the top', async ({ page, open }) => {
+  // The filter keeps the row count low enough that the selected row is not evicted.
   await open('#/messages/orders?from=live&text=customer-11');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });
   const rowCount = async () => Number(await grid.getAttribute('aria-rowcount'));
@@ -386,7 +386,7 @@ test('a live row that one picked at the top stays there to be read, and there is
   await expect(grid.locator('[aria-rowindex="2"]')).toBeInViewport();
 });
 
-test('a search that finds nothing among the newest says what it left out, and looks further back', async ({
+test('a search without matches reports the older records it skipped and can search further back', async ({
   page,
   open,
 }) => {

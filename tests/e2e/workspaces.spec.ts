@@ -1,5 +1,5 @@
-// Workspaces through the page, on real brokers: made, started, used by a client that nobody here wrote, stopped,
-// duplicated with data, reset, deleted; and that nothing of one cluster is shown for another.
+// Tests managing clusters through the page on real brokers: creating, starting, producing with kafkajs, stopping,
+// duplicating with data, resetting and deleting. One cluster's data must never be shown for another.
 
 import { spawn } from 'node:child_process';
 import { expect, test as base } from '@playwright/test';
@@ -37,11 +37,11 @@ async function endOf(bootstrap: string, topic: string): Promise<number> {
   return offsets.reduce((sum, { high }) => sum + Number(high), 0);
 }
 
-test('a cluster is made, used, stopped, duplicated with its data, reset and deleted', async ({ url, page }) => {
+test('creates, uses, stops, duplicates, resets and deletes a cluster', async ({ url, page }) => {
   const clusters = new WorkspacesPage(page);
   await clusters.open(url);
 
-  // Kafka's validation while one types; then made and started.
+  // Broker configs are validated while typing, with Kafka's messages.
   await page.getByRole('button', { name: 'Create cluster' }).click();
   const form = clusters.dialog();
   await form.getByLabel('Name').fill('Orders dev');
@@ -66,7 +66,7 @@ test('a cluster is made, used, stopped, duplicated with its data, reset and dele
   await expect(page).toHaveURL(/#\/@orders-dev\/cluster$/);
   await expect(page.getByRole('grid', { name: 'Partitions by broker' })).toContainText('invoices');
 
-  // The other cluster does not know the topic.
+  // The topic must not appear in the other cluster.
   await page.getByRole('button', { name: /switch to another/ }).click();
   await page.getByRole('menuitem', { name: /^Ephemeral cluster/ }).click();
   await expect(page.getByRole('banner')).toContainText('local, ephemeral');
@@ -106,7 +106,7 @@ test('a cluster is made, used, stopped, duplicated with its data, reset and dele
   await expect(clusters.row('Orders dev copy')).toHaveCount(0);
 });
 
-test('settings travel as a file; a stopped cluster says so on its screens and starts from there', async ({
+test('imports and exports cluster settings, and starts a stopped cluster from one of its screens', async ({
   url,
   page,
 }) => {

@@ -1,6 +1,7 @@
-// `npm run onboarding`: a new user with a clock, from `npm start` to "I killed a leader and understood what happened".
-// Walks as the page leads: the first drill with its questions and its verdict, then a leader killed by hand. Prints each
-// step with its time, with --write-docs into docs/reports/onboarding.md; ends with an error when the way is longer than it may be. Needs a Chromium.
+// `npm run onboarding` times a new user's path from `npm start` to killing a leader and understanding the result. It
+// follows the page's guidance: the first drill with its questions and verdict, then a manual broker kill. It prints
+// each step with its time, and --write-docs saves the table in docs/reports/onboarding.md. It fails if the path exceeds
+// its time limits. Requires Chromium.
 
 import { spawn } from 'node:child_process';
 import { chromium, type Page } from '@playwright/test';
@@ -10,7 +11,7 @@ import { writeFigures } from '../support/reports.ts';
 
 const understoodMsMax = 120_000;
 const drillMsMax = 60_000;
-/** What a person takes to read and decide, beside what the app takes: a glance, a sentence, a question. */
+/** Estimated time that a user needs to read one sentence or answer one question, added to the app's own time. */
 const readingMs = 2_500;
 
 const beganMs = performance.now();
@@ -59,7 +60,7 @@ try {
 } finally {
   await browser.close();
   const ended = new Promise((resolve) => app.on('exit', resolve));
-  // npm, the start script and the app are one group of ours.
+  // npm, the start script and the app share the process group that this script created.
   if (app.pid !== undefined) process.kill(-app.pid, 'SIGTERM');
   await ended;
 }

@@ -1,5 +1,5 @@
-// Programs with a known weakness, and sound ones, in the languages and with the clients that people use. What they need is
-// installed into a cache directory; what can't be had there is NotHere.
+// Sample programs for `highwater probe`, both correct and with known defects, in common languages and clients. Their
+// dependencies are installed into a cache directory. A missing prerequisite throws NotHere.
 
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export type KnownProgram = {
   readonly client: keyof typeof commands;
   readonly way: string;
   readonly promise: DeliveryGuarantee;
-  /** Null: there is nothing to find. */
+  /** The cause that the probe must find, or null if the program is correct. */
   readonly cause: string | null;
 };
 

@@ -1,4 +1,4 @@
-// npm run probes: programs with a known weakness, and sound ones, each probed; what is found must be what is known.
+// `npm run probes` probes every sample program and checks that the findings match its known defect, if it has one.
 
 import { spawn } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
@@ -46,7 +46,7 @@ function probed(args: readonly string[]): Promise<ProbeReport> {
 const cache = resolve(values.cache);
 mkdirSync(cache, { recursive: true });
 let wrong = 0;
-/** By client, way and promise. */
+/** A row is identified by its client, program variant and delivery guarantee. */
 const keyColumns = 3;
 const rows = rowsIn('probes', keyColumns);
 for (const program of knownPrograms.filter(({ client, way }) => `${client} ${way}`.includes(values.only))) {

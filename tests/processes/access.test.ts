@@ -1,5 +1,5 @@
-// Access control on real brokers: entries by a client that nobody here wrote, refusals to whoever they don't name, a
-// cluster that goes on working for itself, and settings with which it could not.
+// Tests ACLs on real brokers: entries created with kafkajs, denial of other principals, the cluster's own internal
+// traffic, and settings that would lock the nodes out.
 
 import kafkajs, { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import { eventually, highwater, TestCluster } from '../support/cluster.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
-// Node does not see that the package exports these, too.
+// Node's CommonJS interop does not detect these as named exports.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -31,7 +31,10 @@ afterAll(async () => {
   await cluster.down();
 });
 
-/** What the controller answers when a broker passes on alice's CreateTopics. */
+/**
+ * Sends CreateTopics to the controller in an Envelope on behalf of user `name`, as a forwarding broker would, and
+ * returns the error code.
+ */
 async function createAs(name: string, topic: string): Promise<number> {
   const request = { topics: [{ name: topic, numPartitions: 1, replicationFactor: 3 }], timeoutMs: 5000 };
   const { chunks } = encodeRequest(createTopicsApi, createVersion, { correlationId: 1, clientId: 'test' }, request);
@@ -62,7 +65,7 @@ const entry = {
   permissionType: AclPermissionTypes.ALLOW,
 };
 
-test('the cluster works for itself and for its super user', async () => {
+test('with an authorizer, replication works and the super user can produce and consume', async () => {
   await createTopic(kafka, 'plain', 2);
   const producer = await durableProducer(kafka);
   await producer.send({ topic: 'plain', acks: -1, messages: [{ value: 'one' }, { value: 'two' }] });
@@ -71,7 +74,7 @@ test('the cluster works for itself and for its super user', async () => {
   expect(read.map(({ value }) => value).sort()).toEqual(['one', 'two']);
 });
 
-test('an entry lets its principal do what it names, from its host, until it is deleted', async () => {
+test('an ACL allows only its principal and its resources, until it is deleted', async () => {
   expect(await createAs('alice', 'orders-1')).toBe(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
   const admin = kafka.admin();
   await admin.connect();
@@ -85,7 +88,7 @@ test('an entry lets its principal do what it names, from its host, until it is d
   await admin.disconnect();
 });
 
-test('entries are there again after a broker was killed, on that broker, too', async () => {
+test('ACLs survive a broker kill and restart', async () => {
   const admin = kafka.admin();
   await admin.connect();
   await admin.createAcls({ acl: [entry] });
@@ -101,7 +104,7 @@ test('entries are there again after a broker was killed, on that broker, too', a
   await own.disconnect();
 });
 
-test('a cluster whose nodes could not speak to each other says so and does not start', async () => {
+test('refuses to start when super.users would lock the nodes out', async () => {
   const failed = await highwater(
     'up',
     '--ephemeral',
@@ -118,7 +121,7 @@ test('a cluster whose nodes could not speak to each other says so and does not s
   expect(failed.stderr + failed.stdout).toContain('super.users does not name User:ANONYMOUS');
 });
 
-test('two users that log in have what their entries give them, and no more', async () => {
+test('authenticated users can do exactly what their ACLs allow', async () => {
   const secured = await TestCluster.up(
     '--ephemeral',
     '--config',

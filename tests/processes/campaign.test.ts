@@ -1,10 +1,10 @@
-// A short campaign: random kills, freezes, stops, cuts and power losses on real brokers under load. `npm run campaign`
-// runs it for minutes.
+// A short fault campaign: random kills, freezes, stops, network cuts and power losses on real brokers under load. `npm
+// run campaign` runs longer ones.
 
 import { expect, test } from 'vitest';
 import { runCampaign } from '../campaign/campaign.ts';
 
-test('half a minute of trouble loses, repeats, reorders and un-reads nothing', async () => {
+test('30 seconds of random faults lose, duplicate and reorder no record, and remove none that was read', async () => {
   const story: string[] = [];
   const { counts, troubles, violations } = await runCampaign({
     seed: 4,

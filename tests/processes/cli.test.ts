@@ -1,4 +1,5 @@
-// What `highwater` promises to programs: the ready line, resuming, refusals that name cause and way out, no orphans.
+// Tests the behavior that scripts rely on in `highwater`: the ready line, resuming a data directory, errors that name
+// the cause and the remedy, and leaving no orphan processes.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
@@ -69,7 +70,7 @@ test('up --json prints one line when ready, shuts down on SIGTERM and resumes th
   expect(await resumed.down()).toBe(0);
 });
 
-test('brokers with several log directories keep them: resumed without a word, refused with fewer', async () => {
+test('a cluster with several log directories resumes without the option and refuses a lower count', async () => {
   const data = directory();
   const cluster = await up('--data', data, '--brokers', '1', '--log-dirs', '2');
   const paths = ['node-1', 'node-1-disk-2'].map((name) => join(data, name));
@@ -89,7 +90,7 @@ test('brokers with several log directories keep them: resumed without a word, re
   expect(fewer.code).toBe(1);
   expect(fewer.stderr).toContain('2 log directories each');
   const resumed = await up('--data', data);
-  // Each is locked, as Kafka does it: both are in use.
+  // Kafka locks every log directory in use, so both must have a lock file.
   for (const path of paths) expect(existsSync(join(path, '.lock'))).toBe(true);
   expect(await resumed.down()).toBe(0);
 });
@@ -112,7 +113,7 @@ test('a killed supervisor leaves no brokers behind, and its directory can be tak
   expect(next.ready.clusterId).toBe(cluster.ready.clusterId);
 });
 
-test('a broker that was frozen when its supervisor was killed does not outlive the next start', async () => {
+test('the next start kills a broker that was frozen when its supervisor was killed', async () => {
   const data = directory();
   const cluster = await up('--data', data);
   await cluster.broker('pause', 2);
@@ -121,7 +122,7 @@ test('a broker that was frozen when its supervisor was killed does not outlive t
   await eventually('the frozen broker is gone', () => !isAlive(cluster.ready.brokers[1]?.pid ?? 0));
 });
 
-test('an ephemeral cluster leaves nothing behind', async () => {
+test('an ephemeral cluster deletes its data directory on shutdown', async () => {
   const cluster = await up('--ephemeral', '--brokers', '1');
   expect(existsSync(cluster.ready.dataDir)).toBe(true);
   expect(await cluster.down()).toBe(0);
@@ -143,7 +144,7 @@ test('a taken port is refused, naming the port and the option', async () => {
   expect(app.stderr).toMatch(/--cluster-port \d+ is free/);
 });
 
-test('a port that the page can’t have is named, and nothing stays behind', async () => {
+test('app reports a taken or invalid page port and creates no data directory', async () => {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
@@ -171,21 +172,21 @@ test('a port that the page can’t have is named, and nothing stays behind', asy
   expect(existsSync(data)).toBe(false);
 });
 
-test('a long status reaches a pipe whole', async () => {
+test('status output larger than the pipe buffer is not truncated', async () => {
   const cluster = await up('--brokers', '1', '--ephemeral', '--topic', 'wide:700');
   const { stdout } = await highwater('status', '--json', '--data', cluster.ready.dataDir);
   expect(stdout.length).toBeGreaterThan(64 * 1024);
   expect(JSON.parse(stdout)).toMatchObject({ state: 'ready' });
 });
 
-test('a broker that dies by itself is reported while the cluster runs', async () => {
+test('reports a broker that exits unexpectedly', async () => {
   const cluster = await up('--ephemeral');
   process.kill(cluster.ready.brokers[1]?.pid ?? 0, 'SIGKILL');
   await eventually('it is reported', () => cluster.output.includes('broker 2 ended by SIGKILL by itself'));
   expect(cluster.output).toContain('highwater broker start 2');
 });
 
-test('a process id that another program has now does not block the directory', async () => {
+test('a stale lock whose pid now belongs to another program does not block the directory', async () => {
   const data = directory();
   const cluster = await up('--data', data, '--brokers', '1');
   await cluster.end('SIGKILL');
@@ -217,7 +218,7 @@ test('a path that is not a directory is refused', async () => {
   const result = await highwater('up', '--json', '--data', join(data, 'file'));
   expect(result.code).toBe(1);
   expect(result.stderr).toContain("can't be written");
-  // In one line, without a stack.
+  // The error is one line, without a stack trace.
   const certificates = await highwater('certs', '--out', join(data, 'file'));
   expect(certificates).toMatchObject({
     code: 1,
@@ -232,7 +233,7 @@ test.each([
   [['up', '--nonsense'], '--nonsense'],
   [['broker', 'explode', '1'], 'it has add, start, stop, kill, pause, resume'],
   [['fly'], 'fly'],
-])('%j is refused, naming what is wrong', async (args, named) => {
+])('%j is refused with an error that names the problem', async (args, named) => {
   const result = await highwater(...args, ...(args[0] === 'up' ? ['--data', directory(), '--port', '0'] : []));
   expect(result.code).toBeGreaterThan(0);
   expect(result.stderr).toContain(named);

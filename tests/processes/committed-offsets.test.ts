@@ -1,5 +1,5 @@
-// Committed offsets while their coordinators die and freeze: what was acknowledged is what every later answer shows,
-// whichever broker gives it. Real processes, real signals, bare connections.
+// Tests committed offsets while their coordinators are killed and frozen. No broker may ever return an offset older
+// than an acknowledged commit. Uses real processes, real signals and raw connections.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -31,7 +31,7 @@ afterAll(async () => {
   await cluster.down();
 });
 
-/** One group as its consumers and those who watch it see it. */
+/** Commits and fetches the offset of one group, and records every stale read in `problems`. */
 class GroupClient {
   readonly groupId: string;
   acknowledged = -1;
@@ -83,7 +83,7 @@ class GroupClient {
     this.#connection = null;
   }
 
-  /** Tries until acknowledged. */
+  /** Commits the next offset, retrying until it is acknowledged. */
   async commit(): Promise<void> {
     const offset = ++this.attempted;
     for (;;) {
@@ -100,7 +100,7 @@ class GroupClient {
     }
   }
 
-  /** Null when this broker gives no offset. */
+  /** Returns the committed offset, or null if the request fails. */
   async fetchFrom(client: RawClient, requireStable: boolean): Promise<number | null> {
     const least = this.acknowledged;
     const request = { groupId: this.groupId, topics: [{ name: topic, partitionIndexes: [0] }], requireStable };
@@ -122,12 +122,12 @@ function pause(): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, pauseMs));
 }
 
-/** A frozen broker answers nothing. */
+/** Resolves with null after a timeout, since a frozen broker never responds. */
 function withTimeout<T>(answer: Promise<T>): Promise<T | null> {
   return Promise.race([answer, new Promise<null>((resolve) => setTimeout(() => resolve(null), 1500))]);
 }
 
-/** Commits and reads in all groups until told to stop. */
+/** Commits and fetches offsets in all groups until stopped. */
 function traffic(): { groups: GroupClient[]; progress(count: number): Promise<void>; stop(): Promise<void> } {
   const groups = groupIds.map((groupId) => new GroupClient(groupId));
   let isStopped = false;
@@ -157,7 +157,7 @@ function traffic(): { groups: GroupClient[]; progress(count: number): Promise<vo
 const allInSync = () =>
   cluster.until('all replicas in sync', (status) => status.partitions.every(({ isr }) => isr.length === 3), 60_000);
 
-test('coordinators that are killed lose no acknowledged commit', async () => {
+test('killing a coordinator loses no acknowledged commit', async () => {
   const { groups, progress, stop } = traffic();
   await progress(20);
   for (let round = 0; round < 3; round++) {
@@ -172,7 +172,7 @@ test('coordinators that are killed lose no acknowledged commit', async () => {
   expect(groups.flatMap(({ problems }) => problems)).toEqual([]);
 });
 
-test('a coordinator that was frozen shows nothing that has been overtaken meanwhile', async () => {
+test('a coordinator that resumes after a freeze returns no stale offset', async () => {
   const problems: string[] = [];
   for (let round = 0; round < 3; round++) {
     await allInSync();
@@ -183,7 +183,7 @@ test('a coordinator that was frozen shows nothing that has been overtaken meanwh
     expect(await group.fetchFrom(old, false)).toBe(group.acknowledged);
     await cluster.broker('pause', victim);
     for (let count = 0; count < 5; count++) await group.commit();
-    // Asked while it sleeps: the question is the first thing it finds when it wakes.
+    // Send the request while the broker is frozen, so that it is the first thing the broker handles on resuming.
     const answer = group.fetchFrom(old, round % 2 === 0);
     await cluster.broker('resume', victim);
     await answer;

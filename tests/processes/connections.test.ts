@@ -1,5 +1,5 @@
-// A cluster in other processes, connected over SASL_SSL like any external one: what its screens show and change, what is
-// detected between two polls, and what is refused.
+// Connects to a separate cluster over SASL_SSL as an external cluster. Tests its view, changes made through it, events
+// derived from polling, and refused operations.
 
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -47,7 +47,7 @@ beforeAll(async () => {
   theirs = await TestCluster.up('--ephemeral', '--tls', '--user', `alice:${password}`);
   await createTopic(kafkaFor(theirs.ready.bootstrap), topic, 3);
   connected = await open();
-  // As a page that looks on: it is asked often.
+  // Subscribe as an open page would, so that the cluster is polled frequently.
   endPage = connected.api().subscribe('cluster.delta', () => undefined);
 });
 
@@ -58,7 +58,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('the same view as of a cluster of ours, without what Kafka does not report to clients', async () => {
+test('the view matches that of a local cluster, except for what Kafka does not expose to clients', async () => {
   const seen = await view();
   expect(seen).toMatchObject({ clusterId: theirs.ready.clusterId, state: 'ready', dataDir: null, profile: null });
   expect(seen.external?.gaps).toEqual([]);
@@ -76,7 +76,7 @@ test('the same view as of a cluster of ours, without what Kafka does not report 
   ]);
 });
 
-test('what is written there is there for every client, and counts', async () => {
+test('produced records are visible to other clients and advance the high watermark in the view', async () => {
   const { handlers } = connected.api();
   const value = Buffer.from('from afar').toString('base64');
   const record = {
@@ -114,7 +114,7 @@ test('a group is shown with its lag, and reset with a preview', async () => {
   await eventually('it is empty', async () => (await handlers['groups.previewReset'](reset)).blocked === null);
   expect(await handlers['groups.previewReset'](reset)).toMatchObject({ readAgain: 5, skipped: 0 });
   await handlers['groups.reset'](reset);
-  // Not at the next poll only.
+  // The view must reflect the reset immediately, not only after the next poll.
   const lag = async () => (await view()).groups.find(({ groupId }) => groupId === 'billing')?.totalLag;
   expect(await lag()).toBe(5);
   const change = await handlers['groups.lastOffsetChange']({ groupId: 'billing' });
@@ -123,7 +123,7 @@ test('a group is shown with its lag, and reset with a preview', async () => {
   expect(await lag()).toBe(0);
 });
 
-test('a broker that dies is noticed with what followed, and so is its return', async () => {
+test('detects a broker failure, the resulting elections and ISR changes, and the broker’s return', async () => {
   await theirs.broker('kill', 1);
   const kinds = async (): Promise<readonly string[]> => (await view()).events.map(({ entry }) => entry.kind);
   await eventually('it is gone, and its partitions have other leaders', async () => {
@@ -143,13 +143,13 @@ test('a broker that dies is noticed with what followed, and so is its return', a
   expect(await kinds()).toContain('broker.unfenced');
 });
 
-test('what needs a process, a disk or a link of this machine is refused with the reason', async () => {
+test('refuses to kill a broker with NEEDS_LOCAL_CLUSTER', async () => {
   const { handlers } = connected.api();
   const kill = async (): Promise<unknown> => handlers['broker.kill']({ brokerId: 1 });
   await expect(kill()).rejects.toMatchObject({ code: 'NEEDS_LOCAL_CLUSTER' });
 });
 
-test('a read-only connection reads, and changes nothing', async () => {
+test('a read-only connection allows reads and refuses changes', async () => {
   const reading = await open({ readOnly: true });
   try {
     const { handlers } = reading.api();
@@ -161,7 +161,7 @@ test('a read-only connection reads, and changes nothing', async () => {
   }
 });
 
-test('a registry whose changes are refused is not even asked, and the cluster’s own changes go on', async () => {
+test('a read-only registry receives no change requests, while cluster changes remain allowed', async () => {
   const asked: string[] = [];
   const server = createServer((request, response) => {
     asked.push(`${request.method} ${request.url}`);
@@ -188,11 +188,11 @@ test('a registry whose changes are refused is not even asked, and the cluster’
   }
 });
 
-test('a wrong password is told as such, and not tried at the next broker', async () => {
+test('a wrong password fails with LOGIN_REFUSED', async () => {
   await expect(open({}, 'guessed')).rejects.toMatchObject({ code: 'LOGIN_REFUSED' });
 });
 
-test('what a user may not know is a gap with the cluster’s reason, and the rest is there', async () => {
+test('data that the user is not authorized to see is reported as a gap with its reason', async () => {
   const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
   const strict = await TestCluster.up(
     ...['--ephemeral', '--brokers', '1', '--user', 'eve:secret'],

@@ -1,5 +1,5 @@
-// A thousand changes through the brokers of a real cluster while the controller's answers come late or never: who asked is
-// told the truth, or that nobody knows.
+// Sends about a thousand admin requests through the brokers of a real cluster while the controller's responses are
+// delayed or dropped. Each client must receive either the true outcome or an error that says the outcome is unknown.
 
 import { afterEach, expect, test } from 'vitest';
 import { askRunning, viewOfRunning } from '../../app/cli/running.ts';
@@ -12,7 +12,7 @@ import { RawClient } from '../support/raw-client.ts';
 
 const adminCount = 8;
 const topicsEach = 50;
-/** One answer in so many that are held never leaves. */
+/** One in this many held responses is dropped. */
 const lostOneIn = 5;
 
 let cluster: TestCluster | null = null;
@@ -22,7 +22,10 @@ afterEach(async () => {
   cluster = null;
 });
 
-/** Holds one answer after another until `isDone`; resolves with how many were late and how many were lost. */
+/**
+ * Holds one controller response after another until `isDone` returns true. Resolves with the numbers of delayed and
+ * dropped responses.
+ */
 async function holdAnswers(dataDir: string, controller: number, isDone: () => boolean) {
   const counts = { late: 0, lost: 0 };
   const fault: MessageHold = {
@@ -57,7 +60,7 @@ async function holdAnswers(dataDir: string, controller: number, isDone: () => bo
   return counts;
 }
 
-test('changes are never answered with what a second attempt found', async () => {
+test('a forwarded request is never answered with the result of a second attempt', async () => {
   cluster = await TestCluster.up('--ephemeral', '--brokers', '3');
   const { brokerAddresses, ready } = cluster;
   const controller = (await cluster.status()).quorum.leader ?? 1;

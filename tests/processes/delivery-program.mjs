@@ -1,13 +1,15 @@
-// Copies a topic's numbers to another, as one of three delivery semantics, and kills itself in the middle when told
-// to: after the first half of the batch in which the given number stands. A process of its own, so that the death is
-// real. It mends nothing: what its client can't get over ends it with exit code 1, and who started it starts it again,
-// as programs that copy exactly once are run: the new one fences the old one and goes on from the committed offsets.
-// usage: delivery-program.mjs BOOTSTRAP SEMANTICS INPUT OUTPUT COUNT DIE_AT|-1
+// Copies the numbers in one topic to another with one of three delivery semantics. It kills itself halfway through the
+// batch that contains DIE_AT, and runs as a separate process so that the crash is real.
+//
+// It does no error recovery: an unrecoverable client error exits with code 1 and the caller restarts it. Exactly-once
+// programs are run this way, because the new process fences the old one and resumes from the committed offsets.
+//
+// Usage: delivery-program.mjs BOOTSTRAP SEMANTICS INPUT OUTPUT COUNT DIE_AT|-1
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 
-/** As long as this without a batch read or copied, and the client has lost its way. */
+/** The program gives up if no batch arrives for this long. */
 const patienceMs = 20_000;
 
 function giveUp(error) {
@@ -15,7 +17,8 @@ function giveUp(error) {
   process.exit(1);
 }
 
-// kafkajs hears of a broken connection a moment before it looks at the promise that says so: not this program's end.
+// kafkajs can reject a promise for a broken connection just before it attaches a handler. That must not end the
+// program.
 process.on('unhandledRejection', () => undefined);
 
 const [, , bootstrap = '', semantics = '', input = '', output = '', count = '0', dieAt = '-1'] = process.argv;
@@ -37,13 +40,13 @@ const consumer = kafka.consumer({
   maxWaitTimeInMs: 100,
   sessionTimeout: 6000,
   heartbeatInterval: 500,
-  // A record batch or two at a time.
+  // Fetch only one or two record batches at a time.
   maxBytesPerPartition: 600,
 });
 
 const asMessage = ({ value }) => ({ value: value?.toString() ?? '' });
 
-/** The moment that nobody chooses. */
+/** Simulates a crash if the batch contains the number DIE_AT. */
 function perhapsDie(messages) {
   if (messages.some(({ value }) => Number(value) === Number(dieAt))) process.kill(process.pid, 'SIGKILL');
 }
@@ -74,7 +77,9 @@ async function copy(messages, offset, partition) {
 let doing = 'connecting';
 const patience = setTimeout(() => giveUp(new Error(`nothing for ${patienceMs} ms, while ${doing}`)), patienceMs);
 
-/** The one before may have copied the last number and not lived to say so: then nothing comes any more. */
+/**
+ * Checks whether the previous process copied the last number before it died. In that case no more batches would arrive.
+ */
 async function isAllCopied() {
   const admin = kafka.admin();
   await admin.connect();
@@ -84,7 +89,7 @@ async function isAllCopied() {
       await admin.disconnect();
       return committed?.partitions.some(({ offset }) => Number(offset) === Number(count)) === true;
     } catch (error) {
-      // A coordinator that is new to it says so, and this call of kafkajs does not ask again.
+      // A new coordinator returns an error while it loads, and kafkajs does not retry this call.
       doing = `asking for the committed offsets: ${error.message}`;
       await pause(100);
     }
@@ -98,7 +103,7 @@ async function copyAll() {
   await consumer.subscribe({ topic: input, fromBeginning: true });
   doing = 'waiting for the first batch';
   await new Promise((resolve, reject) => {
-    // After a retriable error (a coordinator still loads) kafkajs begins anew by itself.
+    // After a retriable error, such as a coordinator that is still loading, kafkajs restarts the consumer itself.
     consumer.on(consumer.events.CRASH, ({ payload }) => {
       if (!payload.restart) reject(payload.error);
     });
@@ -108,13 +113,14 @@ async function copyAll() {
       eachBatch: async ({ batch, resolveOffset, heartbeat }) => {
         patience.refresh();
         doing = `copying ${batch.firstOffset()}..${batch.lastOffset()}`;
-        // Nothing is known of a copy that failed half-way: the next start finds out.
+        // The outcome of a partly failed copy is unknown. Exit, and let the next process resume from the committed
+        // offsets.
         await copy(batch.messages.map(asMessage), String(Number(batch.lastOffset()) + 1), batch.partition).catch(
           giveUp,
         );
         doing = `waiting for what follows ${batch.lastOffset()}`;
         resolveOffset(batch.lastOffset());
-        // Before the heartbeat, which fails where the group begins anew.
+        // Check for completion before the heartbeat, which throws if the group is rebalancing.
         if (batch.messages.some(({ value }) => Number(value) === Number(count) - 1)) resolve(undefined);
         await heartbeat();
       },

@@ -1,4 +1,4 @@
-// The Cluster screen as a person finds it: by role and name. Stateless; every question asks the page.
+// Page object for the Cluster screen. It locates elements by role and name and keeps no state.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 
@@ -20,7 +20,7 @@ export class ClusterPage {
     return this.page.getByRole('grid', { name: 'Partitions by broker' });
   }
 
-  /** The matrix with its toolbar and what stands in its place while it is empty. */
+  /** The region that holds the partition matrix, its toolbar and its empty state. */
   matrix(): Locator {
     return this.page.getByRole('region', { name: 'Brokers and partitions' });
   }
@@ -43,7 +43,7 @@ export class ClusterPage {
       .filter({ has: this.page.getByRole('rowheader', { name: `${topic}-${number}`, exact: true }) });
   }
 
-  /** First row of the matrix that is a partition of the topic led by the broker. */
+  /** The first row for a partition of `topic` that the broker leads. */
   partitionLedBy(topic: string, brokerId: number): Locator {
     return this.grid()
       .getByRole('row')
@@ -78,7 +78,7 @@ export class ClusterPage {
     return this.page.getByRole('img', { name: /^Active controller/ });
   }
 
-  /** Id of the broker that wears the crown, −1 when none does. */
+  /** Returns the id of the broker marked as the active controller, or -1 if there is none. */
   async controller(): Promise<number> {
     const head = this.grid().getByRole('columnheader').filter({ has: this.crown() });
     if ((await head.count()) === 0) return -1;
@@ -132,7 +132,7 @@ export class ClusterPage {
     return this.dialog().getByRole('combobox');
   }
 
-  /** Opens the palette and runs the action of that name. */
+  /** Opens the command palette and runs the named action. */
   async run(action: string): Promise<void> {
     await this.page.keyboard.press('Control+k');
     await this.palette().fill(action);

@@ -1,4 +1,4 @@
-// The Clusters screen as a person finds it: by role and name. Stateless; every question asks the page.
+// Page object for the Clusters screen. It locates elements by role and name and keeps no state.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 
