@@ -1,12 +1,12 @@
 // The options of `highwater fault add`, its help, and the fault that they mean. All of it comes from the table of kinds.
 
 import {
-  type Amount,
+  type FaultParameter,
   faultKindNames,
   makeFault,
-  type NumberAmount,
-  rowOf,
-  usualPeer,
+  type NumberParameter,
+  faultKindDefinition,
+  defaultPeer,
 } from '../../main/core/fault-kinds.ts';
 import type { Fault, FaultDirection, FaultKind, FaultPeer } from '../../main/core/faults.ts';
 import { nearest } from '../../main/core/nearest.ts';
@@ -32,7 +32,7 @@ export const faultKindOptions: Options = {
   direction: value('both|in|out', `add: for ${kindsWith('direction')}`),
   ...Object.fromEntries(
     faultKindNames
-      .flatMap((kind) => Object.values(rowOf(kind).amounts))
+      .flatMap((kind) => Object.values(faultKindDefinition(kind).amounts))
       .map((amount) => [amount.option, value(placeholderOf(amount), `add: for ${kindsWith(amount.option)}`)]),
   ),
   torn: flag(`add: for ${powerLoss}`),
@@ -45,14 +45,14 @@ function kindsWith(option: string): string {
 /** Each kind with its options and what it does. */
 export const faultKindsHelp = [
   'Kinds of faults:',
-  ...faultKindNames.map((kind) => entry(kind, optionsText(kind), rowOf(kind).does)),
+  ...faultKindNames.map((kind) => entry(kind, optionsText(kind), faultKindDefinition(kind).does)),
   entry(powerLoss, '[--torn]', 'at once: the process dies and loses what it had not synced; takes --broker 1,2 or all'),
   '  PEER is the ID of a broker, brokers, clients or everyone. Directions are those of the broker: in is what it receives.',
 ].join('\n');
 
 /** `--ms N [--jitter N] [--peer …]`, as the help and docs/FAULTS.md have it. */
 export function optionsText(kind: FaultKind): string {
-  const { on, amounts, needsOne } = rowOf(kind);
+  const { on, amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {
     // A value that begins with a minus would count as an option of its own.
     const isSigned = amount.form === 'number' && amount.least < 0;
@@ -83,7 +83,7 @@ export function kindOf(name: string, parsed: Parsed): Given {
 }
 
 export function faultOf(kind: FaultKind, brokerId: number, parsed: Parsed): Fault {
-  const { amounts, needsOne } = rowOf(kind);
+  const { amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.entries(amounts);
   if (needsOne === true && own.every(([, { option }]) => text(parsed, option) === undefined))
     throw new UsageError(`fault ${kind} needs ${own.map(([, { option }]) => `--${option}`).join(' or ')}`);
@@ -97,12 +97,12 @@ function entry(kind: string, options: string, does: string): string {
 }
 
 function optionNames(kind: FaultKind): readonly string[] {
-  const { on, amounts } = rowOf(kind);
+  const { on, amounts } = faultKindDefinition(kind);
   const place = { link: ['peer', 'direction'], message: ['peer'], disk: [], clock: [] }[on];
   return [...Object.values(amounts).map(({ option }) => option), ...place];
 }
 
-function placeholderOf(amount: Amount): string {
+function placeholderOf(amount: FaultParameter): string {
   switch (amount.form) {
     case 'number':
       return 'N';
@@ -115,7 +115,7 @@ function placeholderOf(amount: Amount): string {
   }
 }
 
-function valueOf(kind: FaultKind, amount: Amount, given: string | undefined): unknown {
+function valueOf(kind: FaultKind, amount: FaultParameter, given: string | undefined): unknown {
   if (given === undefined) {
     if (amount.otherwise !== undefined) return amount.otherwise;
     throw new UsageError(`fault ${kind} needs --${amount.option} ${placeholderOf(amount)}`);
@@ -137,14 +137,14 @@ function valueOf(kind: FaultKind, amount: Amount, given: string | undefined): un
   }
 }
 
-function numberOf({ option, unit }: NumberAmount, given: string): number {
+function numberOf({ option, unit }: NumberParameter, given: string): number {
   if (!/^-?\d+(\.\d+)?$/.test(given)) throw new UsageError(`--${option} must be a number, not "${given}"`);
   return unit === 'percent' ? Number(given) / 100 : Number(given);
 }
 
 function peerOf(kind: FaultKind, parsed: Parsed): FaultPeer {
   const given = text(parsed, 'peer');
-  if (given === undefined) return usualPeer(kind);
+  if (given === undefined) return defaultPeer(kind);
   if (given === 'brokers' || given === 'clients' || given === 'everyone') return given;
   if (/^\d+$/.test(given)) return Number(given);
   throw new UsageError(`--peer must be a broker's id, brokers, clients or everyone, not "${given}"`);

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { toJsonSchema } from '@valibot/to-json-schema';
 import * as prettier from 'prettier';
 import { expect, test } from 'vitest';
-import { faultKindNames, rowOf } from '../../main/core/fault-kinds.ts';
+import { faultKindNames, faultKindDefinition } from '../../main/core/fault-kinds.ts';
 import { drillSchema } from '../../main/rehearsal/drills/drill-file.ts';
 import { settingsText, stepName } from '../../main/rehearsal/drills/fault-steps.ts';
 import { optionsText } from './fault-options.ts';
@@ -27,7 +27,7 @@ test('docs/FAULTS.md has the kinds of faults with their options and settings (-u
   const rows = faultKindNames.map((kind) => {
     const options = optionsText(kind);
     const step = [`\`${stepName(kind)}\``, settingsText(kind)].filter((each) => each !== '').join(': ');
-    return `| \`${kind}\` | ${options === '' ? '' : `\`${cell(options)}\``} | ${step} | ${rowOf(kind).does} |`;
+    return `| \`${kind}\` | ${options === '' ? '' : `\`${cell(options)}\``} | ${step} | ${faultKindDefinition(kind).does} |`;
   });
   const table = ['| kind | options | step of a drill: settings | what happens |', '| --- | --- | --- | --- |', ...rows];
   const current = readFileSync(path, 'utf8');

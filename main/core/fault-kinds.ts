@@ -15,7 +15,7 @@ type Common<T> = {
   /** The default value, or undefined if the parameter is required. */
   readonly otherwise?: T;
 };
-export type NumberAmount = Common<number> & {
+export type NumberParameter = Common<number> & {
   readonly form: 'number';
   /**
    * Drills write 'ms' values as durations such as `10s`. 'percent' values are entered in percent and stored as
@@ -32,7 +32,7 @@ type WordAmount<T> = Common<T> & { readonly form: 'word'; readonly words: readon
 type WordsAmount<T> = Common<readonly T[]> & { readonly form: 'words'; readonly words: readonly T[] };
 
 type AmountFor<T> = [T] extends [number]
-  ? NumberAmount
+  ? NumberParameter
   : [T] extends [readonly (infer Word)[]]
     ? WordsAmount<Word>
     : [string] extends [T]
@@ -40,7 +40,7 @@ type AmountFor<T> = [T] extends [number]
       : WordAmount<T>;
 
 /** A parameter of any fault kind. */
-export type Amount = NumberAmount | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
+export type FaultParameter = NumberParameter | TextAmount<string | null> | WordAmount<string> | WordsAmount<string>;
 
 /** The phrases that describe the target of a drill step. */
 type StepWords = {
@@ -75,7 +75,7 @@ type Row<F extends Fault> = {
   : unknown);
 
 const longestMs = 600_000;
-const ms = (option: string, setting: string, name: string, limits: Partial<NumberAmount> = {}): NumberAmount => ({
+const ms = (option: string, setting: string, name: string, limits: Partial<NumberParameter> = {}): NumberParameter => ({
   form: 'number',
   unit: 'ms',
   option,
@@ -242,17 +242,17 @@ export const faultKinds: { readonly [K in FaultKind]: Row<FaultOf<K>> } = {
 export const faultKindNames = Object.keys(faultKinds) as readonly FaultKind[];
 
 /** A row of the table with its kind erased, for generic code. */
-export type AnyRow = {
+export type FaultKindDefinition = {
   readonly on: 'link' | 'message' | 'disk' | 'clock';
   readonly does: string;
-  readonly amounts: Readonly<Record<string, Amount>>;
+  readonly amounts: Readonly<Record<string, FaultParameter>>;
   readonly needsOne?: boolean;
   state(amounts: unknown): string;
   step(amounts: unknown, words: StepWords): string;
 };
 
-export function rowOf(kind: FaultKind): AnyRow {
-  return faultKinds[kind] as unknown as AnyRow;
+export function faultKindDefinition(kind: FaultKind): FaultKindDefinition {
+  return faultKinds[kind] as unknown as FaultKindDefinition;
 }
 
 /** Builds a fault from parameters known only at run time. The caller must ensure that they match the kind. */
@@ -269,13 +269,13 @@ export function makeFault(kind: FaultKind, place: Place, amounts: Readonly<Recor
 }
 
 /** The default peer for a fault kind. */
-export function usualPeer(kind: FaultKind): FaultPeer {
+export function defaultPeer(kind: FaultKind): FaultPeer {
   return faultKinds[kind].on === 'message' ? 'everyone' : 'brokers';
 }
 
 /** Returns an error message if a fault's parameters are invalid, or null. */
-export function amountProblem(fault: Fault): string | null {
-  for (const [name, amount] of Object.entries(rowOf(fault.kind).amounts)) {
+export function faultParameterProblem(fault: Fault): string | null {
+  for (const [name, amount] of Object.entries(faultKindDefinition(fault.kind).amounts)) {
     const value = (fault as Readonly<Record<string, unknown>>)[name];
     if (amount.form === 'words' && (value as readonly string[]).length === 0)
       return `a ${fault.kind} needs at least one of ${amount.words.join(', ')}`;
@@ -288,7 +288,7 @@ export function amountProblem(fault: Fault): string | null {
   return null;
 }
 
-function bytes(option: string, setting: string, name: string, least: number): NumberAmount {
+function bytes(option: string, setting: string, name: string, least: number): NumberParameter {
   return { form: 'number', unit: 'bytes', option, setting, least, most: Number.MAX_SAFE_INTEGER, name };
 }
 

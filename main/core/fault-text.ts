@@ -1,8 +1,8 @@
 // Describes a fault in one line, for the command line, the screens and the journal. Pure.
 
-import { faultKinds, rowOf } from './fault-kinds.ts';
+import { faultKinds, faultKindDefinition } from './fault-kinds.ts';
 import type { ActiveFault, Fault, FaultPeer, HeldMessage, MessageHold } from './faults.ts';
-import type { LinkAmounts } from './link-conditions.ts';
+import type { LinkFaultParameters } from './link-conditions.ts';
 
 /** Describes an active fault, including the message that a hold has caught. */
 export function describeActive({ fault, held }: ActiveFault): string {
@@ -10,17 +10,17 @@ export function describeActive({ fault, held }: ActiveFault): string {
 }
 
 export function describeFault(fault: Fault): string {
-  return `${subjectOf(fault)} ${rowOf(fault.kind).state(fault)}`;
+  return `${subjectOf(fault)} ${faultKindDefinition(fault.kind).state(fault)}`;
 }
 
 /** A short label for a cell of the network matrix. */
-export function cellText(fault: LinkAmounts): string {
-  const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkAmounts): string };
+export function cellText(fault: LinkFaultParameters): string {
+  const { cell } = faultKinds[fault.kind] as { cell(amounts: LinkFaultParameters): string };
   return cell(fault);
 }
 
 /** Describes the message that a hold is waiting for. */
-export function describeWanted(fault: MessageHold): string {
+export function describeHoldTarget(fault: MessageHold): string {
   return `next ${messageText(fault, fault.clientId ?? peerText(fault.peer))}`;
 }
 
@@ -37,7 +37,7 @@ function messageText({ api, message, brokerId }: MessageHold, whose: string): st
 
 /** Describes a fault's target, such as `broker 1 ↔ clients`. */
 export function subjectOf(fault: Fault): string {
-  if (fault.kind === 'hold') return describeWanted(fault);
+  if (fault.kind === 'hold') return describeHoldTarget(fault);
   const broker = `broker ${fault.brokerId}`;
   if (!('direction' in fault)) return broker;
   const arrow = fault.direction === 'both' ? '↔' : fault.direction === 'out' ? '→' : '←';

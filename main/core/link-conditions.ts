@@ -39,35 +39,35 @@ export function isNetworkFault(fault: Fault): fault is NetworkFault {
 }
 
 /** Whether a fault affects the traffic from `from` to `to`. */
-export function actsOn({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
-  if (brokerId === from) return direction !== 'in' && touches(peer, to);
+export function affectsLink({ brokerId, peer, direction }: NetworkFault, from: LinkEnd, to: LinkEnd): boolean {
+  if (brokerId === from) return direction !== 'in' && peerIncludes(peer, to);
   // The fault may instead be set on the receiving broker.
-  return brokerId === to && direction !== 'out' && touches(peer, from);
+  return brokerId === to && direction !== 'out' && peerIncludes(peer, from);
 }
 
 /** Returns the condition of the traffic from `from` to `to`, or the `clearLink` object itself if no fault applies. */
 export function linkCondition(faults: readonly ActiveFault[], from: LinkEnd, to: LinkEnd): LinkCondition {
   return faults.reduce(
     (link, active) =>
-      isNetworkFault(active.fault) && actsOn(active.fault, from, to)
+      isNetworkFault(active.fault) && affectsLink(active.fault, from, to)
         ? withFault(link, active.fault, active.sinceMonotonicMs)
         : link,
     clearLink,
   );
 }
 
-export function touches(peer: FaultPeer, other: LinkEnd): boolean {
+export function peerIncludes(peer: FaultPeer, other: LinkEnd): boolean {
   if (peer === 'everyone' || peer === other) return true;
   return peer === 'brokers' && other !== 'clients';
 }
 
 /** A link fault's kind and parameters, without its broker, peer and direction. */
-export type LinkAmounts = { [K in LinkKind]: Omit<FaultOf<K>, keyof Place> }[LinkKind];
+export type LinkFaultParameters = { [K in LinkKind]: Omit<FaultOf<K>, keyof Place> }[LinkKind];
 
 /** Returns the faults that would produce this link condition. */
-export function faultsOn(link: LinkCondition): readonly LinkAmounts[] {
+export function linkFaults(link: LinkCondition): readonly LinkFaultParameters[] {
   return linkKinds.flatMap((kind) =>
-    effects[kind].read(link).map((amounts) => ({ kind, ...amounts }) as unknown as LinkAmounts),
+    effects[kind].read(link).map((amounts) => ({ kind, ...amounts }) as unknown as LinkFaultParameters),
   );
 }
 

@@ -1,20 +1,26 @@
 // Plans replica moves that balance brokers or change the replication factor. Pure.
 
-import { isRackNew, ledFairly, Loads, type PlacedPartition, type SpreadBroker } from './replica-spread.ts';
+import {
+  isRackNew,
+  balancePreferredLeader,
+  BrokerLoads,
+  type PlacedPartition,
+  type SpreadBroker,
+} from './replica-spread.ts';
 
 /** Balances replicas and preferred leaders across the brokers. Returns only the partitions that change. */
 export function planEven(
   partitions: readonly PlacedPartition[],
   brokers: readonly SpreadBroker[],
 ): readonly PlacedPartition[] {
-  const loads = new Loads(partitions);
+  const loads = new BrokerLoads(partitions);
   const placed = [...partitions];
   // Each move reduces the imbalance, so the loop terminates.
   while (moveOne(placed, brokers, loads));
   for (let isChanged = true; isChanged;) {
     isChanged = false;
     for (const [index, partition] of placed.entries()) {
-      const replicas = ledFairly(partition.replicas, 0, loads);
+      const replicas = balancePreferredLeader(partition.replicas, 0, loads);
       if (replicas === partition.replicas) continue;
       placed[index] = { ...partition, replicas };
       isChanged = true;
@@ -24,7 +30,7 @@ export function planEven(
 }
 
 /** Moves one replica from the most to the least loaded broker that allows a move. Returns false if there is none. */
-function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], loads: Loads): boolean {
+function moveOne(placed: PlacedPartition[], brokers: readonly SpreadBroker[], loads: BrokerLoads): boolean {
   const byLoad = brokers.toSorted((a, b) => loads.replicas(a.id) - loads.replicas(b.id) || a.id - b.id);
   for (const to of byLoad) {
     for (const from of byLoad.toReversed()) {
@@ -61,7 +67,7 @@ export function planReplicationFactor(
   factor: number,
   brokers: readonly SpreadBroker[],
 ): readonly PlacedPartition[] {
-  const loads = new Loads(partitions);
+  const loads = new BrokerLoads(partitions);
   const placed = partitions.map((partition) => {
     // Always keep the first replica, which is the preferred leader.
     const replicas = partition.replicas.slice(0, Math.max(1, factor));

@@ -11,7 +11,7 @@ export type PlacedPartition = {
 export type SpreadBroker = { readonly id: number; readonly rack: string | null };
 
 /** Counts each broker's replicas and preferred leaderships ("firsts"). */
-export class Loads {
+export class BrokerLoads {
   readonly #replicas = new Map<number, number>();
   readonly #firsts = new Map<number, number>();
 
@@ -64,7 +64,7 @@ export function planLeaving(
   leaving: number,
   others: readonly SpreadBroker[],
 ): { readonly moves: readonly PlacedPartition[]; readonly stuck: readonly PlacedPartition[] } {
-  const loads = new Loads(partitions);
+  const loads = new BrokerLoads(partitions);
   const moves: PlacedPartition[] = [];
   const stuck: PlacedPartition[] = [];
   for (const partition of partitions) {
@@ -79,7 +79,10 @@ export function planLeaving(
       continue;
     }
     loads.move(leaving, best.id, place);
-    moves.push({ ...partition, replicas: ledFairly(partition.replicas.with(place, best.id), place, loads) });
+    moves.push({
+      ...partition,
+      replicas: balancePreferredLeader(partition.replicas.with(place, best.id), place, loads),
+    });
   }
   return { moves, stuck };
 }
@@ -88,7 +91,11 @@ export function planLeaving(
  * If the preferred leader is being replaced (`place` is 0), puts the replica that leads the fewest partitions first.
  * Reordering copies no data.
  */
-export function ledFairly(replicas: readonly number[], place: number, loads: Loads): readonly number[] {
+export function balancePreferredLeader(
+  replicas: readonly number[],
+  place: number,
+  loads: BrokerLoads,
+): readonly number[] {
   const [first, ...others] = replicas;
   if (place > 0 || first === undefined) return replicas;
   const [least = first] = others.toSorted((a, b) => loads.firsts(a) - loads.firsts(b));
@@ -103,7 +110,7 @@ export function planJoining(
   joining: SpreadBroker,
   others: readonly SpreadBroker[],
 ): readonly PlacedPartition[] {
-  const loads = new Loads(partitions);
+  const loads = new BrokerLoads(partitions);
   const brokers = [...others, joining];
   const moves: PlacedPartition[] = [];
   // Running totals carry the rounding remainder of one topic over to the next.
@@ -137,7 +144,7 @@ function chooseDonor(
   partitions: readonly PlacedPartition[],
   joining: SpreadBroker,
   brokers: readonly SpreadBroker[],
-  loads: Loads,
+  loads: BrokerLoads,
   isFirst: boolean,
 ): { readonly index: number; readonly place: number } | null {
   let best: { readonly index: number; readonly place: number; readonly donor: number } | null = null;

@@ -1,5 +1,6 @@
-// Sets and maps that nearly always are empty. An empty one of JavaScript's own takes 200 bytes, and a broker has several for each of
-// its ten thousand partitions: here all that are empty are one. Change them only by these functions, and keep what they return.
+// Sets and maps that nearly always are empty. An empty one of JavaScript's own takes 200 bytes, and a broker has
+// several for each of its ten thousand partitions: here all that are empty are one. Change them only by these
+// functions, and keep what they return.
 
 const noMembers: ReadonlySet<never> = new Set<never>();
 const noEntries: ReadonlyMap<never, never> = new Map<never, never>();

@@ -35,11 +35,11 @@ export function normalSubject(name: string): string {
 }
 
 /** Resolves a referenced subject. An unqualified name is in the context of the referring schema. */
-export function relativeTo(parent: string, subject: string): string {
+export function resolveSubject(parent: string, subject: string): string {
   return subject.startsWith(':.') ? normalSubject(subject) : joinSubject(contextOf(parent), subject);
 }
 
-export function requireUsable(name: string): void {
+export function requireValidSubject(name: string): void {
   const { subject } = splitSubject(name);
   const hasControl = [...subject].some((character) => character < ' ' || character === '\u007f');
   if (!reservedSubjects.includes(subject) && !hasControl) return;

@@ -11,7 +11,7 @@ const sampleBytes = 4096;
  * Returns a file's text without its byte-order mark. Invalid UTF-8 is decoded as Windows-1252, which accepts any bytes.
  */
 export function textOfFile(bytes: Uint8Array): string {
-  const encoding = wideEncoding(bytes);
+  const encoding = detectUtf16(bytes);
   if (encoding !== null) return new TextDecoder(encoding).decode(bytes);
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
@@ -24,7 +24,7 @@ export function textOfFile(bytes: Uint8Array): string {
  * Detects UTF-16 by its byte-order mark, or by the zero byte in nearly every character of Western text. Returns null
  * for other encodings.
  */
-export function wideEncoding(beginning: Uint8Array): 'utf-16le' | 'utf-16be' | null {
+export function detectUtf16(beginning: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   const [first, second] = beginning;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';

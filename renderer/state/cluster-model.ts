@@ -12,7 +12,7 @@ import {
   type TopicView,
 } from '../../main/contract/views.ts';
 import { withFigures } from '../../main/contract/partition-figures.ts';
-import { isOfRehearsal } from '../../main/core/own-clients.ts';
+import { isRehearsalResource } from '../../main/core/own-clients.ts';
 import { compareNames } from '../text/name-order.ts';
 import { timeOf } from './bursts.ts';
 
@@ -165,7 +165,7 @@ function byGroup(a: GroupView, b: GroupView): number {
  * push the user's own off the screen.
  */
 export function orderOf(name: string): string {
-  return `${isOfRehearsal(name) ? '\uffff' : ''}${name}`;
+  return `${isRehearsalResource(name) ? '\uffff' : ''}${name}`;
 }
 
 function byName(a: string, b: string): number {

@@ -3,7 +3,7 @@
 // when the page closes.
 
 import type { Bridge, InputOf, Refusal } from '../../main/contract/contract.ts';
-import { type Portion, runGeneration } from '../../main/serde/generator/generation-run.ts';
+import { type GenerationBatch, runGeneration } from '../../main/serde/generator/generation-run.ts';
 import { toRefusal } from '../engine/engine-link.ts';
 
 export type GenerationChoices = {
@@ -65,7 +65,7 @@ export class Generation {
     this.isRunning = false;
   }
 
-  async #ask(portion: Portion): Promise<void> {
+  async #ask(portion: GenerationBatch): Promise<void> {
     const { topic, plan } = this.choices;
     const answer = await this.#bridge.request('messages.generate', { topic, plan, ...portion });
     this.written += answer.written;

@@ -1,8 +1,14 @@
 // Translates the cluster's faults into the faults that each broker applies to itself. Pure.
 
-import { amountProblem } from '../../core/fault-kinds.ts';
+import { faultParameterProblem } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
-import { clearLink, isNetworkFault, linkCondition, type NetworkFault, touches } from '../../core/link-conditions.ts';
+import {
+  clearLink,
+  isNetworkFault,
+  linkCondition,
+  type NetworkFault,
+  peerIncludes,
+} from '../../core/link-conditions.ts';
 import { nearest } from '../../core/nearest.ts';
 import { apis } from '../../wire/protocol/api-keys.ts';
 import type { Api } from '../../wire/protocol/schema.ts';
@@ -22,12 +28,12 @@ export function brokerFaults(
 /** Returns the brokers that take part in enforcing the fault. */
 export function affectedBrokers(fault: Fault, brokerIds: readonly number[]): number[] {
   if (!isNetworkFault(fault)) return [fault.brokerId];
-  return brokerIds.filter((id) => id === fault.brokerId || touches(fault.peer, id));
+  return brokerIds.filter((id) => id === fault.brokerId || peerIncludes(fault.peer, id));
 }
 
 /** Validates a fault independently of any cluster. Returns the problem, or null if it is valid. */
 export function faultProblem(fault: Fault): string | null {
-  if (fault.kind !== 'hold' || apiNamed(fault.api) !== null) return amountProblem(fault);
+  if (fault.kind !== 'hold' || apiNamed(fault.api) !== null) return faultParameterProblem(fault);
   const names = apis.map(({ name }) => name);
   const near = nearest(fault.api, names);
   return `Kafka has no request ${fault.api}${near === null ? '' : `; did you mean ${near}?`}`;

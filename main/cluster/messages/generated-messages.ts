@@ -3,7 +3,7 @@
 
 import type { InputOf } from '../../contract/contract.ts';
 import type { MessageOutputs } from '../../contract/endpoints/messages.ts';
-import { messageGenerator, type MadeMessage } from '../../serde/generator/message-generator.ts';
+import { messageGenerator, type GeneratedMessage } from '../../serde/generator/message-generator.ts';
 import { InvalidSchema } from '../../serde/schemas/invalid-schema.ts';
 import { ValueProblem } from '../../serde/schemas/value-problem.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -21,7 +21,7 @@ export class GeneratedMessages {
   readonly #producer: MessageProducer;
   readonly #clock: Clock;
   /** Caches the generator of the most recent plan, because consecutive requests use the same plan. */
-  #last: { readonly plan: string; readonly make: (index: number) => MadeMessage } | null = null;
+  #last: { readonly plan: string; readonly make: (index: number) => GeneratedMessage } | null = null;
 
   constructor(producer: MessageProducer, clock: Clock) {
     this.#producer = producer;
@@ -35,7 +35,7 @@ export class GeneratedMessages {
     let [written, failed, bytes] = [0, 0, 0];
     let problem: string | null = null;
     for (let done = 0; done < count; done += recordsAtOnce) {
-      let made: readonly MadeMessage[];
+      let made: readonly GeneratedMessage[];
       try {
         made = Array.from({ length: Math.min(recordsAtOnce, count - done) }, (_, index) => make(from + done + index));
       } catch (error) {
@@ -68,7 +68,7 @@ export class GeneratedMessages {
     return { written, failed, bytes, problem };
   }
 
-  #generator({ plan }: GenerateInput): (index: number) => MadeMessage {
+  #generator({ plan }: GenerateInput): (index: number) => GeneratedMessage {
     const key = JSON.stringify(plan);
     if (this.#last?.plan === key) return this.#last.make;
     const make = withSchemaErrors(() => messageGenerator(plan, seededRandom));

@@ -3,10 +3,10 @@
 
 import { readableText } from '../../core/bytes.ts';
 import type { Decoded } from '../../serde/decoders/decoders.ts';
-import { headerNaming, readingById, type RegisteredSchema } from '../../serde/decoders/registry-decoder.ts';
+import { findSchemaHeader, withRegistrySchemas, type RegisteredSchema } from '../../serde/decoders/registry-decoder.ts';
 import { type Decoder, decoderNamed, type DecoderChoice, decoderOf } from '../../serde/decoders/schema-decoders.ts';
 import { JsonNumber } from '../../serde/json/json-tree.ts';
-import { parseExact, plainCharacters } from '../../serde/json/exact-json.ts';
+import { parseExact, unescapeUnicode } from '../../serde/json/exact-json.ts';
 import type { StoredRecord } from '../../wire/records/record.ts';
 import type { FilterScope } from './filter-expression.ts';
 import { internalRecord } from './internal-records.ts';
@@ -30,7 +30,7 @@ export function decodersOf(chosen: ChosenDecoders | undefined): RecordDecoders {
   const idOfGuid = (guid: string): number | null =>
     chosen.registered.find((schema) => schema.guid === guid)?.id ?? null;
   const byId = (decoder: Decoder): Decoder =>
-    registered.size === 0 ? decoder : readingById(decoder, (id) => registered.get(id) ?? null, idOfGuid);
+    registered.size === 0 ? decoder : withRegistrySchemas(decoder, (id) => registered.get(id) ?? null, idOfGuid);
   return { key: byId(decoderOf(chosen.key)), value: byId(decoderOf(chosen.value)) };
 }
 
@@ -100,7 +100,7 @@ export class SearchableRecord implements FilterScope {
       if (this.#internal !== null) return plain(this.#internal[part]);
     }
     const [bytes, decoder] = [this.#record[part], this.#decoders[part]];
-    const header = headerNaming(part, this.#record.headers);
+    const header = findSchemaHeader(part, this.#record.headers);
     return read(bytes && header && decoder.withHeader ? decoder.withHeader(bytes, header) : bytes, decoder);
   }
 
@@ -131,7 +131,7 @@ function has(text: string | null, wanted: string): boolean {
   if (text === null) return false;
   if (text.toLowerCase().includes(wanted)) return true;
   // The list displays an escape such as \u5317 as its character, so search the unescaped text too.
-  return text.includes('\\u') && plainCharacters(text).toLowerCase().includes(wanted);
+  return text.includes('\\u') && unescapeUnicode(text).toLowerCase().includes(wanted);
 }
 
 function parsed(text: string | null): unknown {

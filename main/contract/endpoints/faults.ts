@@ -1,7 +1,7 @@
 // Endpoints that inject and clear broker faults and simulate power loss. Active faults are listed in the cluster view.
 
 import * as v from 'valibot';
-import { type Amount, faultKindNames, rowOf } from '../../core/fault-kinds.ts';
+import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
 import type { ActiveFault, Fault } from '../../core/faults.ts';
 import type { MessageTree } from '../request-views.ts';
 
@@ -21,13 +21,13 @@ const place = {
 export const faultSchema = v.variant(
   'kind',
   faultKindNames.map((kind) => {
-    const { on, amounts } = rowOf(kind);
+    const { on, amounts } = faultKindDefinition(kind);
     const given = Object.entries(amounts).map(([name, amount]) => [name, valueSchema(amount)]);
     return v.object({ kind: v.literal(kind), ...place[on], ...Object.fromEntries(given) });
   }),
 ) as unknown as v.GenericSchema<Fault>;
 
-function valueSchema(amount: Amount): v.GenericSchema {
+function valueSchema(amount: FaultParameter): v.GenericSchema {
   switch (amount.form) {
     case 'number':
       return v.pipe(v.number(), v.finite());

@@ -4,7 +4,7 @@
 // that waits for new records. The engine therefore has nothing to clean up when a screen closes.
 
 import * as v from 'valibot';
-import { portionMax } from '../../serde/generator/generation-run.ts';
+import { batchSizeMax } from '../../serde/generator/generation-run.ts';
 import { keySkews } from '../../serde/generator/key-skews.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
 
@@ -179,7 +179,7 @@ export const messageInputs = {
     topic,
     plan: messagePlan,
     from: v.pipe(v.number(), v.integer(), v.minValue(0)),
-    count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(portionMax)),
+    count: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(batchSizeMax)),
     /** Minimum duration of the request, which lets a caller that loops hold a steady rate. */
     atLeastMs: v.pipe(v.number(), v.minValue(0), v.maxValue(2000)),
   }),

@@ -1,10 +1,10 @@
 // The entry point for using an external schema registry.
 
 import type { SchemaHandlers } from '../schema-handlers.ts';
-import { placeOf, type RegistryAccess } from './registry-place.ts';
+import { resolveEndpoint, type RegistryAccess } from './registry-place.ts';
 import { RemoteRegistry } from './remote-registry.ts';
 
 /** Sends no request yet. Throws ClusterError if the settings are invalid. */
 export function openRegistry(access: RegistryAccess): SchemaHandlers {
-  return new RemoteRegistry(placeOf(access)).handlers();
+  return new RemoteRegistry(resolveEndpoint(access)).handlers();
 }

@@ -12,7 +12,7 @@ export type { Cause } from '../../cluster/external/causes.ts';
 
 const timeoutMs = 4000;
 
-export async function notReached(url: URL, tls: HttpTls, error: unknown): Promise<Cause> {
+export async function explainUnreachable(url: URL, tls: HttpTls, error: unknown): Promise<Cause> {
   const message = errorMessage(error);
   if (/wrong version number|packet length too long/i.test(message)) {
     return { message: `${url.host} does not speak TLS`, advice: `write http://${url.host}` };
@@ -23,7 +23,7 @@ export async function notReached(url: URL, tls: HttpTls, error: unknown): Promis
   }
   switch (error instanceof NetworkError ? error.code : null) {
     case 'handshake':
-      return whoseCertificate(url, tls, message);
+      return explainCertificate(url, tls, message);
     case 'refused':
       return { message, advice: 'check the port of the registry’s address, and that the registry runs' };
     case 'timeout':
@@ -37,7 +37,7 @@ export async function notReached(url: URL, tls: HttpTls, error: unknown): Promis
 }
 
 /** Repeats the TLS handshake to inspect the rejected certificate. No request is sent. */
-async function whoseCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<Cause> {
+async function explainCertificate({ hostname, port }: URL, tls: HttpTls, message: string): Promise<Cause> {
   const host = hostname.replaceAll(/^\[|\]$/g, '');
   const trusted = [...platformAuthorities(), tls.trusted ?? ''].join('\n');
   try {
@@ -54,7 +54,7 @@ async function whoseCertificate({ hostname, port }: URL, tls: HttpTls, message: 
   }
 }
 
-export function notAllowed(status: number, { login, user, cloud }: RegistrySettings): Cause {
+export function explainAccessDenied(status: number, { login, user, cloud }: RegistrySettings): Cause {
   if (status === 403) {
     const who = user === '' ? 'this login' : user;
     return { message: `${who} may not list subjects`, advice: 'give it access to subjects, or use another login' };
@@ -68,7 +68,7 @@ export function notAllowed(status: number, { login, user, cloud }: RegistrySetti
   return { message: 'the registry refuses this login', advice: advice[login] };
 }
 
-export function notRegistry({ host }: URL): Cause {
+export function explainNotARegistry({ host }: URL): Cause {
   return {
     message: `${host} answers, but not as a schema registry`,
     advice: 'check port and path: Apicurio has /apis/ccompat/v7, Confluent’s registry no path',

@@ -5,20 +5,20 @@ import { HttpConnections, sendHttp, type HttpResponse } from '../../runtime/node
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { RegistryPlace } from './registry-place.ts';
+import type { RegistryEndpoint } from './registry-place.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
 /** An error response from the registry. `errorCode` is the API's error code, or else the HTTP status. */
-export class RemoteRefusal extends ClusterError {
+export class RemoteRegistryError extends ClusterError {
   readonly errorCode: number;
   /** Whether the response was not JSON, which suggests a proxy or a server that is not a registry. */
-  readonly isUnread: boolean;
+  readonly isNotJson: boolean;
   constructor(errorCode: number, message: string, advice: string | null = null, isUnread = false) {
     super(`REGISTRY_${errorCode}`, message, advice);
     this.errorCode = errorCode;
-    this.isUnread = isUnread;
+    this.isNotJson = isUnread;
   }
 }
 
@@ -32,20 +32,21 @@ const answerBytesMax = 64 * 1024 * 1024;
 const notServed = [502, 503, 504];
 
 export class RegistryClient {
-  readonly #place: RegistryPlace;
+  readonly #place: RegistryEndpoint;
   readonly #connections: HttpConnections;
   /** The index of the address that responded last, which is tried first. */
   #first = 0;
 
-  constructor(place: RegistryPlace) {
+  constructor(place: RegistryEndpoint) {
     this.#place = place;
     this.#connections = new HttpConnections(place.tls);
   }
 
   /**
-   * `path` must start with a slash. Throws RemoteRefusal for an error response, or ClusterError if no address responds.
+   * `path` must start with a slash. Throws RemoteRegistryError for an error response, or ClusterError if no address
+   * responds.
    */
-  async ask(method: Method, path: string, body?: Json): Promise<Json> {
+  async request(method: Method, path: string, body?: Json): Promise<Json> {
     const { urls } = this.#place;
     const authorization = await this.#authorization();
     let last: Error | null = null;
@@ -109,7 +110,7 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
     const isLogin = status === 401 || status === 403;
     const what = status === 200 ? 'something that is not JSON' : String(status);
     const advice = isLogin ? loginAdvice : 'check that this is the address of a schema registry';
-    throw new RemoteRefusal(status, `${url.host} answers ${what}`, advice, true);
+    throw new RemoteRegistryError(status, `${url.host} answers ${what}`, advice, true);
   }
   if (status >= 200 && status < 300) return value;
   const said = isObject(value) ? value : {};
@@ -119,7 +120,7 @@ function valueOf({ status, body }: HttpResponse, url: URL): Json {
   const own = typeof said['message'] === 'string' ? said['message'] : `${url.host} answers ${status}`;
   const message = status === 405 || status === 501 ? `the registry at ${url.host} can't do this` : own;
   const advice = status === 401 || status === 403 ? loginAdvice : null;
-  throw new RemoteRefusal(code, message, advice);
+  throw new RemoteRegistryError(code, message, advice);
 }
 
 export function isObject(value: Json | undefined): value is { readonly [name: string]: Json } {

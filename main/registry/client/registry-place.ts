@@ -8,7 +8,7 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 import { clientTls } from '../../cluster/external/connection-settings.ts';
 import { tokenSource } from '../../cluster/external/login/token-endpoint.ts';
 
-export type RegistryPlace = {
+export type RegistryEndpoint = {
   readonly urls: readonly URL[];
   /**
    * Returns the `Authorization` header value, or throws LoginError if no token can be obtained. Null without
@@ -28,7 +28,7 @@ export type RegistryAccess = {
 };
 
 /** Throws ClusterError if the settings are invalid. */
-export function placeOf(access: RegistryAccess): RegistryPlace {
+export function resolveEndpoint(access: RegistryAccess): RegistryEndpoint {
   const { settings, secrets, clusterTls } = access;
   const urls = registryAddresses(settings.url);
   const tls =
@@ -47,7 +47,10 @@ export function placeOf(access: RegistryAccess): RegistryPlace {
   };
 }
 
-function authorizationOf({ settings, secrets, clock }: RegistryAccess, tls: HttpTls): RegistryPlace['authorization'] {
+function authorizationOf(
+  { settings, secrets, clock }: RegistryAccess,
+  tls: HttpTls,
+): RegistryEndpoint['authorization'] {
   const { login, user, token } = settings;
   if (login === 'none') return null;
   const secret = secrets.registryPassword ?? '';

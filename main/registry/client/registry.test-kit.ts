@@ -8,7 +8,7 @@ import { nodeClock } from '../../runtime/node/node-clock.ts';
 import { Registry } from '../server/operations/registry.ts';
 import { RegistryError } from '../registry-error.ts';
 import { serveHttp, type HttpServer } from '../server/http/http-server.ts';
-import { answerTo, registryRoutes } from '../server/http/routes.ts';
+import { dispatchRequest, registryRoutes } from '../server/http/routes.ts';
 import { readRecord, writeRecord } from '../server/state/records.ts';
 import { RegistryState } from '../server/state/registry-state.ts';
 import type { RegistryAccess } from './registry-place.ts';
@@ -53,7 +53,7 @@ export async function startRegistry({ unknown, secret, tls, logins = [basic, 'Be
     asked.push(`${request.method} ${request.url}`);
     if (unknown?.test(request.url) === true) throw new RegistryError('notFound', 'HTTP 404 Not Found');
     if (secret?.test(request.url) === true) throw new RegistryError('forbidden', 'not for you');
-    return answerTo(routes, request);
+    return dispatchRequest(routes, request);
   });
   servers.push(server);
   return { url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${server.port}`, asked, stop: server.close };

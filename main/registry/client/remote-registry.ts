@@ -14,11 +14,11 @@ import { InvalidSchema, type ParsedSchema, type ResolvedReference } from '../for
 import { parseSchema } from '../formats/parse-schema.ts';
 import { errorCodes } from '../registry-error.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
-import { reasonsOf, reasonText } from '../formats/incompatibilities.ts';
-import { everyContext, relativeTo } from '../subjects.ts';
-import { isObject, RegistryClient, RemoteRefusal, type Json } from './registry-client.ts';
-import type { RegistryPlace } from './registry-place.ts';
-import { bodyOf, conflictWith, type Sent } from './remote-verdict.ts';
+import { findIncompatibilities, reasonText } from '../formats/incompatibilities.ts';
+import { everyContext, resolveSubject } from '../subjects.ts';
+import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
+import type { RegistryEndpoint } from './registry-place.ts';
+import { bodyOf, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { listOf, remoteSchema, type RemoteSchema } from './remote-schema.ts';
 
 /** The largest page that registries return. */
@@ -36,7 +36,7 @@ export class RemoteRegistry {
   readonly #byVersion = new Map<string, RemoteSchema>();
   #modes: Promise<boolean> | null = null;
 
-  constructor(place: RegistryPlace) {
+  constructor(place: RegistryEndpoint) {
     this.#client = new RegistryClient(place);
   }
 
@@ -47,7 +47,7 @@ export class RemoteRegistry {
         return { level, subjects };
       },
       'schemas.rows': async ({ subjects }) => {
-        const rows = await inTurns(subjects, (subject) => this.#row(subject));
+        const rows = await mapInBatches(subjects, (subject) => this.#row(subject));
         return rows.filter((each) => each !== null);
       },
       'schemas.subject': ({ subject }) => this.#subject(subject),
@@ -56,19 +56,19 @@ export class RemoteRegistry {
       'schemas.setLevel': async ({ subject, level }) => {
         const path = subject === null ? '/config' : `/config/${encodeURIComponent(subject)}`;
         if (level === null) await this.#deleteLevel(path);
-        else await this.#client.ask('PUT', path, { compatibility: level });
+        else await this.#client.request('PUT', path, { compatibility: level });
         return null;
       },
       'schemas.delete': async ({ subject }) => {
-        await this.#client.ask('DELETE', pathOf(subject));
+        await this.#client.request('DELETE', pathOf(subject));
         return null;
       },
       'schemas.byIds': async ({ ids }) => {
-        const found = await inTurns(ids, (id) => this.#forReading(id));
+        const found = await mapInBatches(ids, (id) => this.#forReading(id));
         return found.filter((each) => each !== null);
       },
       'schemas.byGuids': async ({ guids }) => {
-        const found = await inTurns(guids, async (guid) => {
+        const found = await mapInBatches(guids, async (guid) => {
           const id = await this.#idOf(guid);
           const schema = id === null ? null : await this.#forReading(id);
           return schema && { ...schema, guid };
@@ -81,9 +81,9 @@ export class RemoteRegistry {
 
   /** DELETE removes all of a subject's settings, so clear only the level if it has others. */
   async #deleteLevel(path: string): Promise<void> {
-    const config = await this.#client.ask('GET', path).catch(unlessGone);
-    if (hasOthersThanLevel(config)) await this.#client.ask('PUT', path, { compatibility: null });
-    else await this.#client.ask('DELETE', path).catch(unlessWithoutLevel);
+    const config = await this.#client.request('GET', path).catch(unlessGone);
+    if (hasOthersThanLevel(config)) await this.#client.request('PUT', path, { compatibility: null });
+    else await this.#client.request('DELETE', path).catch(unlessWithoutLevel);
   }
 
   /** Lists subjects with their latest versions, a thousand per request, if the registry supports `/schemas`. */
@@ -93,7 +93,7 @@ export class RemoteRegistry {
     try {
       for (let page = 0; page < pagesMax; page++) {
         const query = `latestOnly=true&offset=${page * pageSize}&limit=${pageSize}${everywhere}`;
-        const answer = listOf(await this.#client.ask('GET', `/schemas?${query}`));
+        const answer = listOf(await this.#client.request('GET', `/schemas?${query}`));
         const before = found.size;
         for (const each of answer) {
           const schema = remoteSchema(each);
@@ -108,19 +108,19 @@ export class RemoteRegistry {
         latest: latestOf(latest),
       }));
     } catch (error) {
-      if (!(error instanceof RemoteRefusal) || ![404, 405, 501].includes(error.errorCode)) throw error;
+      if (!(error instanceof RemoteRegistryError) || ![404, 405, 501].includes(error.errorCode)) throw error;
     }
     // Fall back to names only. Details cost a request per subject, so the page loads them for visible rows.
-    const names = listOf(await this.#client.ask('GET', '/subjects'));
+    const names = listOf(await this.#client.request('GET', '/subjects'));
     return names.flatMap((subject) => (typeof subject === 'string' ? [{ subject, latest: null }] : []));
   }
 
   /** The all-contexts prefix is safe only if the registry has contexts. Other registries would match it literally. */
   async #hasContexts(): Promise<boolean> {
     try {
-      return listOf(await this.#client.ask('GET', '/contexts')).length > 1;
+      return listOf(await this.#client.request('GET', '/contexts')).length > 1;
     } catch (error) {
-      if (error instanceof RemoteRefusal) return false;
+      if (error instanceof RemoteRegistryError) return false;
       throw error;
     }
   }
@@ -138,7 +138,7 @@ export class RemoteRegistry {
     const numbers = await this.#versions(subject);
     const [level, found] = await Promise.all([
       this.#level(subject),
-      inTurns(numbers, async (number) => {
+      mapInBatches(numbers, async (number) => {
         const schema = await this.#version(subject, number);
         return { schema, usedBy: await this.#usedBy(subject, number) };
       }),
@@ -163,7 +163,7 @@ export class RemoteRegistry {
     return { level, versions: views.reverse() };
   }
 
-  async #check(sent: Sent): Promise<SchemaOutputs['schemas.check']> {
+  async #check(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.check']> {
     let parsed: ParsedSchema;
     try {
       parsed = await this.#parsed(sent.subject, sent);
@@ -175,7 +175,7 @@ export class RemoteRegistry {
     const latest = await this.#version(sent.subject, 'latest').catch(unlessGone);
     if (latest === null) return { problem: null, known: null, conflict: null, changes: [] };
     const [known, conflict, old] = await Promise.all([
-      this.#client.ask('POST', pathOf(sent.subject), bodyOf(sent)).then(remoteSchema, unlessGone),
+      this.#client.request('POST', pathOf(sent.subject), bodyOf(sent)).then(remoteSchema, unlessGone),
       this.#conflict(sent, parsed),
       this.#parsed(sent.subject, latest).catch(unlessInvalid),
     ]);
@@ -185,32 +185,32 @@ export class RemoteRegistry {
   }
 
   /** The registry decides compatibility. If the local check also finds reasons, its wording is used. */
-  async #conflict(sent: Sent, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
+  async #conflict(sent: SubmittedSchema, parsed: ParsedSchema): Promise<SchemaOutputs['schemas.check']['conflict']> {
     const { level: own, builtInLevel } = await this.#ownLevel(sent.subject);
     const level = own ?? builtInLevel ?? (await this.#defaultLevel()) ?? '';
-    const conflict = await conflictWith(this.#client, sent, async () =>
+    const conflict = await findRemoteConflict(this.#client, sent, async () =>
       level.endsWith('_TRANSITIVE') ? (await this.#versions(sent.subject)).toReversed() : ['latest'],
     );
     if (conflict === null) return null;
     const version = await this.#version(sent.subject, conflict.version);
     const old = await this.#parsed(sent.subject, version).catch(unlessInvalid);
-    const reasons = old === null ? [] : reasonsOf(parsed, old, level, false).map(reasonText);
+    const reasons = old === null ? [] : findIncompatibilities(parsed, old, level, false).map(reasonText);
     return { version: version.version ?? 0, reasons: reasons.length > 0 ? reasons : conflict.reasons };
   }
 
   /** Returns version numbers in ascending order. */
   async #versions(subject: string): Promise<readonly number[]> {
-    return listOf(await this.#client.ask('GET', `${pathOf(subject)}/versions`))
+    return listOf(await this.#client.request('GET', `${pathOf(subject)}/versions`))
       .filter((each) => typeof each === 'number')
       .toSorted((one, other) => one - other)
       .slice(-versionsMax);
   }
 
-  async #register(sent: Sent): Promise<SchemaOutputs['schemas.register']> {
-    const answer = await this.#client.ask('POST', `${pathOf(sent.subject)}/versions`, bodyOf(sent));
+  async #register(sent: SubmittedSchema): Promise<SchemaOutputs['schemas.register']> {
+    const answer = await this.#client.request('POST', `${pathOf(sent.subject)}/versions`, bodyOf(sent));
     const { id, version } = isObject(answer) ? answer : {};
     if (typeof id === 'number' && typeof version === 'number') return { id, version };
-    const found = remoteSchema(await this.#client.ask('POST', pathOf(sent.subject), bodyOf(sent)));
+    const found = remoteSchema(await this.#client.request('POST', pathOf(sent.subject), bodyOf(sent)));
     return { id: typeof id === 'number' ? id : (found?.id ?? 0), version: found?.version ?? 0 };
   }
 
@@ -224,24 +224,24 @@ export class RemoteRegistry {
   async #ownLevel(subject: string): Promise<Pick<SubjectView, 'level' | 'builtInLevel'>> {
     const path = `/config/${encodeURIComponent(subject)}`;
     try {
-      const config = await this.#client.ask('GET', path);
+      const config = await this.#client.request('GET', path);
       const level = levelOf(config);
       // Apicurio also reports NONE for subjects that inherit the default, so NONE is ambiguous there.
       if (level === null || (level === 'NONE' && !(await this.#hasModes()))) return {};
       if (!hasOthersThanLevel(config)) return { level };
       // For a subject that has only other settings, Confluent's registry reports the global level but enforces the
       // built-in one.
-      const inForce = levelOf(await this.#client.ask('GET', `${path}?defaultToGlobal=true`));
+      const inForce = levelOf(await this.#client.request('GET', `${path}?defaultToGlobal=true`));
       return inForce === null || inForce === level ? { level } : { level: null, builtInLevel: inForce };
     } catch (error) {
-      if (!(error instanceof RemoteRefusal)) throw error;
+      if (!(error instanceof RemoteRegistryError)) throw error;
       return isGone(error) ? { level: null } : {};
     }
   }
 
   /** Registries without `/mode` do not distinguish an unset level from NONE. */
   #hasModes(): Promise<boolean> {
-    this.#modes ??= this.#client.ask('GET', '/mode').then(
+    this.#modes ??= this.#client.request('GET', '/mode').then(
       () => true,
       (error: unknown) => !isGone(error),
     );
@@ -250,9 +250,9 @@ export class RemoteRegistry {
 
   async #defaultLevel(): Promise<string | null> {
     try {
-      return levelOf(await this.#client.ask('GET', '/config'));
+      return levelOf(await this.#client.request('GET', '/config'));
     } catch (error) {
-      if (!(error instanceof RemoteRefusal)) throw error;
+      if (!(error instanceof RemoteRegistryError)) throw error;
       return null;
     }
   }
@@ -261,15 +261,17 @@ export class RemoteRegistry {
     const key = `${subject} ${version}`;
     const known = this.#byVersion.get(key);
     if (known !== undefined) return known;
-    const schema = remoteSchema(await this.#client.ask('GET', `${pathOf(subject)}/versions/${version}`));
-    if (schema === null) throw new RemoteRefusal(500, `the registry did not return a schema for ${subject}`);
+    const schema = remoteSchema(await this.#client.request('GET', `${pathOf(subject)}/versions/${version}`));
+    if (schema === null) throw new RemoteRegistryError(500, `the registry did not return a schema for ${subject}`);
     if (version !== 'latest') keep(this.#byVersion, key, schema);
     return schema;
   }
 
   async #usedBy(subject: string, version: number): Promise<readonly string[]> {
-    const ids = await this.#client.ask('GET', `${pathOf(subject)}/versions/${version}/referencedby`).catch(unlessGone);
-    const users = await inTurns(
+    const ids = await this.#client
+      .request('GET', `${pathOf(subject)}/versions/${version}/referencedby`)
+      .catch(unlessGone);
+    const users = await mapInBatches(
       listOf(ids ?? []).filter((each) => typeof each === 'number'),
       (id) => this.#placesOf(id),
     );
@@ -277,7 +279,7 @@ export class RemoteRegistry {
   }
 
   async #placesOf(id: number): Promise<readonly { readonly subject: string; readonly version: number }[]> {
-    const answer = await this.#client.ask('GET', `/schemas/ids/${id}/versions`).catch(unlessGone);
+    const answer = await this.#client.request('GET', `/schemas/ids/${id}/versions`).catch(unlessGone);
     return listOf(answer ?? []).flatMap((each) => {
       const { subject, version } = isObject(each) ? each : {};
       return typeof subject === 'string' && typeof version === 'number' ? [{ subject, version }] : [];
@@ -296,7 +298,7 @@ export class RemoteRegistry {
 
   /** Returns the id in the default context, or null if the GUID is unknown or GUIDs are not supported. */
   async #idOf(guid: string): Promise<number | null> {
-    const places = await this.#client.ask('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
+    const places = await this.#client.request('GET', `/schemas/guids/${guid}/ids`).catch(unlessGone);
     const own = listOf(places ?? []).find((each) => isObject(each) && each['context'] === '.');
     const { id } = isObject(own ?? null) ? (own as { readonly id?: unknown }) : {};
     return typeof id === 'number' ? id : null;
@@ -306,7 +308,7 @@ export class RemoteRegistry {
   async #forReading(id: number): Promise<SchemaForReading | null> {
     const known = this.#byId.get(id);
     if (known !== undefined) return known;
-    const schema = await this.#client.ask('GET', `/schemas/ids/${id}`).then(remoteSchema, unlessGone);
+    const schema = await this.#client.request('GET', `/schemas/ids/${id}`).then(remoteSchema, unlessGone);
     if (schema === null) return null;
     const [place = { subject: schema.subject ?? '', version: schema.version ?? 0 }] = await this.#placesOf(id);
     const parsed = await this.#parsed(place.subject, schema).catch(unlessInvalid);
@@ -333,7 +335,7 @@ export class RemoteRegistry {
   ): Promise<void> {
     for (const { name, subject, version } of references) {
       if (found.has(name)) continue;
-      const full = relativeTo(parent, subject);
+      const full = resolveSubject(parent, subject);
       const schema = await this.#version(full, version);
       await this.#collect(full, schema.references, found);
       found.set(name, { name, schema: schema.text });
@@ -362,7 +364,8 @@ function levelOf(answer: Json): string | null {
   return typeof level === 'string' ? level : null;
 }
 
-const isGone = (error: unknown): boolean => error instanceof RemoteRefusal && /^40[45]/.test(String(error.errorCode));
+const isGone = (error: unknown): boolean =>
+  error instanceof RemoteRegistryError && /^40[45]/.test(String(error.errorCode));
 
 /** Turns a "not found" or "not supported" error into null, and rethrows any other. */
 function unlessGone(error: unknown): null {
@@ -376,7 +379,7 @@ function unlessGone(error: unknown): null {
 const withoutLevel: readonly number[] = [errorCodes.subjectNotFound, errorCodes.configNotFound];
 
 function unlessWithoutLevel(error: unknown): void {
-  if (!(error instanceof RemoteRefusal) || !withoutLevel.includes(error.errorCode)) throw error;
+  if (!(error instanceof RemoteRegistryError) || !withoutLevel.includes(error.errorCode)) throw error;
 }
 
 function unlessInvalid(error: unknown): null {
@@ -391,7 +394,10 @@ function keep<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): void {
 }
 
 /** Maps items with limited concurrency, so that the registry is not flooded. Results keep the input order. */
-async function inTurns<Item, Answer>(items: readonly Item[], ask: (item: Item) => Promise<Answer>): Promise<Answer[]> {
+async function mapInBatches<Item, Answer>(
+  items: readonly Item[],
+  ask: (item: Item) => Promise<Answer>,
+): Promise<Answer[]> {
   const answers: Answer[] = [];
   for (let from = 0; from < items.length; from += requestsAtOnce) {
     answers.push(...(await Promise.all(items.slice(from, from + requestsAtOnce).map(ask))));

@@ -1,28 +1,28 @@
 // Asks a remote registry whether a new schema is compatible with all versions that the compatibility level covers.
 
 import type { InputOf } from '../../contract/contract.ts';
-import { isObject, RemoteRefusal, type Json, type RegistryClient } from './registry-client.ts';
+import { isObject, RemoteRegistryError, type Json, type RegistryClient } from './registry-client.ts';
 import { listOf } from './remote-schema.ts';
 
-export type Sent = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
+export type SubmittedSchema = Pick<InputOf<'schemas.check'>, 'subject' | 'kind' | 'text' | 'references'>;
 
 /** The newest incompatible version, with the registry's reasons. */
 export type RemoteConflict = { readonly version: number | 'latest'; readonly reasons: readonly string[] };
 
-export async function conflictWith(
+export async function findRemoteConflict(
   client: RegistryClient,
-  sent: Sent,
+  sent: SubmittedSchema,
   concerned: () => Promise<readonly (number | 'latest')[]>,
 ): Promise<RemoteConflict | null> {
   const path = `/compatibility/subjects/${encodeURIComponent(sent.subject)}/versions`;
   try {
-    return readConflict(await client.ask('POST', `${path}?verbose=true`, bodyOf(sent)), 'latest');
+    return readConflict(await client.request('POST', `${path}?verbose=true`, bodyOf(sent)), 'latest');
   } catch (error) {
-    if (!(error instanceof RemoteRefusal) || ![404, 405].includes(error.errorCode)) throw error;
+    if (!(error instanceof RemoteRegistryError) || ![404, 405].includes(error.errorCode)) throw error;
   }
   // Karapace, Redpanda and Apicurio check against only one version per request.
   for (const version of await concerned()) {
-    const answer = await client.ask('POST', `${path}/${version}?verbose=true`, bodyOf(sent));
+    const answer = await client.request('POST', `${path}/${version}?verbose=true`, bodyOf(sent));
     const conflict = readConflict(answer, version);
     if (conflict !== null) return conflict;
   }
@@ -30,7 +30,7 @@ export async function conflictWith(
 }
 
 /** Omits `schemaType` for Avro, because older registries support only Avro and do not know the field. */
-export function bodyOf({ kind, text, references }: Sent): Json {
+export function bodyOf({ kind, text, references }: SubmittedSchema): Json {
   return {
     schema: text,
     ...(kind === 'AVRO' ? {} : { schemaType: kind }),

@@ -3,7 +3,7 @@
 import type { Incompatibility, ParsedSchema } from './parsed-schema.ts';
 
 /** Returns the reasons why `level` does not allow `next` to follow `old`. */
-export function reasonsOf(
+export function findIncompatibilities(
   next: ParsedSchema,
   old: ParsedSchema,
   level: string,

@@ -10,8 +10,8 @@ import { schemaHandlers } from './schema-screens.ts';
 import type { SchemaHandlers } from '../schema-handlers.ts';
 import { ClusterLogins, type ClusterLoginsOptions } from './http/cluster-logins.ts';
 import { serveHttp, type HttpServer } from './http/http-server.ts';
-import type { Answer } from './http/route.ts';
-import { answerTo, registryRoutes, type RegistryRequest } from './http/routes.ts';
+import type { RouteResponse } from './http/route.ts';
+import { dispatchRequest, registryRoutes, type RegistryRequest } from './http/routes.ts';
 
 export type SchemaRegistryOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'random' | 'network'>;
@@ -55,7 +55,7 @@ export class SchemaRegistry {
       () => this.#client.clusterId ?? '',
     );
     const { runtime, host, port, secured = null } = this.#options;
-    const answer = (request: RegistryRequest): Promise<Answer> => answerTo(routes, request);
+    const answer = (request: RegistryRequest): Promise<RouteResponse> => dispatchRequest(routes, request);
     if (port !== null) this.#servers.push(await serveHttp({ host, port }, answer));
     if (secured === null) return;
     const logins = secured.logins && new ClusterLogins({ runtime, ...secured.logins });

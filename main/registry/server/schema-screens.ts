@@ -14,7 +14,7 @@ import type { LoggedRegistry } from './logged-registry.ts';
 import { RegistryError } from '../registry-error.ts';
 import { reasonText } from '../formats/incompatibilities.ts';
 import { deleteSubject } from './operations/deletion.ts';
-import type { SentSchema } from './operations/registration.ts';
+import type { SubmittedSchema } from './operations/registration.ts';
 import { configInScope, deleteLevel, updateConfig } from './operations/settings.ts';
 import type { SchemaVersion } from './state/registry-state.ts';
 
@@ -24,7 +24,7 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
   const { registry } = logged;
   const { state, registration } = registry;
   const levelOf = (subject: string | null): string => configInScope(state, subject).compatibilityLevel;
-  return refusing({
+  return withClusterErrors({
     'schemas.list': () => ({ level: levelOf(null), subjects: state.subjects('live').flatMap(rowOf) }),
     'schemas.rows': ({ subjects }) => subjects.flatMap(rowOf),
     'schemas.subject': ({ subject }) => {
@@ -103,7 +103,11 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
     return changesBetween(registry.parsed(old).outline(), registry.parsed(next).outline());
   }
 
-  function changesTo(old: SchemaVersion | undefined, sent: SentSchema, subject: string): readonly SchemaChangeView[] {
+  function changesTo(
+    old: SchemaVersion | undefined,
+    sent: SubmittedSchema,
+    subject: string,
+  ): readonly SchemaChangeView[] {
     if (old === undefined || old.schemaType !== sent.schemaType) return [];
     return changesBetween(registry.parsed(old).outline(), registry.parsed({ ...sent, subject }).outline());
   }
@@ -119,12 +123,12 @@ export function schemaHandlers(logged: LoggedRegistry): SchemaHandlers {
   }
 }
 
-function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SentSchema {
+function sentOf({ kind, text, references }: InputOf<'schemas.check'>): SubmittedSchema {
   return { schema: text, schemaType: kind, references, metadata: null, id: null, version: 0 };
 }
 
 /** Converts RegistryError to ClusterError, so that the page shows it like any other cluster error. */
-function refusing(handlers: SchemaHandlers): SchemaHandlers {
+function withClusterErrors(handlers: SchemaHandlers): SchemaHandlers {
   const entries = Object.entries(handlers).map(([name, handler]) => [
     name,
     async (input: never) => {

@@ -84,7 +84,7 @@ export class Registrar {
     while (clock.monotonicMs() < this.#untilMs) {
       try {
         const path = `/subjects/${encodeURIComponent(subject)}/versions`;
-        const answer = await this.#client.ask('POST', path, { schema: text });
+        const answer = await this.#client.request('POST', path, { schema: text });
         const id = isObject(answer) ? answer['id'] : null;
         if (typeof id !== 'number') throw new Error('the registry gives no id');
         const endMs = clock.monotonicMs();

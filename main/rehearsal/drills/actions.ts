@@ -2,7 +2,7 @@
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import { makeFault, usualPeer } from '../../core/fault-kinds.ts';
+import { makeFault, defaultPeer } from '../../core/fault-kinds.ts';
 import { subjectOf } from '../../core/fault-text.ts';
 import type { FaultPeer } from '../../core/faults.ts';
 import { createTopic, elect, setTopicConfigs } from './drill-admin.ts';
@@ -37,7 +37,7 @@ export async function carryOut(action: ImmediateAction, context: ActionContext):
     case 'fault': {
       const { fault: kind, direction, amounts } = action;
       const brokerId = resolve(action.of);
-      const peers = action.from.length === 0 ? [usualPeer(kind)] : action.from.map((peer) => peerOf(peer, context));
+      const peers = action.from.length === 0 ? [defaultPeer(kind)] : action.from.map((peer) => peerOf(peer, context));
       const faults = peers.map((peer) => makeFault(kind, { brokerId, peer, direction }, amounts));
       for (const fault of faults) await world.control.addFault(fault);
       return { detail: faults.map(subjectOf).join(', '), brokerId };

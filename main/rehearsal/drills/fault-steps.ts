@@ -2,7 +2,7 @@
 // names.
 
 import * as v from 'valibot';
-import { type Amount, faultKindNames, rowOf } from '../../core/fault-kinds.ts';
+import { type FaultParameter, faultKindNames, faultKindDefinition } from '../../core/fault-kinds.ts';
 import type { FaultDirection, FaultKind } from '../../core/faults.ts';
 import { duration, durationMs, offset, role, valueOrSettings } from './drill-values.ts';
 
@@ -51,7 +51,7 @@ export const oldFaultSteps = {
 
 /** Lists a step's settings, other than its target, for docs/FAULTS.md. */
 export function settingsText(kind: FaultKind): string {
-  return Object.values(rowOf(kind).amounts)
+  return Object.values(faultKindDefinition(kind).amounts)
     .map(({ setting }) => `\`${setting}\``)
     .join(' ');
 }
@@ -61,7 +61,7 @@ export function stepName(kind: FaultKind): string {
 }
 
 function stepSchema(kind: FaultKind): StepSchema {
-  const { amounts, needsOne } = rowOf(kind);
+  const { amounts, needsOne } = faultKindDefinition(kind);
   const own = Object.values(amounts);
   const settings = v.pipe(
     v.strictObject(settingsOf(kind)),
@@ -83,7 +83,7 @@ function stepSchema(kind: FaultKind): StepSchema {
 
 /** Returns the schemas of a fault step's settings, in the file's units. */
 function settingsOf(kind: FaultKind): v.ObjectEntries {
-  const { on, amounts } = rowOf(kind);
+  const { on, amounts } = faultKindDefinition(kind);
   const own = Object.values(amounts).map((amount) => {
     const schema = writtenSchema(amount);
     return [amount.setting, amount.otherwise === undefined ? schema : v.optional(schema)];
@@ -91,7 +91,7 @@ function settingsOf(kind: FaultKind): v.ObjectEntries {
   return { ...place[on], ...(Object.fromEntries(own) as v.ObjectEntries) };
 }
 
-function writtenSchema(amount: Amount): v.GenericSchema {
+function writtenSchema(amount: FaultParameter): v.GenericSchema {
   switch (amount.form) {
     case 'text':
       return v.pipe(v.string(), v.minLength(1));
@@ -111,7 +111,7 @@ function writtenSchema(amount: Amount): v.GenericSchema {
 
 function toStep(kind: FaultKind, given: Readonly<Record<string, unknown>>): FaultStep {
   const broker = given['of'] ?? given['to'];
-  const amounts = Object.entries(rowOf(kind).amounts).map(([name, amount]) => {
+  const amounts = Object.entries(faultKindDefinition(kind).amounts).map(([name, amount]) => {
     const written = given[amount.setting];
     return [name, written === undefined ? amount.otherwise : valueOf(amount, written)];
   });
@@ -124,7 +124,7 @@ function toStep(kind: FaultKind, given: Readonly<Record<string, unknown>>): Faul
   };
 }
 
-function valueOf(amount: Amount, written: unknown): unknown {
+function valueOf(amount: FaultParameter, written: unknown): unknown {
   if (amount.form !== 'number') return written;
   if (amount.unit === 'ms') return durationMs(written as string | number);
   return amount.unit === 'percent' ? (written as number) / 100 : written;

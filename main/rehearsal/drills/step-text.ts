@@ -1,6 +1,6 @@
 // Describes steps and conditions in sentences. Pure.
 
-import { rowOf, timeText } from '../../core/fault-kinds.ts';
+import { faultKindDefinition, timeText } from '../../core/fault-kinds.ts';
 import { formatCount, plural } from '../timeline/format.ts';
 import type { Action, Peer, TimedWait, Wait } from './drill-plan.ts';
 import { momentText } from '../timeline/probe-words.ts';
@@ -31,7 +31,7 @@ export function stepText(action: Action): string {
 }
 
 function faultText({ fault, of, from, direction, amounts }: Extract<Action, { kind: 'fault' }>): string {
-  const { on, step } = rowOf(fault);
+  const { on, step } = faultKindDefinition(fault);
   const broker = roleText(of);
   const others = on === 'message' ? senderText(from, amounts) : from.map(peerText).join(' and ') || 'the other brokers';
   const isOne = from.length === 1 && typeof from[0] !== 'string';

@@ -2,7 +2,7 @@
 // which is released when the hold is removed.
 
 import type { MessagePart } from '../../core/faults.ts';
-import { touches, type LinkEnd } from '../../core/link-conditions.ts';
+import { peerIncludes, type LinkEnd } from '../../core/link-conditions.ts';
 import type { MessageHold } from './broker-faults.ts';
 import type { RequestHeaderFields } from './frame-boundaries.ts';
 
@@ -97,7 +97,7 @@ export class MessageGate {
         each.apiKey === apiKey &&
         each.message === message &&
         (each.clientId === null ? from !== null : each.clientId === clientId) &&
-        (from === null || touches(each.peer, from)) &&
+        (from === null || peerIncludes(each.peer, from)) &&
         !this.#holders.has(each.holdId),
     );
     return found ?? null;

@@ -66,8 +66,10 @@ export function readClientConfig(text: string): ClientConfig | null {
   const azure = readEventHubs(text);
   if (azure !== null) return azure;
   const settings = readSettings(text);
-  const says = [...settings.keys()].some((name) => !['bootstrap.servers', 'metadata.broker.list'].includes(name));
-  if (!says) return null;
+  const hasClientSettings = [...settings.keys()].some(
+    (name) => !['bootstrap.servers', 'metadata.broker.list'].includes(name),
+  );
+  if (!hasClientSettings) return null;
   return new ConfigReader(settings).read();
 }
 
@@ -100,7 +102,7 @@ class ConfigReader {
 
   read(): ClientConfig {
     const module = readLoginModule(this.#settings.get('sasl.jaas.config') ?? '');
-    const option = (name: string): string | null => this.#own(name, module?.options.get(name) ?? null);
+    const option = (name: string): string | null => this.#unlessPlaceholder(name, module?.options.get(name) ?? null);
     const mechanism = this.#mechanism(module?.name ?? null);
     const isToken = mechanism === 'OAUTHBEARER';
     const isAws = mechanism === 'AWS_MSK_IAM';
@@ -146,7 +148,7 @@ class ConfigReader {
   /** Returns the value of the first of these settings that is set. A placeholder is recorded and yields null. */
   #value(...names: readonly string[]): string | null {
     const name = names.find((each) => (this.#settings.get(each) ?? '') !== '');
-    return name === undefined ? null : this.#own(name, this.#settings.get(name) ?? null);
+    return name === undefined ? null : this.#unlessPlaceholder(name, this.#settings.get(name) ?? null);
   }
 
   /** Reads a single-word setting in upper case, dropping any trailing YAML or source code comment. */
@@ -159,7 +161,7 @@ class ConfigReader {
     );
   }
 
-  #own(name: string, value: string | null): string | null {
+  #unlessPlaceholder(name: string, value: string | null): string | null {
     if (value === null || !placeholder.test(value.trim())) return value;
     this.#placeholders.push(name);
     return null;

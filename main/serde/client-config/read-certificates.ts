@@ -4,7 +4,7 @@
 import { pemOfText } from './pem.ts';
 
 /** Returns the value of the first of these settings that is set. */
-export type ValueOf = (...names: readonly string[]) => string | null;
+export type SettingLookup = (...names: readonly string[]) => string | null;
 
 /** A PEM, PKCS #12 or JKS file. `keyPath` is set when the private key is in a separate file. */
 export type StoreFile = {
@@ -25,9 +25,9 @@ export type ConfiguredCertificates = {
 };
 
 /** `prefix` selects the schema registry's settings instead of the brokers'. */
-export function readCertificates(valueOf: ValueOf, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
-  const value: ValueOf = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
-  const pem: ValueOf = (...names) => pemOfText(value(...names) ?? '');
+export function readCertificates(valueOf: SettingLookup, prefix: '' | 'schema.registry.' = ''): ConfiguredCertificates {
+  const value: SettingLookup = (...names) => valueOf(...names.map((name) => `${prefix}${name}`));
+  const pem: SettingLookup = (...names) => pemOfText(value(...names) ?? '');
   const store = (path: string | null, kind: 'truststore' | 'keystore'): StoreFile | null => {
     if (path === null) return null;
     const password = value(`ssl.${kind}.password`);

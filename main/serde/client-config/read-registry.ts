@@ -1,6 +1,6 @@
 // Reads the schema registry connection settings of Confluent's serializers. Pure.
 
-import { readCertificates, type ConfiguredCertificates, type ValueOf } from './read-certificates.ts';
+import { readCertificates, type ConfiguredCertificates, type SettingLookup } from './read-certificates.ts';
 
 export type RegistryConfig = {
   readonly url: string;
@@ -27,13 +27,13 @@ type BrokerLogin = {
 
 /** Returns null if no registry URL is set. Calls `unsupported` for each setting that is not supported. */
 export function readRegistry(
-  value: ValueOf,
+  value: SettingLookup,
   broker: BrokerLogin,
   unsupported: (what: string) => void,
 ): RegistryConfig | null {
   const given = value('schema.registry.url');
   if (given === null) return null;
-  const { url, user, password } = withoutLogin(given);
+  const { url, user, password } = splitUrlCredentials(given);
   const certificates = readCertificates(value, 'schema.registry.');
   const common = {
     url,
@@ -79,7 +79,11 @@ export function readRegistry(
 }
 
 /** Moves credentials out of the URLs into separate fields, because URLs are displayed and saved. */
-export function withoutLogin(text: string): { readonly url: string; readonly user: string; readonly password: string } {
+export function splitUrlCredentials(text: string): {
+  readonly url: string;
+  readonly user: string;
+  readonly password: string;
+} {
   const login = { user: '', password: '' };
   const urls = text.split(',').map((each) => {
     const found = /^(\s*https?:\/\/)([^:@/]*)(?::([^@/]*))?@(.*)$/i.exec(each);

@@ -79,7 +79,7 @@ export function readSettings(text: string): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   /** The enclosing YAML keys and their indentation. */
   const above: { readonly indent: number; readonly name: string }[] = [];
-  for (const line of wholeLines(onePerLine(text))) {
+  for (const line of joinContinuedLines(onePerLine(text))) {
     const parts =
       /^(?<indent>\s*)(?:export\s+|set\s+|-\s+)?["']?(?<name>[\w.-]+)["']?\s*(?:=>|[=:])\s*(?<value>.*)$/.exec(
         line,
@@ -109,14 +109,14 @@ function onePerLine(text: string): string {
 const comment = /^\s*(?:#|!|\/\/)/;
 
 /** Joins lines that end in a backslash. A double backslash is a literal one, and comments do not continue. */
-function wholeLines(text: string): readonly string[] {
+function joinContinuedLines(text: string): readonly string[] {
   const lines: string[] = [];
   let begun: string | null = null;
   for (const line of text.split(/\r\n|\r|\n/)) {
     const whole: string = begun === null ? line : begun + line.trimStart();
     const backslashes = /\\*$/.exec(line)?.[0].length ?? 0;
-    const goesOn: boolean = backslashes % 2 === 1 && (begun !== null || !comment.test(line));
-    begun = goesOn ? whole.slice(0, -1) : null;
+    const continues: boolean = backslashes % 2 === 1 && (begun !== null || !comment.test(line));
+    begun = continues ? whole.slice(0, -1) : null;
     if (begun === null) lines.push(whole);
   }
   return begun === null ? lines : [...lines, begun];

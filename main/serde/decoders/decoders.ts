@@ -2,7 +2,7 @@
 // Pure.
 
 import { base64Of, bytesOfBase64, hexOf, readableText, utf8Of } from '../../core/bytes.ts';
-import { indentJson, isJson, plainCharacters } from '../json/exact-json.ts';
+import { indentJson, isJson, unescapeUnicode } from '../json/exact-json.ts';
 
 /** Length of Confluent's framing: a zero byte and the 4-byte schema id. */
 export const framingBytes = 5;
@@ -119,7 +119,7 @@ function framedJson(bytes: Uint8Array, isCut: boolean): Decoded | null {
 
 /** Indents JSON without changing numbers or key order. Other text is not reformatted. */
 export function pretty(text: string): string {
-  return plainCharacters(indentJson(text));
+  return unescapeUnicode(indentJson(text));
 }
 
 function fixed(bytes: Uint8Array, length: number, kind: DecoderName, read: (view: DataView) => string): Decoded {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { headerNaming, readingById, type RegisteredSchema } from './registry-decoder.ts';
+import { findSchemaHeader, withRegistrySchemas, type RegisteredSchema } from './registry-decoder.ts';
 import { decoderNamed } from './schema-decoders.ts';
 
 const schema = (kind: RegisteredSchema['kind'], text: string): RegisteredSchema => ({
@@ -21,7 +21,7 @@ const schemas = new Map([
   [4, schema('PROTOBUF', 'syntax = "proto3"; message Person { int64 id = 1; string email = 2; }')],
   [5, schema('AVRO', '{"type":"record","name":"Tick","fields":[]}')],
 ]);
-const auto = readingById(decoderNamed('auto', []), (id) => schemas.get(id) ?? null);
+const auto = withRegistrySchemas(decoderNamed('auto', []), (id) => schemas.get(id) ?? null);
 const read = (hex: string) => auto.decode(Uint8Array.from(Buffer.from(hex, 'hex')));
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
   ['its id', '0000000002' + '0202'],
 ])('uses a header that identifies the schema by %s in place of the payload prefix', (_name, header) => {
   const guid = '20a52696-4ec5-ece2-8763-134a96fa1a48';
-  const decoder = readingById(
+  const decoder = withRegistrySchemas(
     decoderNamed('auto', []),
     (id) => schemas.get(id) ?? null,
     (one) => (one === guid ? 2 : null),
@@ -66,8 +66,8 @@ test('uses the last of several schema headers, as Confluent’s deserializers do
     { key: '__value_schema_id', value: 'new' },
     { key: '__key_schema_id', value: 'key' },
   ];
-  expect(headerNaming('value', headers)).toBe('new');
-  expect(headerNaming('value', [])).toBeNull();
+  expect(findSchemaHeader('value', headers)).toBe('new');
+  expect(findSchemaHeader('value', [])).toBeNull();
 });
 
 test.each([

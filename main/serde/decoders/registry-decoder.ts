@@ -20,7 +20,7 @@ const guidBytes = 16;
 export const schemaHeaders = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
 /** Returns the value of the last schema header, which is the one clients use, or null if there is none. */
-export function headerNaming<Value>(
+export function findSchemaHeader<Value>(
   part: 'key' | 'value',
   headers: readonly { readonly key: string; readonly value: Value | null }[],
 ): Value | null {
@@ -31,7 +31,7 @@ export function headerNaming<Value>(
  * Extends the automatic decoder to decode framed messages with their registry schema. Other decoders are returned
  * unchanged. `find` returns null for a schema that is unknown or not loaded yet.
  */
-export function readingById(
+export function withRegistrySchemas(
   decoder: Decoder,
   find: (id: number) => RegisteredSchema | null,
   idOfGuid: (guid: string) => number | null = () => null,

@@ -36,7 +36,7 @@ export type Decoder = {
 };
 
 const schemaPrefix = 'schema:';
-export const savedKindWords = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
+export const savedKindLabels = { avro: 'Avro', protobuf: 'Protobuf', json: 'JSON Schema' } as const;
 
 const builtIn: readonly Decoder[] = [
   ...decoderNames.map((name) => ({
@@ -48,7 +48,7 @@ const builtIn: readonly Decoder[] = [
     id: 'protobuf',
     label: 'Protobuf, no schema',
     decode: (bytes, isCut) =>
-      attempt(bytes, isCut, () => ({ value: readWithoutSchema(bytes, protobufStart(bytes).from), note: null })),
+      attempt(bytes, isCut, () => ({ value: readWithoutSchema(bytes, parseProtobufFraming(bytes).from), note: null })),
   },
 ];
 const automatic = builtIn[0] as Decoder;
@@ -72,7 +72,7 @@ export function decoderOf({ id, schema }: DecoderChoice): Decoder {
   return schema === null ? decoderNamed(id, []) : decoderOfSchema(schema);
 }
 
-export function choiceOf(decoder: Decoder, schemas: readonly SavedSchema[]): DecoderChoice {
+export function toDecoderChoice(decoder: Decoder, schemas: readonly SavedSchema[]): DecoderChoice {
   return { id: decoder.id, schema: schemas.find((schema) => decoder.id === `${schemaPrefix}${schema.name}`) ?? null };
 }
 
@@ -115,14 +115,14 @@ function decoderOfSchema(schema: SavedSchema): Decoder {
   if (known) return known;
   const decoder: Decoder = {
     id: `${schemaPrefix}${schema.name}`,
-    label: `${schema.name} (${savedKindWords[schema.kind]})`,
+    label: `${schema.name} (${savedKindLabels[schema.kind]})`,
     decode: readerOf(schema),
   };
   compiled.set(schema, decoder);
   return decoder;
 }
 
-type Reading = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
+type DecodedValue = { readonly value: unknown; readonly note: string | null; readonly typed?: () => unknown };
 
 function readerOf(schema: SavedSchema): Decoder['decode'] {
   if (schema.kind === 'json') return (bytes, isCut) => decode(bytes, 'json', isCut);
@@ -136,10 +136,10 @@ function readerOf(schema: SavedSchema): Decoder['decode'] {
   }
 }
 
-function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
+function framedAvroReader(text: string): (bytes: Uint8Array) => DecodedValue {
   const type = avroDocument(text);
   const [read, readTyped] = [avroReader(type), avroTypedReader(type)];
-  const reading = (bytes: Uint8Array, from: number, note: string | null): Reading => ({
+  const reading = (bytes: Uint8Array, from: number, note: string | null): DecodedValue => ({
     value: read(bytes, from),
     note,
     ...(readTyped === null ? {} : { typed: () => readTyped(bytes, from) }),
@@ -161,11 +161,11 @@ function framedAvroReader(text: string): (bytes: Uint8Array) => Reading {
   };
 }
 
-function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
+function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => DecodedValue {
   const types = new MessageTypes(schema.text, { isMainFirst: schema.isMainFirst === true });
   const reader = new ProtoReader(types);
-  const readFramed = (bytes: Uint8Array): Reading => {
-    const { from, places } = protobufStart(bytes);
+  const readFramed = (bytes: Uint8Array): DecodedValue => {
+    const { from, places } = parseProtobufFraming(bytes);
     const named = places === null ? null : types.nameAt(places);
     // Only registry schemas must match: a pasted schema may order its messages differently from the writer's.
     if (places !== null && named === null && schema.isMainFirst === true) {
@@ -194,7 +194,7 @@ function protobufReader(schema: SavedSchema): (bytes: Uint8Array) => Reading {
  * Parses the framing, if any. No Protobuf message starts with a zero byte, so that byte identifies the framing. An
  * empty message may have no message indexes, because the kafkajs registry client omits them.
  */
-export function protobufStart(bytes: Uint8Array): { from: number; places: readonly number[] | null } {
+export function parseProtobufFraming(bytes: Uint8Array): { from: number; places: readonly number[] | null } {
   if (bytes[0] !== 0 || bytes.length < framingBytes) return { from: 0, places: null };
   if (bytes.length === framingBytes) return { from: framingBytes, places: [0] };
   const reader = new ByteReader(bytes, framingBytes);
@@ -208,7 +208,7 @@ function schemaId(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getUint32(1);
 }
 
-function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => Reading): Decoded {
+function attempt(bytes: Uint8Array, isCut: boolean | undefined, read: () => DecodedValue): Decoded {
   try {
     const { value, note, typed } = read();
     const decoded: Decoded = { text: jsonOfValue(value), kind: 'json', problem: null, note };

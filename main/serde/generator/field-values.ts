@@ -49,7 +49,7 @@ export class FieldValues {
   }
 
   text(name: string): string {
-    const words = wordsOf(name);
+    const words = normalizeFieldName(name);
     const make = texts.find(([pattern]) => pattern.test(words))?.[1];
     if (make !== undefined) return make(this.#facts(words), this);
     if (numbers.some(([pattern]) => pattern.test(words))) {
@@ -60,7 +60,7 @@ export class FieldValues {
 
   /** Returns the number as text, to preserve its digits. */
   number(name: string, { isWhole, min, max }: NumberLimits): string {
-    const words = wordsOf(name);
+    const words = normalizeFieldName(name);
     const moment = isWhole && momentNames.test(words) ? this.moment(name) : null;
     if (moment !== null) {
       const count = max < yearStartMs || /seconds?$/.test(words) ? Math.floor(moment / 1000) : moment;
@@ -78,13 +78,13 @@ export class FieldValues {
 
   /** Returns a time in epoch milliseconds. */
   moment(name: string): number {
-    const isBirthday = /birth/.test(wordsOf(name));
+    const isBirthday = /birth/.test(normalizeFieldName(name));
     const startMs = yearStartMs - (isBirthday ? (20 + this.random.below(50)) * yearMs : 0);
     return startMs + Math.floor(this.random.next() * yearMs);
   }
 
   truth(name: string): boolean {
-    const words = wordsOf(name);
+    const words = normalizeFieldName(name);
     const share = /delet|cancel|fail|error|test|block|fraud/.test(words)
       ? 0.05
       : /activ|enabl|valid|verif|success|paid/.test(words)
@@ -110,7 +110,7 @@ export class FieldValues {
 }
 
 /** Normalizes a field name: `createdAt`, `created_at` and `CREATED-AT` all become "created at". */
-export function wordsOf(name: string): string {
+export function normalizeFieldName(name: string): string {
   return name
     .replace(/([a-z\d])([A-Z])/g, '$1 $2')
     .replace(/([A-Z])([A-Z][a-z])/g, '$1 $2')

@@ -2,7 +2,7 @@
 // the value and retries. Pure.
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../json/json-tree.ts';
-import { merged, referredTo } from '../schemas/json/json-parts.ts';
+import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
 import { isoOfNanoseconds } from '../schemas/moments.ts';
 import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
@@ -53,7 +53,7 @@ export class JsonValues {
     if (!isObject(schema) || steps > 50) return new Map();
     const { allOf, anyOf, oneOf, $ref } = Object.fromEntries(schema) as Readonly<Record<string, Json | undefined>>;
     const parts: Json[] = isArray(allOf) ? [...allOf] : [];
-    if (typeof $ref === 'string') parts.push(referredTo(this.#root, $ref));
+    if (typeof $ref === 'string') parts.push(resolveReference(this.#root, $ref));
     for (const choices of [anyOf, oneOf]) {
       if (!isArray(choices) || choices.length === 0) continue;
       const filled = choices.filter((each) => !(isObject(each) && each.get('type') === 'null'));
@@ -62,7 +62,7 @@ export class JsonValues {
       parts.push(isNull ? new Map([['type', 'null']]) : values.pick(filled));
     }
     return parts.reduce<JsonObject>(
-      (whole, part) => merged(whole, this.#resolved(part, values, depth, steps + 1)),
+      (whole, part) => mergeSchemas(whole, this.#resolved(part, values, depth, steps + 1)),
       schema,
     );
   }

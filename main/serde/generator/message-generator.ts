@@ -30,7 +30,7 @@ export type MessagePlan = {
   readonly seed: string;
 };
 
-export type MadeMessage = { readonly key: Uint8Array | null; readonly value: Uint8Array };
+export type GeneratedMessage = { readonly key: Uint8Array | null; readonly value: Uint8Array };
 
 /** How many values to sample when looking for the key field, since optional fields appear only in some. */
 const samples = 20;
@@ -47,7 +47,7 @@ type MakePart = (
 export function messageGenerator(
   plan: MessagePlan,
   randomOf: (...words: (string | number)[]) => Random,
-): (index: number) => MadeMessage {
+): (index: number) => GeneratedMessage {
   const { key, seed } = plan;
   const makeText = partMaker(plan.value);
   const makeValue: MakePart = key.kind === 'field' ? (...given) => withFields(makeText(...given)) : makeText;

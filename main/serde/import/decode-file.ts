@@ -1,7 +1,7 @@
 // Decodes a file in chunks, so that memory use does not grow with its size. Assumes UTF-8 unless the bytes indicate
 // otherwise.
 
-import { wideEncoding } from '../file-text.ts';
+import { detectUtf16 } from '../file-text.ts';
 
 /** `utf-8-damaged` is UTF-8 with some invalid bytes, which are decoded as U+FFFD. */
 export const fileEncodings = {
@@ -30,12 +30,12 @@ export class EncodingError extends Error {
   }
 }
 
-export type Piece = { readonly text: string; readonly readBytes: number; readonly isLast: boolean };
+export type TextChunk = { readonly text: string; readonly readBytes: number; readonly isLast: boolean };
 
 const pieceBytes = 1024 * 1024;
 
 export async function guessEncoding(source: Blob): Promise<FileEncoding> {
-  return wideEncoding(new Uint8Array(await source.slice(0, 4096).arrayBuffer())) ?? 'utf-8';
+  return detectUtf16(new Uint8Array(await source.slice(0, 4096).arrayBuffer())) ?? 'utf-8';
 }
 
 /** If `encoding` is 'utf-8', throws EncodingError at the first invalid byte. */
@@ -43,7 +43,7 @@ export async function* decodeFile(
   source: Blob,
   encoding: FileEncoding,
   bytesAtOnce = pieceBytes,
-): AsyncGenerator<Piece> {
+): AsyncGenerator<TextChunk> {
   const isStrict = encoding === 'utf-8';
   const decoder = new TextDecoder(encoding === 'utf-8-damaged' ? 'utf-8' : encoding, { fatal: isStrict });
   let hasOtherLetters = false;

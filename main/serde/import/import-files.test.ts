@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type PackedRecord, unpackRecords } from '../records/packed-records.ts';
-import { examine, portionsOf, type Found } from './import-job.ts';
+import { scanFile, readBatches, type ScanResult } from './import-job.ts';
 import type { FileChoices, Source } from './read-file.ts';
 import { TableReader } from './table-rows.ts';
 
@@ -14,9 +14,9 @@ type Written = {
   at?: string;
 };
 
-async function found(source: Source, choices: FileChoices = {}): Promise<Found> {
-  let last: Found | null = null;
-  for await (const each of examine(source, choices)) last = each;
+async function found(source: Source, choices: FileChoices = {}): Promise<ScanResult> {
+  let last: ScanResult | null = null;
+  for await (const each of scanFile(source, choices)) last = each;
   if (last === null) throw new Error('nothing was found');
   return last;
 }
@@ -26,7 +26,7 @@ async function sent(source: Source, choices: FileChoices = {}): Promise<PackedRe
   const { view } = await found(source, choices);
   const plan = { begin: 0, limits: { records: 2, bytes: 1000 }, partitionCount: 3 };
   const records: PackedRecord[] = [];
-  for await (const portion of portionsOf(source, view, plan)) {
+  for await (const portion of readBatches(source, view, plan)) {
     const some = unpackRecords(Buffer.from(portion.records, 'base64'));
     expect([portion.indexes.length, portion.lines.length]).toEqual([some.length, some.length]);
     records.push(...some);
@@ -342,7 +342,7 @@ test('assigns keyless records round-robin across batches, and resumes from a giv
   const { view } = await found(pasted(text), { kind: 'lines' });
   const portions: unknown[] = [];
   const limits = { records: 2, bytes: 1000 };
-  for await (const { records, indexes, lines } of portionsOf(pasted(text), view, {
+  for await (const { records, indexes, lines } of readBatches(pasted(text), view, {
     begin: 1,
     limits,
     partitionCount: 3,

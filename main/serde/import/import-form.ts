@@ -1,12 +1,12 @@
 // Detects a file's format from its beginning: JSON, a table, the output of Kafka's command-line tools, or plain lines.
 // The first line is treated as a header only if there is evidence for it. If it is ambiguous, the user is asked. Pure.
 
-import { isExportHead } from '../records/record-text.ts';
+import { isExportHeader } from '../records/record-text.ts';
 import { JsonReader, jsonRow } from './json-rows.ts';
 import { lineEndOf, LineReader, noCells, type LineEnd, type Row, type RowReader } from './rows.ts';
 import { columnNames, TableReader, TableRows, type TableLine, type TableShape } from './table-rows.ts';
 
-export type ImportForm =
+export type ImportFormat =
   /** `byLine` means one value per line, so that an invalid value does not affect the others. */
   | { readonly kind: 'json'; readonly byLine: boolean }
   /** `head` indicates whether the first line is a header, and is null if that is ambiguous. */
@@ -14,7 +14,7 @@ export type ImportForm =
   /** Output of kcat and kafka-console-consumer: the key, a separator, and then the value up to the end of the line. */
   | { readonly kind: 'keyed'; readonly separator: string }
   | { readonly kind: 'lines' };
-export type FormKind = ImportForm['kind'];
+export type FormatKind = ImportFormat['kind'];
 
 export type Layout = {
   readonly lineEnd: LineEnd;
@@ -44,10 +44,10 @@ const recordWords = new Set([
     'decodedvalue',
   ],
 ]);
-export const isRecordWord = (name: string): boolean => recordWords.has(name.trim().toLowerCase());
+export const isRecordFieldName = (name: string): boolean => recordWords.has(name.trim().toLowerCase());
 
 /** `isWhole` means that `beginning` is the entire file. */
-export function guessForm(beginning: string, isWhole: boolean, fileName: string | null): ImportForm {
+export function detectFormat(beginning: string, isWhole: boolean, fileName: string | null): ImportFormat {
   const isTable = /\.(csv|tsv)$/i.test(fileName ?? '');
   const declared = separatorLine.exec(beginning)?.[1];
   if (declared !== undefined) return { kind: 'table', separator: declared, head: headOf(beginning, declared) };
@@ -62,7 +62,7 @@ export function guessForm(beginning: string, isWhole: boolean, fileName: string 
   const separator = separatorOf(beginning, isTable);
   if (separator === null) {
     const [first = ''] = lines;
-    const isHeaded = isTable || isRecordWord(first);
+    const isHeaded = isTable || isRecordFieldName(first);
     return isHeaded && lines.length > 1
       ? { kind: 'table', separator: ',', head: headOf(beginning, ',') }
       : { kind: 'lines' };
@@ -78,7 +78,7 @@ export function guessForm(beginning: string, isWhole: boolean, fileName: string 
 }
 
 /** Builds the format for a kind that the user chose instead of the detected one. */
-export function formOfKind(kind: FormKind, beginning: string, isWhole: boolean): ImportForm {
+export function formatOfKind(kind: FormatKind, beginning: string, isWhole: boolean): ImportFormat {
   const separator = separatorLine.exec(beginning)?.[1] ?? separatorOf(beginning) ?? ',';
   switch (kind) {
     case 'json':
@@ -92,7 +92,7 @@ export function formOfKind(kind: FormKind, beginning: string, isWhole: boolean):
   }
 }
 
-export function layoutOf(form: ImportForm, beginning: string): Layout {
+export function layoutOf(form: ImportFormat, beginning: string): Layout {
   const lineEnd = lineEndOf(beginning);
   const hasHead = form.kind === 'table' && form.head === true;
   const { titles, lines } = form.kind === 'table' ? tableOf(beginning, form.separator) : { titles: 0, lines: [] };
@@ -106,10 +106,10 @@ export function layoutOf(form: ImportForm, beginning: string): Layout {
     hasHead,
     isSpaced: following.length > 0 && following.every((cell) => cell === null || cell.startsWith(' ')),
   };
-  return { lineEnd, table, isExport: isExportHead(columns) };
+  return { lineEnd, table, isExport: isExportHeader(columns) };
 }
 
-export function readerOf(form: ImportForm, layout: Layout): RowReader {
+export function readerOf(form: ImportFormat, layout: Layout): RowReader {
   switch (form.kind) {
     case 'json':
       return form.byLine ? new LineReader(layout.lineEnd, jsonRow) : new JsonReader();
@@ -124,7 +124,7 @@ export function readerOf(form: ImportForm, layout: Layout): RowReader {
 
 const linesOf = (text: string): readonly string[] => text.split(/\r\n|\r|\n/).filter((line) => /\S/.test(line));
 
-function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[]): ImportForm | null {
+function jsonForm(beginning: string, isWhole: boolean, lines: readonly string[]): ImportFormat | null {
   const good = lines.filter((line) => /^\s*\{/.test(line) && jsonRow(0, line).problem === null).length;
   if (good * 2 > lines.length) return { kind: 'json', byLine: true };
   if (!/^\s*[{[]/.test(beginning)) return null;
@@ -202,7 +202,7 @@ function separatorOf(beginning: string, isTable = false): string | null {
     const usual = middleOf(counts);
     const alike = counts.filter((count) => count === usual).length;
     // A header made up only of record field names is strong evidence of a table.
-    const isHeaded = good[0]?.cells.every((cell) => cell !== null && isRecordWord(cell)) === true;
+    const isHeaded = good[0]?.cells.every((cell) => cell !== null && isRecordFieldName(cell)) === true;
     const isSure = isHeaded || isTable;
     return usual > 1 && good.length > (isSure ? 0 : 1) && alike >= good.length * (isSure ? 0.5 : 0.9)
       ? [{ separator, usual }]
@@ -221,7 +221,7 @@ function headOf(beginning: string, separator: string): boolean | null {
   const texts = names.flatMap((cell) => (cell === null || cell.trim() === '' ? [] : [cell.trim()]));
   if (texts.length === 0 || texts.some(isData)) return false;
   if (texts.length < names.length || new Set(texts).size < texts.length) return null;
-  if (names.length > 1 && texts.some(isRecordWord)) return true;
+  if (names.length > 1 && texts.some(isRecordFieldName)) return true;
   const tells = names.some((_, index) => {
     const cells = others.flatMap(({ cells: each }) => each[index] ?? []);
     return cells.length > 0 && cells.every(isData);

@@ -6,10 +6,10 @@ import { RecordPacker } from '../records/packed-records.ts';
 import type { Timestamp } from '../../core/timestamp.ts';
 import { EncodingError } from './decode-file.ts';
 import { toRecord, type ImportRecord } from './import-records.ts';
-import { look, readRows, type FileChoices, type FileView, type Source } from './read-file.ts';
+import { inspectFile, readRows, type FileChoices, type FileView, type Source } from './read-file.ts';
 
 /** A record in the import dialog's preview table. */
-export type ShownRecord = {
+export type PreviewRecord = {
   /** Zero-based index among all rows of the file. */
   readonly index: number;
   readonly line: number;
@@ -21,7 +21,7 @@ export type ShownRecord = {
 };
 
 /** Counters that advance while a file is read. */
-export type Counts = {
+export type ScanCounts = {
   readonly records: number;
   readonly leftOut: number;
   readonly tombstones: number;
@@ -31,10 +31,10 @@ export type Counts = {
 };
 
 /** `view` and `shown` keep their identity until their content changes. */
-export type Found = Counts & {
+export type ScanResult = ScanCounts & {
   readonly view: FileView;
   /** The first records, followed by later rows that are invalid. */
-  readonly shown: readonly ShownRecord[];
+  readonly shown: readonly PreviewRecord[];
 };
 
 const shownFirst = 200;
@@ -42,8 +42,8 @@ const shownProblems = 500;
 const shownCharacters = 300;
 
 /** Scans the file and yields the results so far after each chunk. The last result is complete. */
-export async function* examine(source: Source, choices: FileChoices): AsyncGenerator<Found> {
-  let view = await look(source, choices);
+export async function* scanFile(source: Source, choices: FileChoices): AsyncGenerator<ScanResult> {
+  let view = await inspectFile(source, choices);
   for (;;) {
     try {
       yield* count(source, view);
@@ -51,17 +51,17 @@ export async function* examine(source: Source, choices: FileChoices): AsyncGener
     } catch (error) {
       // A byte late in the file can reveal a different encoding. Start over with that encoding.
       if (!(error instanceof EncodingError)) throw error;
-      view = await look(source, { ...choices, encoding: error.likely });
+      view = await inspectFile(source, { ...choices, encoding: error.likely });
     }
   }
 }
 
-async function* count(source: Source, view: FileView): AsyncGenerator<Found> {
-  let shown: readonly ShownRecord[] = [];
+async function* count(source: Source, view: FileView): AsyncGenerator<ScanResult> {
+  let shown: readonly PreviewRecord[] = [];
   let [records, leftOut, tombstones] = [0, 0, 0];
   let oldestTimestamp: number | null = null;
   for await (const { rows, readBytes } of readRows(source, view)) {
-    const more: ShownRecord[] = [];
+    const more: PreviewRecord[] = [];
     for (const row of rows) {
       const isFirst = records + leftOut < shownFirst;
       const record = toRecord(row, view, !isFirst);
@@ -85,19 +85,19 @@ async function* count(source: Source, view: FileView): AsyncGenerator<Found> {
   }
 }
 
-function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): ShownRecord {
-  return { index, line, key: shownText(key), value: shownText(value), timestamp, problem };
+function shownRecord({ line, key, value, timestamp, problem }: ImportRecord, index: number): PreviewRecord {
+  return { index, line, key: previewText(key), value: previewText(value), timestamp, problem };
 }
 
 /** Formats a key or value for the preview, truncated to fit a cell. */
-export function shownText(bytes: Uint8Array | null): string | null {
+export function previewText(bytes: Uint8Array | null): string | null {
   if (bytes === null) return null;
   const text = readableText(bytes);
   return text === null ? hexOf(bytes.subarray(0, shownCharacters / 2)) : text.slice(0, shownCharacters);
 }
 
 /** A batch of records to produce, with each record's row index and line number in the file. */
-export type Portion = {
+export type ImportBatch = {
   /**
    * Base64 of the format in main/serde/records/packed-records.ts. One string is far cheaper for the page to receive
    * than thousands of objects.
@@ -107,26 +107,26 @@ export type Portion = {
   readonly lines: Float64Array;
 };
 
-export type PortionLimits = { readonly records: number; readonly bytes: number };
+export type BatchLimits = { readonly records: number; readonly bytes: number };
 
-export type PortionPlan = {
+export type BatchPlan = {
   /** Index of the first row to send. Earlier rows were already written. */
   readonly begin: number;
-  readonly limits: PortionLimits;
+  readonly limits: BatchLimits;
   /** Keyless records are assigned round-robin. Otherwise a whole batch would go to one partition. */
   readonly partitionCount: number;
 };
 
 /** Yields the valid records in file order. */
-export async function* portionsOf(
+export async function* readBatches(
   source: Source,
   view: FileView,
-  { begin, limits, partitionCount }: PortionPlan,
-): AsyncGenerator<Portion> {
+  { begin, limits, partitionCount }: BatchPlan,
+): AsyncGenerator<ImportBatch> {
   const packer = new RecordPacker();
   const indexes = new Float64Array(limits.records);
   const lines = new Float64Array(limits.records);
-  const portion = (): Portion => {
+  const portion = (): ImportBatch => {
     const { count } = packer;
     return { records: base64Of(packer.take()), indexes: indexes.slice(0, count), lines: lines.slice(0, count) };
   };

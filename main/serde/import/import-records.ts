@@ -6,14 +6,14 @@ import { isJson, jsonItems } from '../json/exact-json.ts';
 import {
   bytesOfCell,
   bytesOfJson,
-  bytesOfReleasedCell,
+  bytesOfLegacyCell,
   headersOfJson,
   RecordTextError,
   type RecordHeader,
 } from '../records/record-text.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
-import { isRecordWord, wholeLine, wholeRow, type ImportForm, type Layout } from './import-form.ts';
-import { momentOf, orderOf, type DateOrder } from './import-times.ts';
+import { isRecordFieldName, wholeLine, wholeRow, type ImportFormat, type Layout } from './import-form.ts';
+import { parseImportTime, impliedDateOrder, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 
 /** The source column for each part of a record, or null for none. */
@@ -41,7 +41,7 @@ export type ImportRecord = {
 const columnsMax = 200;
 
 /** Lists the columns that the user can map. */
-export function columnsOf(rows: readonly Row[], form: ImportForm, layout: Layout): readonly string[] {
+export function columnsOf(rows: readonly Row[], form: ImportFormat, layout: Layout): readonly string[] {
   const named = new Set(layout.table.columns);
   for (const { cells } of rows) for (const name of cells.keys()) if (named.size < columnsMax) named.add(name);
   return [...named, ...(form.kind === 'table' && form.head === true ? [wholeRow] : []), wholeLine];
@@ -51,7 +51,7 @@ export function columnsOf(rows: readonly Row[], form: ImportForm, layout: Layout
  * Maps a column to a record part if every row has it and its name matches. A `value` column counts only in a file of
  * Kafka records. Next to unrelated fields, as in a sensor reading, the whole row is the value.
  */
-export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Layout): Mapping {
+export function guessMapping(rows: readonly Row[], form: ImportFormat, layout: Layout): Mapping {
   const good = rows.filter(({ problem }) => problem === null);
   const common = [...(good[0]?.cells.keys() ?? [])].filter((name) => good.every(({ cells }) => cells.has(name)));
   const hasContent = good.some(({ cells }) => ['key', 'value', 'payload'].some((name) => cells.has(name)));
@@ -66,7 +66,7 @@ export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Lay
   }
   const key = named('key');
   const value = named('value', 'payload');
-  const isRecord = value !== null && (key !== null || common.every(isRecordWord));
+  const isRecord = value !== null && (key !== null || common.every(isRecordFieldName));
   if (isRecord) {
     const timestamp = named('timestamp', 'ts', 'time');
     // Never guess the partition: the source partition is not necessarily the intended destination.
@@ -89,11 +89,11 @@ export function guessMapping(rows: readonly Row[], form: ImportForm, layout: Lay
  * omits the key, value or headers, and kcat the headers.
  */
 function isPlacedRecord({ cells }: Row): boolean {
-  return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordWord);
+  return cells.has('partition') && cells.has('offset') && [...cells.keys()].every(isRecordFieldName);
 }
 
 export type RecordPlan = {
-  readonly form: ImportForm;
+  readonly form: ImportFormat;
   readonly layout: Layout;
   readonly mapping: Mapping;
   readonly dateOrder: DateOrder | null;
@@ -115,14 +115,14 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
     if (column === wholeRow) return bytesOfUtf8(rowAsJson(row));
     const cell = row.cells.get(column);
     if (cell === undefined) {
-      if (isJsonText && isRecordWord(column) && isPlacedRecord(row)) return null;
+      if (isJsonText && isRecordFieldName(column) && isPlacedRecord(row)) return null;
       throw new RecordTextError(`it has no "${column}"`);
     }
     if (cell === null || (isJsonText && cell === 'null')) return null;
     if (isCounted) return something;
     if (isJsonText) return bytesOfJson(onOneLine(cell));
     if (!layout.isExport) return bytesOfUtf8(cell);
-    return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfReleasedCell(cell);
+    return layout.table.columns.includes('timestampType') ? bytesOfCell(cell) : bytesOfLegacyCell(cell);
   };
   const plain = (column: string | null): string | null => {
     const cell = column === null ? null : (row.cells.get(column) ?? null);
@@ -136,7 +136,7 @@ export function toRecord(row: Row, { form, layout, mapping, dateOrder }: RecordP
       value: bytes(mapping.value),
       headers: headersOf(mapping.headers === null ? null : (row.cells.get(mapping.headers) ?? null)),
       partition: partitionOf(plain(mapping.partition)),
-      timestamp: momentIn(plain(mapping.timestamp), dateOrder, isKafkas(row, form)),
+      timestamp: momentIn(plain(mapping.timestamp), dateOrder, hasKafkaTimestamps(row, form)),
       problem: null,
     };
   } catch (error) {
@@ -151,7 +151,7 @@ const nothing = { key: null, value: null, headers: [], partition: null, timestam
 export function guessDateOrder(rows: readonly Row[], column: string | null): DateOrder | null {
   if (column === null) return null;
   for (const { cells } of rows) {
-    const order = orderOf((cells.get(column) ?? '').replace(/^"(.*)"$/, '$1'));
+    const order = impliedDateOrder((cells.get(column) ?? '').replace(/^"(.*)"$/, '$1'));
     if (order !== null) return order;
   }
   return null;
@@ -181,7 +181,7 @@ function partitionOf(text: string | null): number | null {
 /**
  * Whether numeric times are raw Kafka timestamps, whatever their magnitude. This holds for the output of Kafka tools.
  */
-function isKafkas({ cells }: Row, form: ImportForm): boolean {
+function hasKafkaTimestamps({ cells }: Row, form: ImportFormat): boolean {
   return form.kind === 'keyed' || (cells.has('partition') && cells.has('offset'));
 }
 
@@ -189,7 +189,7 @@ function momentIn(cell: string | null, order: DateOrder | null, isKafkasOwn: boo
   // Exports prefix long numbers with an apostrophe, so that spreadsheets do not round them.
   const text = cell?.replace(/^'/, '') ?? '';
   if (text.trim() === '') return null;
-  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : momentOf(text, order);
+  const moment = isKafkasOwn && /^-?\d+$/.test(text) ? timestampOf(text) : parseImportTime(text, order);
   if (moment === 'unclear')
     throw new RecordTextError(`"${text}" is ambiguous: choose whether the day or the month comes first`);
   if (moment === null) throw new RecordTextError(`"${text}" is not a time`);

@@ -7,7 +7,7 @@ export type DateOrder = 'day-first' | 'month-first';
  * Epoch milliseconds, `unclear` for a date like 02.01.2026 while the date order is unknown, or null for an invalid
  * time.
  */
-export type Moment = number | 'unclear' | null;
+export type ParsedTime = number | 'unclear' | null;
 
 const zone = String.raw`\s*(?<zone>Z|UTC|GMT|[+-]\d{2}(?::?\d{2})?)?`;
 const clock = String.raw`(?:,?(?:T|\s+)(?<hour>\d{1,2}):(?<minute>\d{2})(?::(?<second>\d{2})(?:[.,](?<part>\d{1,9}))?)?\s*(?<half>[ap]m)?${zone})?`;
@@ -21,7 +21,7 @@ const named = /^(?=.*\b\d{4}\b)(?=.*\b\d{1,2}\b).*\b(?:jan|feb|mar|apr|may|jun|j
 /** Numbers below this (1973 in epoch seconds) are more likely counts than times. */
 const leastSeconds = 1e8;
 
-export function momentOf(text: string, order: DateOrder | null): Moment {
+export function parseImportTime(text: string, order: DateOrder | null): ParsedTime {
   const trimmed = text.trim();
   if (/^\d+(?:\.\d+)?$/.test(trimmed)) return millisecondsOf(Number(trimmed));
   const iso = yearFirst.exec(trimmed)?.groups;
@@ -29,7 +29,7 @@ export function momentOf(text: string, order: DateOrder | null): Moment {
   const other = yearLast.exec(trimmed)?.groups;
   if (other !== undefined) {
     const [one, two] = [Number(other['one']), Number(other['two'])];
-    const known = orderOf(trimmed) ?? order;
+    const known = impliedDateOrder(trimmed) ?? order;
     if (known === null && one !== two) return 'unclear';
     return known === 'month-first' ? dateOf(other, one, two) : dateOf(other, two, one);
   }
@@ -38,7 +38,7 @@ export function momentOf(text: string, order: DateOrder | null): Moment {
 }
 
 /** Returns the date order that this date implies, or null if it is ambiguous. */
-export function orderOf(text: string): DateOrder | null {
+export function impliedDateOrder(text: string): DateOrder | null {
   const { one, two } = yearLast.exec(text.trim())?.groups ?? {};
   if (one === undefined || two === undefined) return null;
   if (Number(one) > 12) return 'day-first';

@@ -4,18 +4,18 @@
 import { decodeFile, EncodingError, guessEncoding, type FileEncoding } from './decode-file.ts';
 import { readerOf } from './import-form.ts';
 import { rowCharactersMax, type Row } from './rows.ts';
-import { understand, type Choices, type Understanding } from './understand.ts';
+import { analyzeSample, type Choices, type FileAnalysis } from './understand.ts';
 
 export type FileChoices = Choices & { readonly encoding?: FileEncoding };
 
 export type Source = { readonly blob: Blob; readonly fileName: string | null };
 
-export type FileView = Understanding & { readonly encoding: FileEncoding };
+export type FileView = FileAnalysis & { readonly encoding: FileEncoding };
 
 /** Sample sizes to try in order. The first is nearly always enough, but the first record may be longer. */
 const beginningsBytes = [64 * 1024, 16 * 1024 * 1024, rowCharactersMax] as const;
 
-export async function look({ blob, fileName }: Source, choices: FileChoices): Promise<FileView> {
+export async function inspectFile({ blob, fileName }: Source, choices: FileChoices): Promise<FileView> {
   let encoding = choices.encoding ?? (await guessEncoding(blob));
   let view: FileView | null = null;
   for (const bytes of beginningsBytes) {
@@ -28,7 +28,7 @@ export async function look({ blob, fileName }: Source, choices: FileChoices): Pr
       encoding = error.likely;
       text = await firstPiece(blob, encoding, bytes);
     }
-    view = { ...understand(text, isWhole, fileName, choices), encoding };
+    view = { ...analyzeSample(text, isWhole, fileName, choices), encoding };
     if (isWhole || view.hasRows) break;
   }
   if (view === null) throw new Error('a file has a beginning');

@@ -1,13 +1,13 @@
 // Infers a file's format, its columns and the questions for the user from its beginning. The user's choices override
 // the guesses. Pure.
 
-import { formOfKind, guessForm, layoutOf, readerOf, type FormKind, type ImportForm } from './import-form.ts';
+import { formatOfKind, detectFormat, layoutOf, readerOf, type FormatKind, type ImportFormat } from './import-form.ts';
 import { columnsOf, guessDateOrder, guessMapping, type Mapping, type RecordPlan } from './import-records.ts';
-import { momentOf, type DateOrder } from './import-times.ts';
+import { parseImportTime, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 
 export type Choices = {
-  readonly kind?: FormKind;
+  readonly kind?: FormatKind;
   readonly head?: boolean;
   readonly dateOrder?: DateOrder;
   readonly mapping?: Partial<Mapping>;
@@ -16,7 +16,7 @@ export type Choices = {
 /** `head` asks whether the first line is a header. `dates` asks whether the day or the month comes first. */
 export type Question = 'head' | 'dates';
 
-export type Understanding = RecordPlan & {
+export type FileAnalysis = RecordPlan & {
   readonly columns: readonly string[];
   /** Questions that the user must answer before the import starts. */
   readonly questions: readonly Question[];
@@ -31,18 +31,18 @@ export type Understanding = RecordPlan & {
 const sampleRowsMax = 1000;
 
 /** `beginning` is the entire text if `isWhole`, and otherwise a prefix of it. */
-export function understand(
+export function analyzeSample(
   beginning: string,
   isWhole: boolean,
   fileName: string | null,
   choices: Choices = {},
-): Understanding {
+): FileAnalysis {
   // Drop the last line, which may be truncated, unless it makes up most of the sample.
   const lastEnd = Math.max(beginning.lastIndexOf('\n'), beginning.lastIndexOf('\r'));
   const sample = isWhole || lastEnd < beginning.length / 2 ? beginning : beginning.slice(0, lastEnd + 1);
   const guessed =
-    choices.kind === undefined ? guessForm(sample, isWhole, fileName) : formOfKind(choices.kind, sample, isWhole);
-  const form: ImportForm =
+    choices.kind === undefined ? detectFormat(sample, isWhole, fileName) : formatOfKind(choices.kind, sample, isWhole);
+  const form: ImportFormat =
     guessed.kind === 'table' && choices.head !== undefined ? { ...guessed, head: choices.head } : guessed;
   const layout = layoutOf(form, sample);
   const rows = sampleRows(form, layout, sample, isWhole);
@@ -62,7 +62,12 @@ export function understand(
   };
 }
 
-function sampleRows(form: ImportForm, layout: RecordPlan['layout'], sample: string, isWhole: boolean): readonly Row[] {
+function sampleRows(
+  form: ImportFormat,
+  layout: RecordPlan['layout'],
+  sample: string,
+  isWhole: boolean,
+): readonly Row[] {
   const rows = readerOf(form, layout).take(sample, isWhole);
   return rows.slice(0, sampleRowsMax);
 }
@@ -71,7 +76,7 @@ function unclearDateOf(rows: readonly Row[], { mapping }: RecordPlan): string | 
   if (mapping.timestamp === null) return null;
   for (const { cells } of rows) {
     const text = (cells.get(mapping.timestamp) ?? '').replace(/^"(.*)"$/, '$1');
-    if (momentOf(text, null) === 'unclear') return text;
+    if (parseImportTime(text, null) === 'unclear') return text;
   }
   return null;
 }

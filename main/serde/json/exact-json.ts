@@ -112,7 +112,7 @@ function plainValue(value: Json): unknown {
  * Replaces \uXXXX escapes with their characters. The result is equivalent JSON: invisible characters, lone surrogates,
  * quotes and backslashes stay escaped.
  */
-export function plainCharacters(json: string): string {
+export function unescapeUnicode(json: string): string {
   if (!json.includes('\\u')) return json;
   return json.replace(
     /\\(?:u(d[89ab][\da-f]{2})\\u(d[c-f][\da-f]{2})|u([\da-f]{4})|.)/gi,

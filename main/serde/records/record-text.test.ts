@@ -3,7 +3,7 @@ import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { bytesOfUtf8, hexOf, utf8Of } from '../../core/bytes.ts';
 import { jsonItems } from '../json/exact-json.ts';
 import {
-  csvHead,
+  csvHeader,
   decodeCells,
   decodeJson,
   encodeCsv,
@@ -39,8 +39,8 @@ test('round-trips random records through JSON and CSV byte for byte', () => {
     expect(plainly(decodeJson(json))).toBe(same);
     const [inList] = jsonItems(`[\n${json}\n]\n`) ?? [];
     expect(plainly(decodeJson(inList ?? ''))).toBe(same);
-    expect(plainly(decodeCells(cellsOf(csvHead()), cellsOf(encodeCsv(record))))).toBe(same);
-    expect(plainly(decodeCells(cellsOf(csvHead(true)), cellsOf(encodeCsv(record, decoded))))).toBe(same);
+    expect(plainly(decodeCells(cellsOf(csvHeader()), cellsOf(encodeCsv(record))))).toBe(same);
+    expect(plainly(decodeCells(cellsOf(csvHeader(true)), cellsOf(encodeCsv(record, decoded))))).toBe(same);
   }
 });
 

@@ -98,10 +98,10 @@ export function decodeJson(text: string): FileRecord {
 
 export const csvColumns = ['partition', 'offset', 'timestamp', 'timestampType', 'key', 'value', 'headers'] as const;
 const decodedColumns = ['decodedKey', 'decodedValue'] as const;
-const releasedColumns = csvColumns.filter((column) => column !== 'timestampType');
+const legacyColumns = csvColumns.filter((column) => column !== 'timestampType');
 
 /** Returns the CSV header line, including its line ending. */
-export function csvHead(withDecoded = false): string {
+export function csvHeader(withDecoded = false): string {
   return csvLine(withDecoded ? [...csvColumns, ...decodedColumns] : csvColumns);
 }
 
@@ -120,15 +120,15 @@ export function encodeCsv(record: PlacedRecord, decoded?: DecodedParts): string 
 }
 
 /** Whether the header belongs to a Highwater export. Only then are escape markers in cells interpreted. */
-export function isExportHead(head: readonly string[]): boolean {
-  return releasedColumns.every((column) => head.includes(column));
+export function isExportHeader(head: readonly string[]): boolean {
+  return legacyColumns.every((column) => head.includes(column));
 }
 
 /** Builds a record from the header and the unquoted cells of a line. Throws RecordTextError. */
 export function decodeCells(head: readonly string[], cells: readonly string[]): FileRecord {
   const cell = (column: (typeof csvColumns)[number]): string => cells[head.indexOf(column)] ?? '';
-  const isReleased = !head.includes('timestampType');
-  const bytes = isReleased ? bytesOfReleasedCell : bytesOfCell;
+  const isLegacy = !head.includes('timestampType');
+  const bytes = isLegacy ? bytesOfLegacyCell : bytesOfCell;
   return {
     partition: wholeNumber('partition', cell('partition') || null),
     offset: wholeNumber('offset', cell('offset') || null),
@@ -147,11 +147,11 @@ function jsonOfBytes(bytes: Uint8Array | null, decoded: string | null, asJson: b
     const beside = decoded === null ? '' : `,"decoded":${isJson(decoded) ? oneLine(decoded) : JSON.stringify(decoded)}`;
     return `{"base64":"${base64Of(bytes)}"${beside}}`;
   }
-  return asJson && standsAsJson(text) ? text : JSON.stringify(text);
+  return asJson && canEmbedAsJson(text) ? text : JSON.stringify(text);
 }
 
 /** Arrays and objects are embedded unquoted, unless they span lines or could be mistaken for the Base64 wrapper. */
-function standsAsJson(text: string): boolean {
+function canEmbedAsJson(text: string): boolean {
   return /^(?:\{.*\}|\[.*\])$/.test(text) && !/^\{\s*"base64"/.test(text) && isJson(text);
 }
 
@@ -163,11 +163,11 @@ function oneLine(json: string): string {
 export function bytesOfJson(text: string): Uint8Array | null {
   if (text === 'null') return null;
   if (text.startsWith('"')) return bytesOfUtf8(textIn(text));
-  return signedBytes(text) ?? bytesOfUtf8(text);
+  return unwrapBase64(text) ?? bytesOfUtf8(text);
 }
 
 /** Decodes the {"base64":"…"} wrapper. Returns null for any other object, even one with a "base64" member. */
-function signedBytes(text: string): Uint8Array | null {
+function unwrapBase64(text: string): Uint8Array | null {
   if (!/^\{\s*"base64"/.test(text)) return null;
   const [first, ...others] = jsonMembers(text) ?? [];
   if (!first?.text.startsWith('"') || others.some(({ name }) => name !== 'decoded')) return null;
@@ -229,7 +229,7 @@ export function bytesOfCell(cell: string): Uint8Array | null {
   return (cell.startsWith(base64Sign) ? bytesIfBase64(cell.slice(base64Sign.length)) : null) ?? bytesOfUtf8(cell);
 }
 
-export function bytesOfReleasedCell(cell: string): Uint8Array | null {
+export function bytesOfLegacyCell(cell: string): Uint8Array | null {
   return cell === '' ? null : bytesOfUtf8(/^'[=+@\t\r]/.test(cell) ? cell.slice(1) : cell);
 }
 

@@ -106,7 +106,7 @@ function shortestFloat(value: number): number {
 }
 
 /** Returns a number if the value is a safe integer, and a bigint otherwise. */
-export function exact(value: bigint): number | bigint {
+export function toNumberIfSafe(value: bigint): number | bigint {
   return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : value;
 }
 

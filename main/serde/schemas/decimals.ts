@@ -26,7 +26,7 @@ export function withScale({ unscaled, scale }: Decimal, wanted: number): bigint 
 }
 
 /** Parses an integer. Accepts 5, 5.0 and 5e3, and returns null for 5.5. */
-export function wholeOf(text: string): bigint | null {
+export function parseInteger(text: string): bigint | null {
   const decimal = decimalOf(text);
   return decimal && withScale(decimal, 0);
 }

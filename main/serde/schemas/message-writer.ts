@@ -3,7 +3,7 @@
 import { bytesOfUtf8 } from '../../core/bytes.ts';
 import { parseJson, printJson, type Json } from '../json/json-tree.ts';
 import { avroDocument } from './avro/avro-document.ts';
-import { avroEditing } from './avro/avro-editing.ts';
+import { avroToEditableJson } from './avro/avro-editing.ts';
 import { avroWriter } from './avro/avro-writer.ts';
 import { jsonChecker } from './json/json-checker.ts';
 import { MessageTypes } from './protobuf/message-types.ts';
@@ -55,7 +55,7 @@ export function messageWriter(schema: WritingSchema): MessageWriter {
     case 'AVRO': {
       const type = avroDocument(text);
       const write = avroWriter(type);
-      return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit: avroEditing(type) };
+      return { ...withoutMessages, writing: () => ({ write, places: null }), toEdit: avroToEditableJson(type) };
     }
     case 'PROTOBUF': {
       const types = protoTypes(schema);

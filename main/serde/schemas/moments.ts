@@ -25,10 +25,10 @@ const datePattern = /^((?:[+-]\d{6}|\d{4})-\d\d-\d\d)(?:[T ]([\d:.]+)(Z|[+-]\d\d
 const timePattern = /^(\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/;
 
 /** `zone` is null if the text has no time zone. */
-export type Moment = { readonly nanoseconds: bigint; readonly hasTime: boolean; readonly zone: string | null };
+export type ParsedDateTime = { readonly nanoseconds: bigint; readonly hasTime: boolean; readonly zone: string | null };
 
 /** Parses a date with an optional time. Returns null if the text is invalid. */
-export function momentOf(text: string): Moment | null {
+export function parseDateTime(text: string): ParsedDateTime | null {
   const [, date = '', time, zone = null] = datePattern.exec(text.trim()) ?? [];
   const dayMs = timeOfIso(`${date}T00:00:00.000Z`);
   // Reject dates like February 30, which the parser rolls over into March.

@@ -58,7 +58,7 @@ function unwrapped(document: string): Unwrapped {
 }
 
 /** Runs `compile`. If it throws InvalidSchema, adds the names of the references that may need to be pasted as well. */
-export function withReferences<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
+export function withReferenceHint<Result>(texts: readonly SchemaText[], compile: () => Result): Result {
   try {
     return compile();
   } catch (error) {

@@ -27,7 +27,7 @@ export function pathText(path: ValuePath): string {
 }
 
 /** Tracks a writer's current path within a value, for error messages. */
-export class ValuePlace {
+export class PathTracker {
   #path: (string | number)[] = [];
 
   fail(reason: string): never {
@@ -59,7 +59,7 @@ export class ValuePlace {
 const shownLengthMax = 40;
 
 /** Formats a value for an error message, truncated if it is long. */
-export function shown(value: Json): string {
+export function valuePreview(value: Json): string {
   const text = printJson(value);
   return text.length <= shownLengthMax ? text : `${text.slice(0, shownLengthMax)}…`;
 }

@@ -2,11 +2,11 @@
 
 import type { ActiveFault, Fault } from '../../../main/contract/views.ts';
 import {
-  actsOn,
+  affectsLink,
   clearLink,
-  faultsOn,
+  linkFaults,
   isNetworkFault,
-  type LinkAmounts,
+  type LinkFaultParameters,
   linkCondition,
   type LinkCondition,
   type LinkEnd,
@@ -38,7 +38,7 @@ export function conditionOf(faults: readonly ActiveFault[], draft: LinkDraft, li
 export function isSameCondition(one: LinkCondition, other: LinkCondition): boolean {
   // Round numbers, because computed fractions can differ in their last digits.
   const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toFixed(9)) : value);
-  const text = (link: LinkCondition) => JSON.stringify(faultsOn(link), rounded);
+  const text = (link: LinkCondition) => JSON.stringify(linkFaults(link), rounded);
   return text(one) === text(other);
 }
 
@@ -62,17 +62,17 @@ export function planFaults(
   const links = linksOf(brokerIds);
   const changed = changedLinks(faults, draft, links);
   const touched = faults.flatMap(({ id, fault }) =>
-    isNetworkFault(fault) && changed.some(({ from, to }) => actsOn(fault, from, to)) ? [{ id, fault }] : [],
+    isNetworkFault(fault) && changed.some(({ from, to }) => affectsLink(fault, from, to)) ? [{ id, fault }] : [],
   );
-  const wanted: { readonly link: Link; readonly what: LinkAmounts }[] = [];
+  const wanted: { readonly link: Link; readonly what: LinkFaultParameters }[] = [];
   for (const link of links) {
     if (changed.includes(link)) {
-      wanted.push(...faultsOn(draft.get(linkKey(link)) ?? clearLink).map((what) => ({ link, what })));
+      wanted.push(...linkFaults(draft.get(linkKey(link)) ?? clearLink).map((what) => ({ link, what })));
       continue;
     }
     // A cleared fault may also have covered this unchanged link, so add it again for this link alone.
     for (const { fault } of touched) {
-      if (!actsOn(fault, link.from, link.to)) continue;
+      if (!affectsLink(fault, link.from, link.to)) continue;
       const { brokerId: _, peer: __, direction: ___, ...what } = fault;
       wanted.push({ link, what });
     }
@@ -81,7 +81,7 @@ export function planFaults(
 }
 
 /** Merges identical impairments in both directions of a link into one fault, to keep the fault list short. */
-function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkAmounts }[]): Fault[] {
+function bothWays(wanted: readonly { readonly link: Link; readonly what: LinkFaultParameters }[]): Fault[] {
   const left = new Map(
     wanted.map((each, index) => [`${linkKey(each.link)} ${JSON.stringify(each.what)} ${index}`, each]),
   );

@@ -1,7 +1,7 @@
 // Formats a link's condition for a grid cell, and the predicted effects of network faults, most severe first.
 
 import { cellText } from '../../../main/core/fault-text.ts';
-import { faultsOn, type LinkCondition } from '../../../main/core/link-conditions.ts';
+import { linkFaults, type LinkCondition } from '../../../main/core/link-conditions.ts';
 import type { NetworkOutlook } from './network-outlook.ts';
 import type { Link } from './network-plan.ts';
 import { formatDuration, listed, plural } from '../../text/format.ts';
@@ -12,7 +12,7 @@ export function endName(end: Link['from']): string {
 
 /** Returns the text of a link's grid cell, or an empty string if the link has no faults. */
 export function conditionText(link: LinkCondition): string {
-  const faults = link.isCut ? [{ kind: 'cut' } as const] : faultsOn(link);
+  const faults = link.isCut ? [{ kind: 'cut' } as const] : linkFaults(link);
   return faults.map(cellText).join(' ');
 }
 

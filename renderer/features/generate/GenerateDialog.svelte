@@ -13,7 +13,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
   import InternalTopicConsent from '../messages/InternalTopicConsent.svelte';
-  import { skewChoices, skewMeanings } from './generate-words.ts';
+  import { skewChoices, skewDescriptions } from './generate-words.ts';
   import { GenerateForm } from './generate-form.svelte.ts';
 
   const { topic, workspace }: { topic: string; workspace: string | null } = $props();
@@ -132,7 +132,7 @@
         choices={skewChoices}
         value={skew}
         onchange={(value) => (skew = value)}
-        meaning={skewMeanings[skew]}
+        meaning={skewDescriptions[skew]}
       />
     </div>
     <NumberField label="Messages per second" min={1} max={20_000} required bind:value={perSecond} />

@@ -6,7 +6,7 @@ import { jsonMembers } from '../../../main/serde/json/exact-json.ts';
 import type { MessagePlan, PartPlan } from '../../../main/serde/generator/message-generator.ts';
 import { filledTemplate, templateExample } from '../../../main/serde/generator/text-template.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
-import { chance, SchemaWriter } from '../messages/produce/schema-writer.ts';
+import { unseededRandom, SchemaWriter } from '../messages/produce/schema-writer.ts';
 import { subjectsFor } from '../messages/produce/subjects-for.ts';
 
 export class GenerateForm {
@@ -30,7 +30,7 @@ export class GenerateForm {
 
   readonly messages = $derived(this.#value?.messages ?? []);
   readonly example = $derived.by((): string => {
-    if (this.subject === null) return filledTemplate(this.template, chance, 'key-1');
+    if (this.subject === null) return filledTemplate(this.template, unseededRandom, 'key-1');
     try {
       return this.#value?.example(this.message) ?? '';
     } catch (error) {

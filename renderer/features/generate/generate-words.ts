@@ -10,7 +10,7 @@ export const skewChoices: readonly { readonly value: KeySkew; readonly label: st
 
 const share = `${hotShare * 100} %`;
 
-export const skewMeanings: Readonly<Record<KeySkew, string>> = {
+export const skewDescriptions: Readonly<Record<KeySkew, string>> = {
   even: 'All keys are equally frequent.',
   some: `${hotKeys.some} keys get ${share} of the messages.`,
   one: `One key gets ${share} of the messages, and so does its partition.`,

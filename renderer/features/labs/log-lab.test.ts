@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isOfRehearsal } from '../../../main/core/own-clients.ts';
+import { isRehearsalResource } from '../../../main/core/own-clients.ts';
 import { keyCount, logWays, tombstoneOf, updatesAtOnce, updatesFrom } from './log-lab.ts';
 
 test('a thousand updates of twenty keys fill a segment', () => {
@@ -18,5 +18,5 @@ test('a tombstone has a null value and the key of an earlier update', () => {
 });
 
 test("the lab's topics count as lab topics, which sort after user topics", () => {
-  expect(logWays.filter(({ topic }) => !isOfRehearsal(topic))).toEqual([]);
+  expect(logWays.filter(({ topic }) => !isRehearsalResource(topic))).toEqual([]);
 });

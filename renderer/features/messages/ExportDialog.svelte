@@ -10,7 +10,7 @@
   import NumberField from '../../ui/NumberField.svelte';
   import ProgressBar from '../../ui/ProgressBar.svelte';
   import { saveBlob } from '../../ui/save-file.ts';
-  import { exportForm, type ExportFormat, formatLabels } from './export-messages.ts';
+  import { exportEncoder, type ExportFormat, formatLabels } from './export-messages.ts';
   import { exportBytesMax, exportList, type ExportProgress, type ExportRange, exportRange } from './export-run.ts';
   import type { Decoders } from './message-parts.ts';
 
@@ -66,7 +66,7 @@
     said = null;
     const controller = new AbortController();
     running = controller;
-    const form = exportForm(format, decoders, question.topic);
+    const form = exportEncoder(format, decoders, question.topic);
     const how = { form, signal: controller.signal, told: (now: ExportProgress) => (progress = now) };
     try {
       const isList = what === 'chosen' || what === 'shown';

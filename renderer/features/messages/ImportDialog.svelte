@@ -12,7 +12,7 @@
   import Field from '../../ui/Field.svelte';
   import NumberField from '../../ui/NumberField.svelte';
   import { FileImport } from './import/file-import.svelte.ts';
-  import type { ShownRecord } from '../../../main/serde/import/import-job.ts';
+  import type { PreviewRecord } from '../../../main/serde/import/import-job.ts';
   import ImportFoot from './import/ImportFoot.svelte';
   import ImportMapping from './import/ImportMapping.svelte';
   import ImportQuestions from './import/ImportQuestions.svelte';
@@ -72,7 +72,7 @@
     onimported();
   }
 
-  function stateOf({ index, problem }: ShownRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
+  function stateOf({ index, problem }: PreviewRecord): { word: string; tone: 'ok' | 'lost' | 'quiet' } {
     // An error is provisional until the open questions are answered.
     if (problem !== null && asks) return { word: problem, tone: 'quiet' };
     if (problem !== null) return { word: `left out: ${problem}`, tone: 'lost' };
@@ -82,7 +82,7 @@
     return { word: `${outcome.code}: ${outcome.message}`, tone: 'lost' };
   }
   const hasTimes = $derived(found !== null && found.view.mapping.timestamp !== null);
-  const columns: readonly Column<ShownRecord>[] = $derived([
+  const columns: readonly Column<PreviewRecord>[] = $derived([
     { id: 'line', label: 'Line', width: 62, align: 'end', text: (row) => formatCount(row.line) },
     { id: 'key', label: 'Key', width: 120, mono: true, cell: keyCell },
     { id: 'value', label: 'Value', width: 200, grow: true, mono: true, cell: valueCell },
@@ -90,7 +90,7 @@
     { id: 'result', label: 'Result', width: 260, cell: resultCell },
   ]);
 
-  function timeOf({ timestamp, problem }: ShownRecord): string {
+  function timeOf({ timestamp, problem }: PreviewRecord): string {
     if (problem !== null) return '';
     if (timestamp === null) return 'now';
     return utcText(timestamp)?.replace('T', ' ').slice(0, 19) ?? `${timestamp}`;
@@ -101,9 +101,9 @@
   {#if value !== null}<span class="truncate">{value}</span>
   {:else if problem === null}<span class="quiet">null</span>{/if}
 {/snippet}
-{#snippet keyCell(row: ShownRecord)}{@render textCell(row.key, row.problem)}{/snippet}
-{#snippet valueCell(row: ShownRecord)}{@render textCell(row.value, row.problem)}{/snippet}
-{#snippet resultCell(row: ShownRecord)}
+{#snippet keyCell(row: PreviewRecord)}{@render textCell(row.key, row.problem)}{/snippet}
+{#snippet valueCell(row: PreviewRecord)}{@render textCell(row.value, row.problem)}{/snippet}
+{#snippet resultCell(row: PreviewRecord)}
   {@const state = stateOf(row)}
   <span class="truncate {state.tone}" data-tip={state.word}>{state.word}</span>
 {/snippet}

@@ -10,7 +10,7 @@
   import { type MessageView, registeredSchemasMax } from '../../../main/contract/endpoints/messages.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
   import { getModel, getPage } from '../../state/context.ts';
-  import { type FeedFrom, type FeedQuestion, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
+  import { type FeedStart, type FeedQuery, MessageFeed, messagesKeptMax } from './message-feed.svelte.ts';
   import { RegistrySchemas } from './registry-schemas.svelte.ts';
   import { fieldTime, isToday } from '../../text/date-time.ts';
   import { typedTime, zoneText } from '../../text/time-zone.ts';
@@ -31,16 +31,21 @@
   import MessageCell from './MessageCell.svelte';
   import MessageDetails from './MessageDetails.svelte';
   import MessageFoot from './MessageFoot.svelte';
-  import { type Part, readsText, recordOf, timestampText } from './message-parts.ts';
+  import { type Part, isPlainDecoder, recordOf, timestampText } from './message-parts.ts';
   import NoMessages from './NoMessages.svelte';
   import ProduceDialog from './ProduceDialog.svelte';
   import { draftOf, emptyDraft, type RecordDraft } from './record-draft.ts';
   import { readBySchemas } from './produce/read-by-schemas.ts';
-  import { readingById } from '../../../main/serde/decoders/registry-decoder.ts';
-  import { allDecoders, choiceOf, type Decoder, decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
+  import { withRegistrySchemas } from '../../../main/serde/decoders/registry-decoder.ts';
+  import {
+    allDecoders,
+    toDecoderChoice,
+    type Decoder,
+    decoderNamed,
+  } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
-  import { wholeMessage } from './whole-messages.ts';
+  import { loadFullMessage } from './whole-messages.ts';
 
   const { topic }: { topic: string } = $props();
   const { cluster, router, preferences, schemas, notices, screen } = getPage();
@@ -84,7 +89,7 @@
   const valueDecoderId = $derived(router.query('value'));
   const byId = (decoder: Decoder): Decoder =>
     hasRegistry
-      ? readingById(
+      ? withRegistrySchemas(
           decoder,
           (id) => registered.find(id),
           (guid) => registered.findByGuid(guid)?.id ?? null,
@@ -113,13 +118,13 @@
   const searching = $derived(text !== '' || expression !== '');
   /** Search with the decoders of the list, so that any visible text can be found. */
   const searchedBy = $derived({
-    key: choiceOf(keyDecoder, schemas.list),
-    value: choiceOf(valueDecoder, schemas.list),
+    key: toDecoderChoice(keyDecoder, schemas.list),
+    value: toDecoderChoice(valueDecoder, schemas.list),
     registered: registered.known.slice(-registeredSchemasMax),
   });
   const schemaPreviewBytes = 65_536;
-  const question = $derived.by((): FeedQuestion => {
-    const from: FeedFrom =
+  const question = $derived.by((): FeedQuery => {
+    const from: FeedStart =
       begin === 'oldest'
         ? { kind: 'oldest' }
         : begin === 'offset'
@@ -139,7 +144,7 @@
       expression,
       control,
       ...(searching ? { decoders: searchedBy } : {}),
-      ...(readsText(keyDecoder) && readsText(valueDecoder) ? {} : { previewBytes: schemaPreviewBytes }),
+      ...(isPlainDecoder(keyDecoder) && isPlainDecoder(valueDecoder) ? {} : { previewBytes: schemaPreviewBytes }),
     };
   });
   untrack(() => feed.recall(question));
@@ -252,7 +257,7 @@
   /** Loads the full messages, since the list holds only previews. */
   async function whole(messages: readonly MessageView[]): Promise<readonly MessageView[]> {
     try {
-      return await Promise.all(messages.map((message) => wholeMessage(cluster.bridge, topic, message)));
+      return await Promise.all(messages.map((message) => loadFullMessage(cluster.bridge, topic, message)));
     } catch (error) {
       notices.refused('The message can’t be read', toRefusal(error));
       return [];
@@ -262,8 +267,8 @@
     const [read] = await whole([message]);
     if (read === undefined) return;
     draft = await readBySchemas(draftOf(recordOf(read)), registered, {
-      key: choiceOf(keyDecoder, schemas.list).schema,
-      value: choiceOf(valueDecoder, schemas.list).schema,
+      key: toDecoderChoice(keyDecoder, schemas.list).schema,
+      value: toDecoderChoice(valueDecoder, schemas.list).schema,
     });
     produceOpen = true;
   }

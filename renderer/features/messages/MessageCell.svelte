@@ -4,11 +4,11 @@
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
   import { shownName } from '../../../main/core/header-name.ts';
   import Badge from '../../ui/Badge.svelte';
-  import { linePart, type Part } from './message-parts.ts';
+  import { cellPreview, type Part } from './message-parts.ts';
 
   type Props = { message: MessageView; part: Part; decoder: Decoder };
   const { message, part, decoder }: Props = $props();
-  const shown = $derived(linePart(message, part, decoder));
+  const shown = $derived(cellPreview(message, part, decoder));
 </script>
 
 {#if part === 'value' && message.control !== null}

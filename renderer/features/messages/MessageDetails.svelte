@@ -18,9 +18,9 @@
   import { saveBlob } from '../../ui/save-file.ts';
   import Tabs from '../../ui/Tabs.svelte';
   import type { Decoded } from '../../../main/serde/decoders/decoders.ts';
-  import { indentJson, plainCharacters } from '../../../main/serde/json/exact-json.ts';
+  import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
   import { readHeader, readPart, shownText, timestampText, utcText } from './message-parts.ts';
-  import { wholeMessage } from './whole-messages.ts';
+  import { loadFullMessage } from './whole-messages.ts';
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
 
   type Props = {
@@ -43,7 +43,7 @@
   const loadedAtOnceMax = 1024 * 1024;
   const full = new Loaded<MessageView>();
   const shown = $derived(full.value ?? message);
-  const load = (): Promise<void> => full.load(wholeMessage(cluster.bridge, topic, message));
+  const load = (): Promise<void> => full.load(loadFullMessage(cluster.bridge, topic, message));
   untrack(() => {
     if (!message.isWhole && message.keyBytes + message.valueBytes <= loadedAtOnceMax) void load();
   });
@@ -60,7 +60,7 @@
   const isLong = $derived(text.length > textShownMax);
   const shownStart = $derived.by(() => {
     const start = text.slice(0, textShownMax);
-    return isPretty ? plainCharacters(start) : start;
+    return isPretty ? unescapeUnicode(start) : start;
   });
   function save(): void {
     saveBlob(`${topic}-${message.partition}-${message.offset}.${tab}`, new Blob([bytes]));

@@ -28,7 +28,7 @@
   import type { SavedSchema } from '../../../main/serde/decoders/schema-decoders.ts';
   import FormatSelect from './produce/FormatSelect.svelte';
   import SchemaEditor from './produce/SchemaEditor.svelte';
-  import { type Naming, SchemaWriter } from './produce/schema-writer.ts';
+  import { type SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
   import { subjectsFor } from './produce/subjects-for.ts';
   import {
     bytesOfPart,
@@ -36,8 +36,8 @@
     emptyDraft,
     emptyPart,
     headersOf,
-    isKept,
-    namedPart,
+    isTooLargeToEdit,
+    encodePart,
     type PartDraft,
     type RecordDraft,
   } from './record-draft.ts';
@@ -141,7 +141,7 @@
 
   /** Returns why the part cannot be encoded, or null. Bytes that are sent unchanged need no check. */
   function problemOf(part: PartDraft): string | null {
-    if (part.isNull || isKept(part) || isUnwritten(part)) return null;
+    if (part.isNull || isTooLargeToEdit(part) || isUnwritten(part)) return null;
     try {
       bytesOfPart(part);
       return null;
@@ -155,7 +155,7 @@
   /** The key's partition, computed as the engine and Java clients do. */
   const keyPartition = $derived.by((): number | null => {
     if (form.key.isNull || keyProblem !== null || isUnwritten(form.key)) return null;
-    const { bytes } = namedPart(form.key);
+    const { bytes } = encodePart(form.key);
     return bytes === null ? null : partitionOfKey(bytes, partitionCount);
   });
   const looksLikeJson = $derived(form.value.encoder === 'text' && /^\s*[[{]/.test(form.value.text));
@@ -188,7 +188,7 @@
   /** Key and value identify their schemas in the same way, as serializers do. */
   const naming = $derived((form.value.schema === null ? form.key : form.value).naming);
   const canUseHeader = $derived([form.key, form.value].some((part) => part.schema?.schema.guid));
-  function nameIn(place: Naming): void {
+  function nameIn(place: SchemaIdLocation): void {
     form.key.naming = place;
     form.value.naming = place;
   }
@@ -197,7 +197,7 @@
 
   async function produce(): Promise<void> {
     done = null;
-    const named = { key: namedPart(form.key), value: namedPart(form.value) };
+    const named = { key: encodePart(form.key), value: encodePart(form.value) };
     const base64 = (bytes: Uint8Array | null): string | null => (bytes === null ? null : base64Of(bytes));
     const answer = await cluster.bridge.request('messages.produce', {
       topic,
@@ -243,13 +243,13 @@
   >
     <InternalTopicConsent {topic} />
     <div class="line key">
-      {#if form.key.schema !== null && !isKept(form.key)}
+      {#if form.key.schema !== null && !isTooLargeToEdit(form.key)}
         <div class="by-schema">
           <span class="label">Key</span>
           <SchemaEditor bind:part={form.key} schema={form.key.schema} label="Key" height={64} />
           {#if keyProblem}<span class="problem">{keyProblem}</span>{/if}
         </div>
-      {:else if isKept(form.key)}
+      {:else if isTooLargeToEdit(form.key)}
         {@render kept(form.key, 'a key', () => (form.key = emptyPart(true)))}
       {:else}
         <Field label="Key" error={keyProblem}>
@@ -322,7 +322,7 @@
       </div>
       {#if form.value.isNull}
         <p class="kept">No value: in a compacted topic it removes the key.</p>
-      {:else if isKept(form.value)}
+      {:else if isTooLargeToEdit(form.value)}
         {@render kept(form.value, 'a value', () => (form.value = emptyPart(false)))}
       {:else if form.value.schema !== null}
         <SchemaEditor bind:part={form.value} schema={form.value.schema} label="Value" height={200} />
@@ -344,7 +344,7 @@
         {:else}
           <div class="header">
             <input type="text" aria-label="Name of header {index + 1}" placeholder="name" bind:value={header.key} />
-            {#if isKept(header.value)}
+            {#if isTooLargeToEdit(header.value)}
               <span class="space">{formatBytes(header.value.given?.bytes.length ?? 0)}, sent unchanged</span>
             {:else}
               <input

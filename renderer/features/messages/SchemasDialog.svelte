@@ -14,7 +14,7 @@
     checkSchema,
     savedKindOf,
     type SavedSchema,
-    savedKindWords,
+    savedKindLabels,
   } from '../../../main/serde/decoders/schema-decoders.ts';
 
   let { open = $bindable(), onsaved }: { open: boolean; onsaved: (name: string) => void } = $props();
@@ -67,7 +67,7 @@
         {#each schemas.list as schema (schema.name)}
           <li>
             <span class="name truncate">{schema.name}</span>
-            <span class="caption">{savedKindWords[schema.kind]}</span>
+            <span class="caption">{savedKindLabels[schema.kind]}</span>
             <span class="space"></span>
             <Button size="small" onclick={() => edit(schema)}>Edit {schema.name}</Button>
             <Button size="small" look="quiet" onclick={() => schemas.remove(schema.name)}>Remove {schema.name}</Button>

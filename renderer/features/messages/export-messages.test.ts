@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { base64Of, bytesOfUtf8 } from '../../../main/core/bytes.ts';
 import { decoderNamed } from '../../../main/serde/decoders/schema-decoders.ts';
-import { type ExportFormat, exportForm } from './export-messages.ts';
+import { type ExportFormat, exportEncoder } from './export-messages.ts';
 
 const encoded = (text: string): string => base64Of(bytesOfUtf8(text));
 const message: MessageView = {
@@ -36,7 +36,7 @@ const message: MessageView = {
 };
 const auto = { key: decoderNamed('auto', []), value: decoderNamed('auto', []) };
 const file = async (format: ExportFormat, messages: readonly MessageView[], decoders = auto): Promise<string> => {
-  const { before, after, part } = exportForm(format, decoders, 'orders');
+  const { before, after, part } = exportEncoder(format, decoders, 'orders');
   return new Blob([before, ...part(messages), after]).text();
 };
 

@@ -2,8 +2,8 @@
 // main/serde/records/record-text.ts). The raw format holds only the values. Pure: the caller saves the file.
 
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { csvHead, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
-import { type Decoders, decodedParts, readsText, recordOf } from './message-parts.ts';
+import { csvHeader, encodeCsv, encodeJson } from '../../../main/serde/records/record-text.ts';
+import { type Decoders, decodedParts, isPlainDecoder, recordOf } from './message-parts.ts';
 
 export type ExportFormat = 'json' | 'ndjson' | 'csv' | 'raw';
 
@@ -14,7 +14,7 @@ export const formatLabels: Readonly<Record<ExportFormat, string>> = {
   raw: 'Values only, one per line',
 };
 
-export type ExportForm = {
+export type ExportEncoder = {
   /** The text before, between and after the chunks of a file that is written incrementally. */
   readonly before: string;
   readonly between: string;
@@ -23,7 +23,7 @@ export type ExportForm = {
   part(messages: readonly MessageView[]): readonly (string | Uint8Array<ArrayBuffer>)[];
 };
 
-export function exportForm(format: ExportFormat, decoders: Decoders, topic: string): ExportForm {
+export function exportEncoder(format: ExportFormat, decoders: Decoders, topic: string): ExportEncoder {
   const json = (message: MessageView): string => encodeJson(recordOf(message), decodedParts(message, decoders));
   switch (format) {
     case 'raw':
@@ -32,10 +32,10 @@ export function exportForm(format: ExportFormat, decoders: Decoders, topic: stri
         part: (messages) => messages.flatMap((message) => [new Uint8Array(recordOf(message).value ?? []), '\n']),
       };
     case 'csv': {
-      const isDecoded = topic.startsWith('__') || !readsText(decoders.key) || !readsText(decoders.value);
+      const isDecoded = topic.startsWith('__') || !isPlainDecoder(decoders.key) || !isPlainDecoder(decoders.value);
       return {
         ...bare,
-        before: csvHead(isDecoded),
+        before: csvHeader(isDecoded),
         part: (messages) =>
           messages.map((message) =>
             encodeCsv(recordOf(message), isDecoded ? decodedParts(message, decoders) : undefined),

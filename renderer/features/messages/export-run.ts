@@ -7,12 +7,12 @@ import {
   type MessageView,
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
-import type { FeedQuestion } from './message-feed.svelte.ts';
-import type { ExportForm } from './export-messages.ts';
+import type { FeedQuery } from './message-feed.svelte.ts';
+import type { ExportEncoder } from './export-messages.ts';
 import { inLogOrder } from './log-order.ts';
-import { wholeMessages } from './whole-messages.ts';
+import { loadFullMessages } from './whole-messages.ts';
 
-export type ExportRange = Pick<FeedQuestion, 'topic' | 'isolation' | 'text' | 'expression' | 'control' | 'decoders'> & {
+export type ExportRange = Pick<FeedQuery, 'topic' | 'isolation' | 'text' | 'expression' | 'control' | 'decoders'> & {
   readonly positions: readonly Position[];
   /** The exclusive end offset of each partition. */
   readonly until: readonly Position[];
@@ -23,9 +23,9 @@ export type ExportProgress = {
   readonly of: number;
   readonly bytes: number;
 };
-export type Exported = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
-type How = {
-  readonly form: ExportForm;
+export type ExportResult = ExportProgress & { readonly blob: Blob; readonly ended: 'whole' | 'by hand' | 'too large' };
+type ExportOptions = {
+  readonly form: ExportEncoder;
   readonly signal: AbortSignal;
   readonly told: (progress: ExportProgress) => void;
 };
@@ -41,12 +41,12 @@ export function exportList(
   bridge: Bridge,
   topic: string,
   messages: readonly MessageView[],
-  how: How,
-): Promise<Exported> {
+  how: ExportOptions,
+): Promise<ExportResult> {
   return exportAll(portionsOfList(bridge, topic, inLogOrder(messages)), messages.length, how);
 }
 
-export function exportRange(bridge: Bridge, range: ExportRange, how: How): Promise<Exported> {
+export function exportRange(bridge: Bridge, range: ExportRange, how: ExportOptions): Promise<ExportResult> {
   const of = range.until.reduce(
     (sum, { partition, offset }) => sum + Math.max(0, offset - startOf(range, partition)),
     0,
@@ -54,13 +54,13 @@ export function exportRange(bridge: Bridge, range: ExportRange, how: How): Promi
   return exportAll(portionsOfRange(bridge, range), of, how);
 }
 
-async function exportAll(portions: AsyncIterable<Portion>, of: number, how: How): Promise<Exported> {
+async function exportAll(portions: AsyncIterable<Portion>, of: number, how: ExportOptions): Promise<ExportResult> {
   const { form, signal, told } = how;
   const pieces: Blob[] = [];
   let parts: (string | Uint8Array<ArrayBuffer>)[] = [form.before];
   let partBytes = 0;
   let progress: ExportProgress = { messages: 0, scanned: 0, of, bytes: 0 };
-  let ended: Exported['ended'] = 'whole';
+  let ended: ExportResult['ended'] = 'whole';
   for await (const { messages, scanned } of portions) {
     if (messages.length > 0) {
       if (progress.messages > 0 && form.between !== '') parts.push(form.between);
@@ -91,7 +91,7 @@ async function* portionsOfList(
   topic: string,
   messages: readonly MessageView[],
 ): AsyncGenerator<Portion> {
-  for await (const portion of wholeMessages(bridge, topic, messages)) {
+  for await (const portion of loadFullMessages(bridge, topic, messages)) {
     yield { messages: portion, scanned: portion.length };
   }
 }

@@ -9,10 +9,10 @@ import {
   type Position,
 } from '../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../engine/engine-link.ts';
-import { byTime, newestMessages, type NewestQuestion, type NewestState } from './newest-messages.ts';
+import { byTime, newestMessages, type NewestQuery, type NewestState } from './newest-messages.ts';
 import type { RecentAnswers } from '../../state/recent-answers.ts';
 
-export type FeedFrom =
+export type FeedStart =
   | { readonly kind: 'oldest' }
   /** `back` is the maximum number of offsets that a search covers. */
   | { readonly kind: 'last'; readonly count: number; readonly back?: number }
@@ -20,10 +20,10 @@ export type FeedFrom =
   | { readonly kind: 'time'; readonly wallMs: number }
   | { readonly kind: 'newest' };
 
-export type FeedQuestion = {
+export type FeedQuery = {
   readonly topic: string;
   readonly partitions: number[] | null;
-  readonly from: FeedFrom;
+  readonly from: FeedStart;
   readonly live: boolean;
   readonly isolation: 'read_uncommitted' | 'read_committed';
   readonly text: string;
@@ -63,7 +63,7 @@ export class MessageFeed {
   atEnd = $state(false);
   paused = $state(false);
   /** The current query. */
-  question = $state.raw<FeedQuestion | null>(null);
+  question = $state.raw<FeedQuery | null>(null);
   readonly #bridge: Bridge;
   readonly #answers: RecentAnswers;
   #number = 0;
@@ -71,7 +71,7 @@ export class MessageFeed {
   /** The final state of the last backward read, from which a search can be extended. */
   #newestState: NewestState | null = null;
   /** Whether `messages` came from the cache. The first response replaces them. */
-  #isOld = false;
+  #isFromCache = false;
 
   constructor(bridge: Bridge, answers: RecentAnswers) {
     this.#bridge = bridge;
@@ -79,20 +79,20 @@ export class MessageFeed {
   }
 
   /** Restores the cached result of this query, so that a revisited screen has content in its first frame. */
-  recall(question: FeedQuestion): void {
+  recall(question: FeedQuery): void {
     const begin = isPage(question) ? this.#answers.last('messages.positions', beginningOf(question)) : null;
     const input = begin && readingOf(question, begin.positions, endOf(question, begin.bounds));
     const known = input && this.#answers.last('messages.read', { ...input, limit: limitOf(question), waitMs: 0 });
     const messages = known?.messages.toSorted(byTime) ?? [];
     this.messages = question.from.kind === 'last' ? messages.slice(-question.from.count) : messages;
-    this.#isOld = this.messages.length > 0;
+    this.#isFromCache = this.messages.length > 0;
     if (begin !== null) this.bounds = begin.bounds;
   }
 
   /** Starts a query. A search that only extends further back continues from where it ended. */
-  async ask(question: FeedQuestion): Promise<void> {
+  async ask(question: FeedQuery): Promise<void> {
     const number = ++this.#number;
-    const known = this.question !== null && looksFurther(this.question, question) ? this.#newestState : null;
+    const known = this.question !== null && extendsSearch(this.question, question) ? this.#newestState : null;
     this.question = question;
     this.#newestState = null;
     if (known !== null && question.from.kind === 'last') {
@@ -133,8 +133,8 @@ export class MessageFeed {
 
   async #newest(
     number: number,
-    question: FeedQuestion,
-    from: FeedFrom & { readonly kind: 'last' },
+    question: FeedQuery,
+    from: FeedStart & { readonly kind: 'last' },
     known: NewestState | null = null,
   ): Promise<void> {
     const newest = {
@@ -152,13 +152,13 @@ export class MessageFeed {
           ? this.#answers.ask('messages.read', input)
           : this.#bridge.request('messages.read', input);
       },
-    } satisfies NewestQuestion;
+    } satisfies NewestQuery;
     try {
       for await (const state of newestMessages(newest, known)) {
         if (number !== this.#number) return;
         // Keep showing the cached messages until the new result is complete.
-        if (this.#isOld && isPage(question) && !state.isDone) continue;
-        this.#isOld = false;
+        if (this.#isFromCache && isPage(question) && !state.isDone) continue;
+        this.#isFromCache = false;
         this.messages = state.messages;
         this.bounds = state.bounds;
         this.unanswered = state.unanswered;
@@ -185,7 +185,7 @@ export class MessageFeed {
   async more(): Promise<void> {
     const number = this.#number;
     this.loading = true;
-    const count = (): number => (this.#isOld ? 0 : this.messages.length);
+    const count = (): number => (this.#isFromCache ? 0 : this.messages.length);
     const wanted = count() + pageSize;
     try {
       while (number === this.#number && !this.atEnd && count() < wanted) {
@@ -258,13 +258,13 @@ export class MessageFeed {
       this.failed += answer.failed;
       this.atEnd = answer.atEnd;
       this.refusal = null;
-      if (this.#isOld) this.messages = [];
-      this.#isOld = false;
+      if (this.#isFromCache) this.messages = [];
+      this.#isFromCache = false;
       this.#add(answer.messages);
       return question.live || moved || answer.atEnd;
     } catch (error) {
       if (number !== this.#number) return false;
-      if (this.#isOld) this.messages = [];
+      if (this.#isFromCache) this.messages = [];
       this.refusal = toRefusal(error);
       return false;
     }
@@ -280,28 +280,28 @@ export class MessageFeed {
 }
 
 /** Whether `now` is the same search as `before`, extended further back. */
-function looksFurther(before: FeedQuestion, now: FeedQuestion): boolean {
+function extendsSearch(before: FeedQuery, now: FeedQuery): boolean {
   if (before.from.kind !== 'last' || now.from.kind !== 'last') return false;
   const isFurther = (now.from.back ?? Infinity) > (before.from.back ?? Infinity);
   return isFurther && JSON.stringify({ ...before, from: now.from }) === JSON.stringify({ ...now, from: now.from });
 }
 
-const isPage = ({ live, text, expression }: FeedQuestion): boolean => !live && text === '' && expression === '';
+const isPage = ({ live, text, expression }: FeedQuery): boolean => !live && text === '' && expression === '';
 
 /** A backward read needs every message of a range in order to pick the newest. */
-const limitOf = ({ from }: FeedQuestion): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
+const limitOf = ({ from }: FeedQuery): number => (from.kind === 'last' ? messagesLimitMax : pageSize);
 
-function beginningOf({ topic, partitions, from, isolation }: FeedQuestion): InputOf<'messages.positions'> {
+function beginningOf({ topic, partitions, from, isolation }: FeedQuery): InputOf<'messages.positions'> {
   return { topic, partitions, from: from.kind === 'last' ? { kind: 'last', count: from.count } : from, isolation };
 }
 
 /** A query stops at the end offsets it saw when it started. Only a live query has no end. */
-function endOf(question: FeedQuestion, bounds: readonly PartitionBounds[]): readonly Position[] {
+function endOf(question: FeedQuery, bounds: readonly PartitionBounds[]): readonly Position[] {
   return question.live ? [] : bounds.map(({ partition, endOffset }) => ({ partition, offset: endOffset }));
 }
 
 function readingOf(
-  { topic, isolation, text, expression, control, decoders, previewBytes = previewBytesUsual }: FeedQuestion,
+  { topic, isolation, text, expression, control, decoders, previewBytes = previewBytesUsual }: FeedQuery,
   positions: readonly Position[],
   until: readonly Position[],
 ): Omit<InputOf<'messages.read'>, 'limit' | 'waitMs'> {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
-import { type FeedQuestion, MessageFeed } from './message-feed.svelte.ts';
+import { type FeedQuery, MessageFeed } from './message-feed.svelte.ts';
 import { RecentAnswers } from '../../state/recent-answers.ts';
 
-const newest: FeedQuestion = {
+const newest: FeedQuery = {
   topic: 'orders',
   partitions: null,
   from: { kind: 'last', count: 200 },

@@ -4,9 +4,9 @@
 import type { MessageView } from '../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
 import { type Decoded, decode } from '../../../main/serde/decoders/decoders.ts';
-import { headerNaming } from '../../../main/serde/decoders/registry-decoder.ts';
+import { findSchemaHeader } from '../../../main/serde/decoders/registry-decoder.ts';
 import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
-import { plainCharacters } from '../../../main/serde/json/exact-json.ts';
+import { unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
 import { isoTime } from '../../../main/core/iso-time.ts';
 import type { DecodedParts, PlacedRecord } from '../../../main/serde/records/record-text.ts';
 import type { Timestamp } from '../../../main/core/timestamp.ts';
@@ -37,7 +37,7 @@ export function readPart(message: MessageView, part: Part, decoder: Decoder): De
   const encoded = message[part];
   if (encoded === null) return null;
   const bytes = bytesOfBase64(encoded);
-  const header = headerNaming(part, message.headers);
+  const header = findSchemaHeader(part, message.headers);
   const named = header && decoder.withHeader ? decoder.withHeader(bytes, bytesOfBase64(header)) : bytes;
   return decoder.decode(named, bytes.length < message[`${part}Bytes`]);
 }
@@ -48,19 +48,19 @@ export function shownText(read: Decoded): string {
 }
 
 /** `isHex` means that the bytes are binary and `text` is their hex form. */
-export type LinePart = { readonly text: string; readonly isHex: boolean };
+export type CellPreview = { readonly text: string; readonly isHex: boolean };
 
 /** Decodes the key or value, truncated for a list row. Returns null if it is null. */
-export function linePart(message: MessageView, part: Part, decoder: Decoder): LinePart | null {
+export function cellPreview(message: MessageView, part: Part, decoder: Decoder): CellPreview | null {
   const encoded = message[part];
   // Text can be truncated before decoding. Base64 encodes three bytes in four characters.
   const signs = lineLengthMax * 4;
-  const isLong = encoded !== null && encoded.length > signs && readsText(decoder);
+  const isLong = encoded !== null && encoded.length > signs && isPlainDecoder(decoder);
   const read = readPart(isLong ? { ...message, [part]: encoded.slice(0, signs) } : message, part, decoder);
   if (read === null) return null;
   const text = shownText(read).slice(0, lineLengthMax);
   const isHex = read.kind === 'hex' && decoder.id !== 'hex';
-  return { text: /^\s*[[{"]/.test(text) ? plainCharacters(text) : text, isHex };
+  return { text: /^\s*[[{"]/.test(text) ? unescapeUnicode(text) : text, isHex };
 }
 
 const lineLengthMax = 400;
@@ -69,7 +69,7 @@ const lineLengthMax = 400;
  * Whether the decoder shows the bytes essentially as they are. Other decoders need the whole value, and exports include
  * their output next to the bytes.
  */
-export function readsText(decoder: Decoder): boolean {
+export function isPlainDecoder(decoder: Decoder): boolean {
   return ['auto', 'text', 'json', 'hex', 'base64'].includes(decoder.id);
 }
 
@@ -93,7 +93,7 @@ export function utcText(timestamp: Timestamp): string | null {
  */
 export function decodedParts(message: MessageView, decoders: Decoders): DecodedParts {
   const decoded = (part: Part): string | null => {
-    if (message.internal === null && readsText(decoders[part])) return null;
+    if (message.internal === null && isPlainDecoder(decoders[part])) return null;
     const read = readPart(message, part, decoders[part]);
     return read === null || read.problem !== null ? null : read.text;
   };

@@ -11,7 +11,7 @@ import type {
 
 type Read = MessageOutputs['messages.read'];
 
-export type NewestQuestion = {
+export type NewestQuery = {
   readonly count: number;
   /** The maximum number of offsets to scan. */
   readonly backMax: number;
@@ -43,7 +43,7 @@ const growth = 8;
 
 /** Yields the state after each response. Pass `known` to continue an earlier search and add to its results. */
 export async function* newestMessages(
-  question: NewestQuestion,
+  question: NewestQuery,
   known: NewestState | null = null,
 ): AsyncGenerator<NewestState> {
   const { count, backMax } = question;

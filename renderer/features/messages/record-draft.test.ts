@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bytesOfUtf8 } from '../../../main/core/bytes.ts';
-import { bytesOfPart, draftOfBytes, emptyPart, isKept } from './record-draft.ts';
+import { bytesOfPart, draftOfBytes, emptyPart, isTooLargeToEdit } from './record-draft.ts';
 
 const text = bytesOfUtf8;
 
@@ -23,7 +23,7 @@ test('sends unedited bytes unchanged, however the form displays them', () => {
       expect(bytesOfPart(part)).toBe(bytes);
     }
   }
-  expect(isKept(draftOfBytes(long, false))).toBe(true);
+  expect(isTooLargeToEdit(draftOfBytes(long, false))).toBe(true);
   expect(bytesOfPart(draftOfBytes(null, true))).toBeNull();
 });
 

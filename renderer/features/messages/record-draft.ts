@@ -5,7 +5,7 @@ import { hexOf, readableText } from '../../../main/core/bytes.ts';
 import { decode, encode, type EncoderName } from '../../../main/serde/decoders/decoders.ts';
 import { schemaHeaders } from '../../../main/serde/decoders/registry-decoder.ts';
 import type { MessageRecord } from '../../../main/serde/records/record-text.ts';
-import type { NamedPart, Naming, SchemaWriter } from './produce/schema-writer.ts';
+import type { EncodedPart, SchemaIdLocation, SchemaWriter } from './produce/schema-writer.ts';
 
 export type PartDraft = {
   isNull: boolean;
@@ -16,14 +16,14 @@ export type PartDraft = {
   /** The Protobuf message type, or null for the first one. */
   message: string | null;
   /** Whether the schema is identified by a payload prefix or a header. */
-  naming: Naming;
+  naming: SchemaIdLocation;
   /** The original bytes and how they were first displayed. `text` is null if they are too large to edit. */
   readonly given: ({ readonly text: string | null } & GivenBytes & ShownBy) | null;
 };
 
 type ShownBy = Readonly<Pick<PartDraft, 'encoder' | 'schema' | 'message' | 'naming'>>;
 /** `payload` is the bytes without framing. */
-type GivenBytes = NamedPart & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
+type GivenBytes = EncodedPart & { readonly bytes: Uint8Array; readonly payload: Uint8Array };
 
 export type HeaderDraft = {
   key: string;
@@ -75,7 +75,7 @@ function givenPart(given: GivenBytes, shown: { readonly text: string | null } & 
 /** Converts the part to JSON with `schema`, or returns it unchanged if its bytes cannot be decoded. */
 export function withSchema(part: PartDraft, schema: SchemaWriter, header: Uint8Array | null = null): PartDraft {
   const bytes = part.given?.bytes;
-  const read = bytes === undefined || isKept(part) ? null : schema.read(bytes, header);
+  const read = bytes === undefined || isTooLargeToEdit(part) ? null : schema.read(bytes, header);
   if (bytes === undefined || read === null) return part;
   const { text, message, payload } = read;
   const naming = header === null ? 'bytes' : 'header';
@@ -92,17 +92,17 @@ function shownAs(bytes: Uint8Array, oneLine: boolean): { text: string | null; en
 }
 
 /** Whether the part is too large to edit, so that the form shows only its size. */
-export function isKept(part: PartDraft): boolean {
+export function isTooLargeToEdit(part: PartDraft): boolean {
   return part.given !== null && part.given.text === null;
 }
 
 /** Throws if the text is not valid for its encoder or schema. */
 export function bytesOfPart(part: PartDraft): Uint8Array | null {
-  return namedPart(part).bytes;
+  return encodePart(part).bytes;
 }
 
 /** Returns the part's bytes and its schema header, if it uses one. An unedited part keeps its original payload. */
-export function namedPart(part: PartDraft): NamedPart {
+export function encodePart(part: PartDraft): EncodedPart {
   const { isNull, text, encoder, schema, message, naming, given } = part;
   if (isNull) return { bytes: null, header: null };
   if (given?.text === null) return given;
@@ -128,7 +128,7 @@ const isFilled = ({ key, value }: HeaderDraft): boolean => key !== '' || value.t
 /** Builds the headers to send. Existing schema headers keep their position, and new ones are appended. */
 export function headersOf(
   { headers }: RecordDraft,
-  named: Readonly<Record<'key' | 'value', NamedPart>>,
+  named: Readonly<Record<'key' | 'value', EncodedPart>>,
 ): readonly { readonly key: string; readonly value: Uint8Array | null }[] {
   const placed = new Set(headers.map(({ names }) => names));
   const naming = (part: 'key' | 'value') => {

@@ -14,16 +14,16 @@ export class RegistrySchemas {
   readonly #byGuid: Lookup<string>;
 
   constructor(bridge: Bridge) {
-    const told = (problem: Refusal | null): void => void (this.problem = problem);
+    const onProblem = (problem: Refusal | null): void => void (this.problem = problem);
     this.#byId = new Lookup(
       (ids) => bridge.request('schemas.byIds', { ids }),
       ({ id }) => id,
-      told,
+      onProblem,
     );
     this.#byGuid = new Lookup(
       (guids) => bridge.request('schemas.byGuids', { guids }),
       ({ guid }) => guid ?? '',
-      told,
+      onProblem,
     );
   }
 
@@ -53,7 +53,7 @@ class Lookup<Name extends string | number> {
   known = $state.raw<ReadonlyMap<Name, SchemaForReading>>(new Map());
   readonly #request: (names: Name[]) => Promise<readonly SchemaForReading[]>;
   readonly #nameOf: (schema: SchemaForReading) => Name;
-  readonly #told: (problem: Refusal | null) => void;
+  readonly #onProblem: (problem: Refusal | null) => void;
   readonly #asked = new Set<Name>();
   readonly #failed = new Set<Name>();
   #waiting: Name[] = [];
@@ -61,11 +61,11 @@ class Lookup<Name extends string | number> {
   constructor(
     request: (names: Name[]) => Promise<readonly SchemaForReading[]>,
     nameOf: (schema: SchemaForReading) => Name,
-    told: (problem: Refusal | null) => void,
+    onProblem: (problem: Refusal | null) => void,
   ) {
     this.#request = request;
     this.#nameOf = nameOf;
-    this.#told = told;
+    this.#onProblem = onProblem;
   }
 
   find(name: Name): SchemaForReading | null {
@@ -94,7 +94,7 @@ class Lookup<Name extends string | number> {
       const some = names.slice(from, from + schemasAtOnce);
       const found = await this.#request(some).then(
         (schemas) => {
-          this.#told(null);
+          this.#onProblem(null);
           // The registry is responding again, so retry earlier failures too.
           this.retry();
           return schemas;
@@ -105,7 +105,7 @@ class Lookup<Name extends string | number> {
             this.#asked.delete(name);
             this.#failed.add(name);
           }
-          this.#told(toRefusal(error));
+          this.#onProblem(toRefusal(error));
           return [];
         },
       );

@@ -1,7 +1,7 @@
 <!-- Awaited and held messages: their content, the waiting sender and its timeout, and what happened afterwards. They
      are released or dropped here. The last one stays until it is closed, because its effects come later. -->
 <script lang="ts">
-  import { describeHeld, describeWanted } from '../../../main/core/fault-text.ts';
+  import { describeHeld, describeHoldTarget } from '../../../main/core/fault-text.ts';
   import type { MessageTree as Message, RequestView } from '../../../main/contract/request-views.ts';
   import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
   import { readingOf, sentenceOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -124,7 +124,7 @@
             >
           {:else}
             <StateGlyph shape="clock" tone="muted" />
-            <span class="what truncate">Waiting for the {describeWanted(hold.fault)}</span>
+            <span class="what truncate">Waiting for the {describeHoldTarget(hold.fault)}</span>
             <Button size="small" onclick={() => void decide(actions.clearFault(hold.id))}>Cancel</Button>
           {/if}
         </li>

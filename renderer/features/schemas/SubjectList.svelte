@@ -62,7 +62,7 @@
   bind:sort
   keyOf={(row) => row.subject}
   onopen={(row) => router.go('schemas', [row.subject])}
-  onview={(shown) => details.look(shown)}
+  onview={(shown) => details.setVisible(shown)}
   columns={[
     { id: 'subject', label: 'Subject', width: 260, grow: true, cell: nameCell, sortBy: (row) => row.subject },
     {

@@ -4,7 +4,7 @@
 import type { SubjectView } from '../../../main/contract/endpoints/schemas.ts';
 
 /** A short delay avoids loading rows that are only scrolled past. */
-const restMs = 120;
+const debounceMs = 120;
 /** The maximum number of subjects per request, about one tall screen of rows. */
 const rowsMax = 100;
 
@@ -24,15 +24,15 @@ export class SubjectRows {
     return found === undefined ? row : { ...found, latest: row.latest ?? found.latest };
   }
 
-  look(shown: readonly SubjectView[]): void {
+  setVisible(shown: readonly SubjectView[]): void {
     this.#shown = shown;
-    if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#learn(), restMs);
+    if (this.#missing().length > 0) this.#timer ??= setTimeout(() => void this.#learn(), debounceMs);
   }
 
   /** Reloads the details, since settings may have changed. Cached values stay visible until then. */
   forget(): void {
     this.#asked.clear();
-    this.look(this.#shown);
+    this.setVisible(this.#shown);
   }
 
   end(): void {
@@ -59,6 +59,6 @@ export class SubjectRows {
       // The details stay unknown. The subject list reports registry errors itself.
     }
     this.#timer = null;
-    this.look(this.#shown);
+    this.setVisible(this.#shown);
   }
 }

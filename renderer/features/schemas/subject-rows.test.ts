@@ -17,11 +17,11 @@ test('requests only the visible subjects out of thousands, once each', async () 
     const own = (subject: string) => (subject === 's4001' ? {} : { level });
     return Promise.resolve(subjects.map((subject) => ({ subject, latest, ...own(subject) })));
   });
-  rows.look(all.slice(0, 30));
-  rows.look(all.slice(2000, 2030));
-  rows.look(all.slice(4000, 4003));
+  rows.setVisible(all.slice(0, 30));
+  rows.setVisible(all.slice(2000, 2030));
+  rows.setVisible(all.slice(4000, 4003));
   await vi.runAllTimersAsync();
-  rows.look(all.slice(4000, 4003));
+  rows.setVisible(all.slice(4000, 4003));
   await vi.runAllTimersAsync();
   expect(asked).toEqual([['s4000', 's4001', 's4002']]);
   expect(rows.whole({ subject: 's4000', latest: null })).toEqual({ subject: 's4000', latest, level: 'FULL' });
@@ -39,7 +39,7 @@ test('requests only the visible subjects out of thousands, once each', async () 
 
 test('does not request rows that the list already provides in full', async () => {
   const ask = vi.fn();
-  new SubjectRows(ask).look([{ subject: 'a', latest, level: null }]);
+  new SubjectRows(ask).setVisible([{ subject: 'a', latest, level: null }]);
   await vi.runAllTimersAsync();
   expect(ask).not.toHaveBeenCalled();
 });

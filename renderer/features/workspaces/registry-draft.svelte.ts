@@ -4,7 +4,7 @@ import { leadsToSameRegistry, type RegistrySettings } from '../../../main/contra
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
 import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
-import { withoutLogin } from '../../../main/serde/client-config/read-registry.ts';
+import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
 
 /** A registry that other connections have by name. */
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
@@ -105,7 +105,7 @@ export class RegistryDraft {
 
   /** A login within the address, as some configurations have it, goes into its own fields. */
   takeAddress(text: string): void {
-    const { url, user, password } = withoutLogin(text);
+    const { url, user, password } = splitUrlCredentials(text);
     this.url = url;
     if (user !== '') Object.assign(this, { login: 'basic', user, password });
   }

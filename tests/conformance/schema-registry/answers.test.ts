@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { printJson } from '../../../main/serde/json/json-tree.ts';
 import { Registry } from '../../../main/registry/server/operations/registry.ts';
 import { RegistryError } from '../../../main/registry/registry-error.ts';
-import { BareText } from '../../../main/registry/server/http/route.ts';
-import { answerTo, registryRoutes } from '../../../main/registry/server/http/routes.ts';
+import { RawTextResponse } from '../../../main/registry/server/http/route.ts';
+import { dispatchRequest, registryRoutes } from '../../../main/registry/server/http/routes.ts';
 import { readRecord, writeRecord, type RecordText } from '../../../main/registry/server/state/records.ts';
 import { RegistryState } from '../../../main/registry/server/state/registry-state.ts';
 import { restCases, type RestCase } from './golden-cases.ts';
@@ -43,12 +43,12 @@ async function sendRequest({
   raw,
 }: RestRequest): Promise<{ status: number; response: unknown }> {
   try {
-    const answer = await answerTo(routes, {
+    const answer = await dispatchRequest(routes, {
       method,
       url,
       body: raw ?? (body === undefined ? '' : JSON.stringify(body)),
     });
-    return { status: 200, response: JSON.parse(answer instanceof BareText ? answer.text : printJson(answer)) };
+    return { status: 200, response: JSON.parse(answer instanceof RawTextResponse ? answer.text : printJson(answer)) };
   } catch (error) {
     if (!(error instanceof RegistryError)) throw error;
     return { status: error.status, response: { error_code: error.code } };

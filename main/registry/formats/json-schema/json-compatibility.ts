@@ -2,13 +2,28 @@
 // Confluent's registry does. Note the content model: adding a property to an object that allowed additional properties
 // is incompatible, because old data may already have that property with any value. Pure.
 
-import { changedPattern, fewerValues, numbers, problem, tighter, type Found, type Path } from './keyword-changes.ts';
+import {
+  changedPattern,
+  removedEnumValues,
+  numberChanges,
+  problem,
+  tightenedLimits,
+  type Incompatibilities,
+  type Path,
+} from './keyword-changes.ts';
 import { matchCount } from './match-count.ts';
-import type { ArrayNode, CombinedNode, ObjectNode, Rest, SchemaNode, Subschema } from './schema-node.ts';
+import type {
+  ArrayNode,
+  CombinedNode,
+  ObjectNode,
+  AdditionalConstraint,
+  SchemaNode,
+  Subschema,
+} from './schema-node.ts';
 
-export function jsonIncompatibilities(reader: Subschema, writer: Subschema, isLenient: boolean): Found {
+export function jsonIncompatibilities(reader: Subschema, writer: Subschema, isLenient: boolean): Incompatibilities {
   const verdicts = new Verdicts();
-  let found: Found;
+  let found: Incompatibilities;
   do found = new Comparison(verdicts, 'reports').compare(writer, reader, []);
   while (verdicts.settle());
   return isLenient ? found.filter(({ type }) => !lenient.has(type)) : found;
@@ -87,7 +102,7 @@ class Comparison {
   }
 
   /** `was` is the writer's schema and `is` the reader's. */
-  compare(was: Subschema, is: Subschema, path: Path): Found {
+  compare(was: Subschema, is: Subschema, path: Path): Incompatibilities {
     if (this.#task === 'judges' && this.#compared.size > 0) {
       return this.#fits(was, is) ? [] : [problem('DOES_NOT_FIT', path, 'a part does not fit')];
     }
@@ -100,18 +115,18 @@ class Comparison {
     return this.#verdicts.fits(was, is);
   }
 
-  #nodes(old: SchemaNode, next: SchemaNode, path: Path, areBytes: boolean): Found {
+  #nodes(old: SchemaNode, next: SchemaNode, path: Path, areBytes: boolean): Incompatibilities {
     if (old.kind === 'combined' && next.kind === 'combined') return this.#combined(old, next, path);
     if (next.kind === 'combined' && this.#becameCombined(old, next)) return [];
     if (old.kind === 'combined' && this.#wasCombined(old, next)) return [];
     if (old.kind === 'never' || next.kind === 'any' || (old.kind !== next.kind && areBytes)) return [];
     if (old.kind === 'string' && next.kind === 'string') {
-      return [...tighter(old.limits, next.limits, path), ...changedPattern(old.pattern, next.pattern, path)];
+      return [...tightenedLimits(old.limits, next.limits, path), ...changedPattern(old.pattern, next.pattern, path)];
     }
-    if (old.kind === 'number' && next.kind === 'number') return numbers(old, next, path);
+    if (old.kind === 'number' && next.kind === 'number') return numberChanges(old, next, path);
     if (old.kind === 'object' && next.kind === 'object') return this.#objects(old, next, path);
     if (old.kind === 'array' && next.kind === 'array') return this.#arrays(old, next, path);
-    if (old.kind === 'enum' && next.kind === 'enum') return fewerValues(old.values, next.values, path);
+    if (old.kind === 'enum' && next.kind === 'enum') return removedEnumValues(old.values, next.values, path);
     if (old.kind === 'const' && next.kind === 'const') {
       return old.value === next.value
         ? []
@@ -139,7 +154,7 @@ class Comparison {
     return wasSum && old.parts.some((part) => this.#fits(part, wrapped(next)));
   }
 
-  #combined(old: CombinedNode, next: CombinedNode, path: Path): Found {
+  #combined(old: CombinedNode, next: CombinedNode, path: Path): Incompatibilities {
     const [was, is] = [distinct(old.parts), distinct(next.parts)];
     if (!isLooserCriterion(old, next)) {
       return [problem('COMBINED_TYPE_CHANGED', path, `${old.criterion} became ${next.criterion}`)];
@@ -158,18 +173,18 @@ class Comparison {
     ];
   }
 
-  #objects(old: ObjectNode, next: ObjectNode, path: Path): Found {
+  #objects(old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
     const names = new Set([...old.properties.keys(), ...next.properties.keys()]);
     return [
       ...[...names].flatMap((name) => newlyRequired(name, old, next, path)),
       ...[...names].flatMap((name) => this.#property(name, old, next, [...path, 'properties', name])),
       ...this.#dependencies(old, next, [...path, 'dependencies']),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalProperties'], 'ADDITIONAL_PROPERTIES'),
-      ...tighter(old.limits, next.limits, path),
+      ...tightenedLimits(old.limits, next.limits, path),
     ];
   }
 
-  #property(name: string, old: ObjectNode, next: ObjectNode, path: Path): Found {
+  #property(name: string, old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
     const [was, is] = [old.properties.get(name), next.properties.get(name)];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
     if (was !== undefined) return this.#removed(name, was, next, path);
@@ -177,7 +192,7 @@ class Comparison {
   }
 
   /** A removed property in old data is now validated as an additional property. */
-  #removed(name: string, was: Subschema, next: ObjectNode, path: Path): Found {
+  #removed(name: string, was: Subschema, next: ObjectNode, path: Path): Incompatibilities {
     const others = othersOf(next, name);
     if (others === 'anything') return [];
     if (others === 'nothing') {
@@ -192,7 +207,7 @@ class Comparison {
   }
 
   /** An added property may already appear in old data as an additional property. */
-  #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: Path): Found {
+  #added(name: string, old: ObjectNode, is: Subschema, isRequired: boolean, path: Path): Incompatibilities {
     const others = othersOf(old, name);
     const missing = isRequired && !is.hasDefault;
     if (others === 'anything') {
@@ -223,7 +238,7 @@ class Comparison {
     ];
   }
 
-  #dependencies(old: ObjectNode, next: ObjectNode, path: Path): Found {
+  #dependencies(old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
     return [...next.dependencies].flatMap(([name, is]) => {
       const [was, at] = [old.dependencies.get(name), [...path, name]];
       const added = (kind: string) => [problem(kind, at, `a dependency for "${name}" was added`)];
@@ -243,7 +258,7 @@ class Comparison {
     });
   }
 
-  #rests(was: Rest, is: Rest, path: Path, kind: string): Found {
+  #rests(was: AdditionalConstraint, is: AdditionalConstraint, path: Path, kind: string): Incompatibilities {
     if (is === 'anything' || was === 'nothing') return [];
     if (is === 'nothing')
       return [problem(`${kind}_REMOVED`, path, 'additional properties or items are no longer allowed')];
@@ -252,7 +267,7 @@ class Comparison {
     return this.compare(was, is, path);
   }
 
-  #arrays(old: ArrayNode, next: ArrayNode, path: Path): Found {
+  #arrays(old: ArrayNode, next: ArrayNode, path: Path): Incompatibilities {
     const count = Math.max(old.tuple.length, next.tuple.length);
     const places = Array.from({ length: count }, (_, index) => this.#item(index, old, next, [...path, 'items', index]));
     const isUniqueNow = next.isUnique && !old.isUnique;
@@ -260,18 +275,18 @@ class Comparison {
       ...this.#items(old.items, next.items, [...path, 'items']),
       ...places.flat(),
       ...this.#rests(old.rest, next.rest, [...path, 'additionalItems'], 'ADDITIONAL_ITEMS'),
-      ...tighter(old.limits, next.limits, path),
+      ...tightenedLimits(old.limits, next.limits, path),
       ...(isUniqueNow ? [problem('UNIQUE_ITEMS_ADDED', [...path, 'uniqueItems'], 'items must now be unique')] : []),
     ];
   }
 
-  #items(was: Subschema | null, is: Subschema | null, path: Path): Found {
+  #items(was: Subschema | null, is: Subschema | null, path: Path): Incompatibilities {
     if (is === null) return [];
     return was === null ? [problem('SCHEMA_ADDED', path, 'items could be anything')] : this.compare(was, is, path);
   }
 
   /** Applies the rules for properties to a tuple position. */
-  #item(index: number, old: ArrayNode, next: ArrayNode, path: Path): Found {
+  #item(index: number, old: ArrayNode, next: ArrayNode, path: Path): Incompatibilities {
     const [was, is] = [old.tuple[index], next.tuple[index]];
     if (was !== undefined && is !== undefined) return this.compare(was, is, path);
     if (was !== undefined) {
@@ -301,7 +316,7 @@ class Comparison {
 }
 
 /** Returns the constraint on a property that the object does not declare. */
-function othersOf({ patterns, rest }: ObjectNode, name: string): Rest {
+function othersOf({ patterns, rest }: ObjectNode, name: string): AdditionalConstraint {
   const matching = patterns.find(([pattern]) => matches(pattern, name));
   if (matching !== undefined) return matching[1];
   // An object with patterns no longer counts as open, so an unmatched name needs an `additionalProperties` schema.
@@ -317,7 +332,7 @@ function matches(pattern: string, name: string): boolean {
   }
 }
 
-function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Path): Found {
+function newlyRequired(name: string, old: ObjectNode, next: ObjectNode, path: Path): Incompatibilities {
   const is = next.properties.get(name);
   if (is === undefined || !old.properties.has(name) || is.hasDefault) return [];
   if (!next.required.has(name) || old.required.has(name)) return [];

@@ -4,7 +4,7 @@ import { isArray, isObject, parseJson, type Json } from '../../../serde/json/jso
 import { InvalidSchema, type ResolvedReference } from '../parsed-schema.ts';
 
 /** A location in a document. Relative references resolve against `base`. */
-export type JsonPlace = { readonly json: Json; readonly document: Json; readonly base: string };
+export type JsonLocation = { readonly json: Json; readonly document: Json; readonly base: string };
 
 /** The base URI for schemas without an `$id`. */
 const noBase = 'schema:///';
@@ -13,9 +13,9 @@ const metaSchema = /^https?:\/\/json-schema\.org\/(?:draft-0[3467]|draft\/20\d\d
 const depthMax = 100;
 
 export class JsonDocuments {
-  readonly root: JsonPlace;
+  readonly root: JsonLocation;
   /** Keyed by URI, which includes a fragment only for anchors. */
-  readonly #places = new Map<string, JsonPlace>();
+  readonly #places = new Map<string, JsonLocation>();
 
   constructor(document: Json, references: readonly ResolvedReference[]) {
     this.root = this.#add(document, noBase);
@@ -29,7 +29,7 @@ export class JsonDocuments {
   }
 
   /** Throws InvalidSchema if the reference cannot be resolved. */
-  find(reference: string, from: JsonPlace): JsonPlace {
+  find(reference: string, from: JsonLocation): JsonLocation {
     const [address = '', fragment = ''] = resolved(reference, from.base).split('#', 2);
     if (metaSchema.test(address)) return { json: true, document: true, base: address };
     const document = reference.startsWith('#') ? { ...from, json: from.document } : this.#places.get(address);
@@ -46,7 +46,7 @@ export class JsonDocuments {
   }
 
   /** Indexes every subschema of a document that has an `$id` or an anchor. */
-  #add(document: Json, base: string): JsonPlace {
+  #add(document: Json, base: string): JsonLocation {
     const note = (json: Json, around: string, depth: number): string => {
       if (depth > depthMax || typeof json !== 'object' || json === null) return around;
       if (isArray(json)) {
@@ -73,7 +73,7 @@ function resolved(reference: string, base: string): string {
   return URL.canParse(reference, base) ? new URL(reference, base).href : reference;
 }
 
-function follow(from: JsonPlace, pointer: string): JsonPlace | null {
+function follow(from: JsonLocation, pointer: string): JsonLocation | null {
   let { json } = from;
   for (const [index, part] of pointer.slice(1).split('/').entries()) {
     const key = part.replaceAll('~1', '/').replaceAll('~0', '~');

@@ -4,9 +4,9 @@ import type { Incompatibility } from '../parsed-schema.ts';
 import type { Limits, NumberNode } from './schema-node.ts';
 
 export type Path = readonly (string | number)[];
-export type Found = readonly Incompatibility[];
+export type Incompatibilities = readonly Incompatibility[];
 
-export function tighter(old: Limits, next: Limits, path: Path): Found {
+export function tightenedLimits(old: Limits, next: Limits, path: Path): Incompatibilities {
   return [...next].flatMap(([keyword, is]) => {
     const was = old.get(keyword);
     // For example, maxLength becomes MAX_LENGTH.
@@ -19,21 +19,21 @@ export function tighter(old: Limits, next: Limits, path: Path): Found {
   });
 }
 
-export function changedPattern(was: string | null, is: string | null, path: Path): Found {
+export function changedPattern(was: string | null, is: string | null, path: Path): Incompatibilities {
   if (is === null || was === is) return [];
   const type = was === null ? 'PATTERN_ADDED' : 'PATTERN_CHANGED';
   return [problem(type, [...path, 'pattern'], `strings must now match ${is}`)];
 }
 
-export function numbers(old: NumberNode, next: NumberNode, path: Path): Found {
+export function numberChanges(old: NumberNode, next: NumberNode, path: Path): Incompatibilities {
   return [
-    ...tighter(old.limits, next.limits, path),
+    ...tightenedLimits(old.limits, next.limits, path),
     ...multiples(old.multipleOf, next.multipleOf, [...path, 'multipleOf']),
     ...(next.isInteger && !old.isInteger ? [problem('TYPE_NARROWED', path, 'numbers must now be integers')] : []),
   ];
 }
 
-function multiples(was: string | null, is: string | null, path: Path): Found {
+function multiples(was: string | null, is: string | null, path: Path): Incompatibilities {
   if (is === null) return [];
   if (was === null) return [problem('MULTIPLE_OF_ADDED', path, `numbers must be multiples of ${is} now`)];
   if (isMultiple(was, is)) return [];
@@ -48,7 +48,7 @@ function isMultiple(number: string, of: string): boolean {
   return whole(of) !== 0 && whole(number) % whole(of) === 0;
 }
 
-export function fewerValues(was: readonly string[], is: readonly string[], path: Path): Found {
+export function removedEnumValues(was: readonly string[], is: readonly string[], path: Path): Incompatibilities {
   if (was.every((value) => is.includes(value))) return [];
   const type = is.every((value) => was.includes(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED';
   const missing = was.filter((value) => !is.includes(value)).join(', ');

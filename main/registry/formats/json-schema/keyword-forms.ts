@@ -89,7 +89,7 @@ export function draftOf(schema: Json): Draft {
  * Throws InvalidSchema for a malformed keyword. Returns the subschemas that compatibility checks do not visit, so that
  * they can be validated too.
  */
-export function checkForms(json: JsonObject, draft: Draft): readonly Json[] {
+export function validateKeywords(json: JsonObject, draft: Draft): readonly Json[] {
   for (const [keyword, value] of json) {
     const form = Object.hasOwn(forms[draft], keyword) ? forms[draft][keyword] : undefined;
     if (form !== undefined && !form[1](value)) throw new InvalidSchema(`"${keyword}" must be ${form[0]}`);

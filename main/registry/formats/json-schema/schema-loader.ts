@@ -3,15 +3,15 @@
 
 import { isArray, isObject, JsonNumber, printJson, type Json, type JsonObject } from '../../../serde/json/json-tree.ts';
 import { InvalidSchema, type ParseOptions } from '../parsed-schema.ts';
-import { JsonDocuments, type JsonPlace } from './json-documents.ts';
-import { checkForms, draftOf, type Draft } from './keyword-forms.ts';
+import { JsonDocuments, type JsonLocation } from './json-documents.ts';
+import { validateKeywords, draftOf, type Draft } from './keyword-forms.ts';
 import {
   limitKeywords,
   type ArrayNode,
-  type Criterion,
+  type Combinator,
   type Limits,
   type ObjectNode,
-  type Rest,
+  type AdditionalConstraint,
   type SchemaNode,
   type Subschema,
 } from './schema-node.ts';
@@ -38,7 +38,7 @@ const modernKeywords: ReadonlySet<string> = new Set([
 ]);
 /** Replaced by other keywords in draft 2019-09 and later. */
 const formerKeywords: ReadonlySet<string> = new Set(['dependencies', 'additionalItems']);
-const criteria: readonly Criterion[] = ['allOf', 'anyOf', 'oneOf'];
+const criteria: readonly Combinator[] = ['allOf', 'anyOf', 'oneOf'];
 
 /** Shared instances, because a comparison terminates only when it meets pairs of nodes that it has seen. */
 const anything: SchemaNode = { kind: 'any' };
@@ -81,7 +81,7 @@ export class SchemaLoader {
     for (const part of partsOf(node)) this.#check(part, checked);
   }
 
-  #subschema(place: JsonPlace): Subschema {
+  #subschema(place: JsonLocation): Subschema {
     const { json } = place;
     if (typeof json !== 'boolean' && !isObject(json)) {
       throw new InvalidSchema(`a schema is an object in braces, true or false, not ${printJson(json).slice(0, 80)}`);
@@ -95,7 +95,7 @@ export class SchemaLoader {
     };
   }
 
-  #node(place: JsonPlace): SchemaNode {
+  #node(place: JsonLocation): SchemaNode {
     const known = this.#nodes.get(place.json);
     if (known !== undefined) return known;
     // Subschemas are built lazily, so only a cycle of `$ref`s can reenter here.
@@ -106,13 +106,13 @@ export class SchemaLoader {
     return node;
   }
 
-  #made(place: JsonPlace): SchemaNode {
+  #made(place: JsonLocation): SchemaNode {
     const { json } = place;
     if (json === true) return anything;
     if (json === false) return nothing;
     if (!isObject(json)) throw new InvalidSchema(`${printJson(json).slice(0, 80)} is not a schema`);
     // Validate only new schemas, so that stored ones remain readable.
-    const further = this.#isNew ? checkForms(json, this.#draft) : [];
+    const further = this.#isNew ? validateKeywords(json, this.#draft) : [];
     this.#further.push(...further.map((each) => this.#subschema({ ...place, json: each })));
     const reference = json.get('$ref');
     if (typeof reference === 'string') {
@@ -129,7 +129,7 @@ export class SchemaLoader {
   }
 
   /** Builds one node for each independent group of keywords. */
-  #parts(given: JsonPlace & { readonly json: JsonObject }): SchemaNode[] {
+  #parts(given: JsonLocation & { readonly json: JsonObject }): SchemaNode[] {
     const json = this.#isModern ? modern(given.json) : withoutKeys(given.json, modernKeywords);
     const place = { ...given, json };
     const parts: SchemaNode[] = [];
@@ -151,7 +151,7 @@ export class SchemaLoader {
     return [...parts, ...this.#typed(place)];
   }
 
-  #typed(place: JsonPlace & { readonly json: JsonObject }): readonly SchemaNode[] {
+  #typed(place: JsonLocation & { readonly json: JsonObject }): readonly SchemaNode[] {
     const type = place.json.get('type');
     if (type === undefined) {
       const implied = keywordsOf.filter(([, keywords]) => keywords.some((keyword) => place.json.has(keyword)));
@@ -164,7 +164,7 @@ export class SchemaLoader {
     return [{ kind: 'combined', criterion: 'anyOf', parts: nodes.map(asSubschema) }];
   }
 
-  #ofType(given: Json, place: JsonPlace & { readonly json: JsonObject }): SchemaNode {
+  #ofType(given: Json, place: JsonLocation & { readonly json: JsonObject }): SchemaNode {
     const type = types.find((each) => each === given);
     const { json } = place;
     switch (type) {
@@ -191,7 +191,7 @@ export class SchemaLoader {
     }
   }
 
-  #object(place: JsonPlace & { readonly json: JsonObject }): ObjectNode {
+  #object(place: JsonLocation & { readonly json: JsonObject }): ObjectNode {
     const { json } = place;
     const dependencies = new Map<string, readonly string[] | Subschema>();
     for (const keyword of ['dependencies', 'dependentRequired', 'dependentSchemas']) {
@@ -212,7 +212,7 @@ export class SchemaLoader {
     };
   }
 
-  #array(place: JsonPlace & { readonly json: JsonObject }): ArrayNode {
+  #array(place: JsonLocation & { readonly json: JsonObject }): ArrayNode {
     const { json } = place;
     const [items, prefix] = [json.get('items'), json.get('prefixItems')];
     const tuple = prefix ?? (isArray(items) ? items : null);
@@ -230,7 +230,7 @@ export class SchemaLoader {
     };
   }
 
-  #rest(place: JsonPlace & { readonly json: JsonObject }, ...keywords: readonly string[]): Rest {
+  #rest(place: JsonLocation & { readonly json: JsonObject }, ...keywords: readonly string[]): AdditionalConstraint {
     const given = keywords.map((keyword) => place.json.get(keyword)).find((value) => value !== undefined);
     if (given === undefined || given === true) return 'anything';
     return given === false ? 'nothing' : this.#subschema({ ...place, json: given });
@@ -257,7 +257,7 @@ function withoutKeys(json: JsonObject, keys: ReadonlySet<string>): JsonObject {
 }
 
 function partsOf(node: SchemaNode): readonly Subschema[] {
-  const rest = (value: Rest) => (typeof value === 'string' ? [] : [value]);
+  const rest = (value: AdditionalConstraint) => (typeof value === 'string' ? [] : [value]);
   switch (node.kind) {
     case 'combined':
       return node.parts;

@@ -35,14 +35,14 @@ export type NumberNode = {
   readonly multipleOf: string | null;
 };
 /** The constraint on additional properties or items: anything, nothing, or a schema. */
-export type Rest = 'anything' | 'nothing' | Subschema;
+export type AdditionalConstraint = 'anything' | 'nothing' | Subschema;
 
 export type ObjectNode = {
   readonly kind: 'object';
   readonly properties: ReadonlyMap<string, Subschema>;
   readonly patterns: readonly (readonly [pattern: string, schema: Subschema])[];
   readonly required: ReadonlySet<string>;
-  readonly rest: Rest;
+  readonly rest: AdditionalConstraint;
   /** For each property, the other properties that it requires, or a schema that the whole object must then match. */
   readonly dependencies: ReadonlyMap<string, readonly string[] | Subschema>;
   readonly limits: Limits;
@@ -51,14 +51,14 @@ export type ArrayNode = {
   readonly kind: 'array';
   readonly items: Subschema | null;
   readonly tuple: readonly Subschema[];
-  readonly rest: Rest;
+  readonly rest: AdditionalConstraint;
   readonly isUnique: boolean;
   readonly limits: Limits;
 };
-export type Criterion = 'allOf' | 'anyOf' | 'oneOf';
+export type Combinator = 'allOf' | 'anyOf' | 'oneOf';
 export type CombinedNode = {
   readonly kind: 'combined';
-  readonly criterion: Criterion;
+  readonly criterion: Combinator;
   readonly parts: readonly Subschema[];
 };
 

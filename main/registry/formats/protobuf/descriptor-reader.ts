@@ -7,7 +7,7 @@ import type {
   Extend,
   Field,
   Message,
-  Numbers,
+  NumberRanges,
   ProtoEnum,
   ProtoFile,
   ProtoOption,
@@ -136,6 +136,6 @@ function serviceOf({ name, options, methods }: Descriptor<'service'>): Service {
   };
 }
 
-function rangeOf(from: number, to: number): Numbers {
+function rangeOf(from: number, to: number): NumberRanges {
   return [from === to ? from : [from, to]];
 }

@@ -8,11 +8,11 @@ import {
   scalarTypes,
   type Field,
   type Message,
-  type Numbers,
+  type NumberRanges,
   type ProtoEnum,
   type ProtoFile,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { inner, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { qualifyName, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 /** The name that Confluent's registry gives to an unnamed file. */
 const fileName = 'default';
@@ -63,7 +63,7 @@ class DescriptorWriter {
   }
 
   #message(message: Message, around: string): NewMessage {
-    const scope = inner(around, message.name);
+    const scope = qualifyName(around, message.name);
     const isOptional = ({ label }: Field) => label === 'optional' && this.#file.syntax === 'proto3';
     const optional = message.fields.filter(isOptional);
     const placeOf = (field: Field) => message.oneofs.length + optional.indexOf(field);
@@ -148,7 +148,7 @@ function newEnum(type: ProtoEnum): NewDescriptor<'enum'> {
 }
 
 /** `beyond` is 1 if range ends are exclusive, and 0 if they are inclusive. */
-function rangesOf(numbers: Numbers, beyond: 0 | 1): { start: number; end: number }[] {
+function rangesOf(numbers: NumberRanges, beyond: 0 | 1): { start: number; end: number }[] {
   return numbers.flatMap((each) => {
     if (typeof each === 'string') return [];
     const [start, end] = typeof each === 'number' ? [each, each] : each;
@@ -156,7 +156,7 @@ function rangesOf(numbers: Numbers, beyond: 0 | 1): { start: number; end: number
   });
 }
 
-function namesOf(numbers: Numbers): string[] {
+function namesOf(numbers: NumberRanges): string[] {
   return numbers.filter((each) => typeof each === 'string');
 }
 

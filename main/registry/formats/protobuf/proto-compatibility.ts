@@ -9,7 +9,12 @@ import {
   type ProtoFile,
   type ProtoType,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { inner, isMapEntry, type NamedType, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import {
+  qualifyName,
+  isMapEntry,
+  type NamedType,
+  type ProtoNames,
+} from '../../../serde/schemas/protobuf/proto-names.ts';
 
 export type ProtoSide = { readonly file: ProtoFile; readonly names: ProtoNames };
 type Place = { readonly path: string; readonly reader: string; readonly writer: string };
@@ -167,7 +172,7 @@ function kindChanged(field: string, { path }: Place): Incompatibility {
 }
 
 function within({ path, reader, writer }: Place, name: string): Place {
-  return { path: `${path}/${name}`, reader: inner(reader, name), writer: inner(writer, name) };
+  return { path: `${path}/${name}`, reader: qualifyName(reader, name), writer: qualifyName(writer, name) };
 }
 
 function problem(type: string, path: string | null, message: string): Incompatibility {

@@ -6,13 +6,13 @@ import {
   type Extend,
   type Field,
   type Message,
-  type Numbers,
+  type NumberRanges,
   type OptionValue,
   type ProtoFile,
   type ProtoOption,
   type ProtoType,
 } from '../../../serde/schemas/protobuf/proto-file.ts';
-import { inner, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
+import { qualifyName, isMapEntry, type ProtoNames } from '../../../serde/schemas/protobuf/proto-names.ts';
 
 /** Throws InvalidSchema if a type cannot be resolved. */
 export function normalProto(file: ProtoFile, names: ProtoNames): ProtoFile {
@@ -41,7 +41,7 @@ export function normalProto(file: ProtoFile, names: ProtoNames): ProtoFile {
 function normalTypes(types: readonly ProtoType[], names: ProtoNames, scope: string): readonly ProtoType[] {
   const shown = types.filter((type) => !isMapEntry(type));
   return shown.map((type) => {
-    if (type.kind === 'message') return normalMessage(type, names, inner(scope, type.name));
+    if (type.kind === 'message') return normalMessage(type, names, qualifyName(scope, type.name));
     const values = type.values.map((value) => ({ ...value, options: normalOptions(value.options) }));
     return {
       ...type,
@@ -98,13 +98,13 @@ function normalExtensions(extensions: readonly Extend[], names: ProtoNames, scop
   return [...byName].map(([name, fields]) => ({ name, fields: fields.sort(byNumber) }));
 }
 
-function normalNumbers(reserved: readonly Numbers[]): readonly Numbers[number][] {
+function normalNumbers(reserved: readonly NumberRanges[]): readonly NumberRanges[number][] {
   const single = reserved.flat().map((each) => (Array.isArray(each) && each[0] === each[1] ? Number(each[0]) : each));
   return single.sort((a, b) => startOf(a) - startOf(b) || (String(a) < String(b) ? -1 : 1));
 }
 
 /** Reserved names sort after numbers. */
-function startOf(each: Numbers[number]): number {
+function startOf(each: NumberRanges[number]): number {
   return typeof each === 'string' ? Infinity : typeof each === 'number' ? each : each[0];
 }
 

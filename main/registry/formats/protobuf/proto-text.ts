@@ -6,7 +6,7 @@ import {
   type Field,
   type Group,
   type Message,
-  type Numbers,
+  type NumberRanges,
   type OptionValue,
   type ProtoEnum,
   type ProtoFile,
@@ -108,11 +108,11 @@ function linesOf(text: string): Lines {
   return text.split('\n');
 }
 
-function reservedLine(numbers: Numbers): string {
+function reservedLine(numbers: NumberRanges): string {
   return `reserved ${numbersText(numbers)};`;
 }
 
-function numbersText(numbers: Numbers): string {
+function numbersText(numbers: NumberRanges): string {
   const texts = numbers.map((each) => {
     if (typeof each === 'string') return `"${each}"`;
     if (typeof each === 'number') return String(each);

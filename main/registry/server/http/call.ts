@@ -11,13 +11,13 @@ import {
 } from '../../../serde/json/json-tree.ts';
 import { schemaTypes, type SchemaType } from '../../formats/parsed-schema.ts';
 import { RegistryError } from '../../registry-error.ts';
-import type { SentSchema } from '../operations/registration.ts';
+import type { SubmittedSchema } from '../operations/registration.ts';
 import { numberOf, readMetadata, readReferences } from '../state/records.ts';
 import type { VersionFilter } from '../state/registry-state.ts';
 
 const versionMax = 2 ** 31 - 1;
 
-export class Call {
+export class RouteRequest {
   readonly #parameters: ReadonlyMap<string, string>;
   readonly #query: URLSearchParams;
   readonly #body: string;
@@ -89,7 +89,7 @@ export class Call {
     }
   }
 
-  get schema(): SentSchema {
+  get schema(): SubmittedSchema {
     const { body } = this;
     const schema = body.get('schema') ?? '';
     const type = body.get('schemaType') ?? 'AVRO';

@@ -7,12 +7,12 @@ import { isIP } from 'node:net';
 import { errorMessage } from '../../../core/error-message.ts';
 import { printJson } from '../../../serde/json/json-tree.ts';
 import { errorCodes, RegistryError } from '../../registry-error.ts';
-import { BareText, type Answer } from './route.ts';
+import { RawTextResponse, type RouteResponse } from './route.ts';
 import type { RegistryRequest } from './routes.ts';
 
 export type HttpServer = { readonly port: number; close(): Promise<void> };
 
-export type HttpPlace = {
+export type HttpServerOptions = {
   readonly host: string;
   /** 0 selects a free port. */
   readonly port: number;
@@ -34,8 +34,8 @@ const bodyBytesMax = 4 * 1024 * 1024;
 const localNames = /^(?:[^.]+|.+\.(?:internal|local|localhost|test))$/;
 
 export async function serveHttp(
-  { host, port, tls = null, requireLogin = null }: HttpPlace,
-  answer: (request: RegistryRequest) => Promise<Answer>,
+  { host, port, tls = null, requireLogin = null }: HttpServerOptions,
+  answer: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<HttpServer> {
   const listener = (request: IncomingMessage, response: ServerResponse): void =>
     void respond(request, response, async (asked) => {
@@ -61,7 +61,7 @@ export async function serveHttp(
 async function respond(
   request: IncomingMessage,
   response: ServerResponse,
-  answer: (request: RegistryRequest) => Promise<Answer>,
+  answer: (request: RegistryRequest) => Promise<RouteResponse>,
 ): Promise<void> {
   let type: string = served[0];
   let status = 200;
@@ -71,7 +71,7 @@ async function respond(
     requireLocal(request);
     const body = await bodyOf(request);
     const found = await answer({ method: request.method ?? 'GET', url: request.url ?? '/', body });
-    text = found instanceof BareText ? found.text : printJson(found);
+    text = found instanceof RawTextResponse ? found.text : printJson(found);
   } catch (error) {
     const { status: failed, code, message } = refusalOf(error);
     status = failed;

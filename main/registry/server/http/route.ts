@@ -2,22 +2,22 @@
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import type { Decision } from '../operations/settings.ts';
-import type { Call } from './call.ts';
+import type { RouteRequest } from './call.ts';
 
 /** Runs `decide` after all earlier writes have finished, and resolves once its records are written. */
-export type Write = <Answer>(decide: () => Decision<Answer>) => Promise<Answer>;
+export type Write = <RouteResponse>(decide: () => Decision<RouteResponse>) => Promise<RouteResponse>;
 
-export type Answer = Printable | BareText;
+export type RouteResponse = Printable | RawTextResponse;
 
 export type Route = {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   /** `{name}` matches one path segment. */
   readonly path: string;
-  readonly answer: (call: Call) => Answer | Promise<Answer>;
+  readonly answer: (call: RouteRequest) => RouteResponse | Promise<RouteResponse>;
 };
 
 /** A response body that is sent as is, without JSON encoding. */
-export class BareText {
+export class RawTextResponse {
   readonly text: string;
   constructor(text: string) {
     this.text = text;

@@ -3,8 +3,8 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
 import { joinSubject } from '../../subjects.ts';
-import { Call } from './call.ts';
-import { parametersOf, partsOf, type Answer, type Route, type Write } from './route.ts';
+import { RouteRequest } from './call.ts';
+import { parametersOf, partsOf, type RouteResponse, type Route, type Write } from './route.ts';
 import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
 import { settingRoutes } from './setting-routes.ts';
 import { subjectRoutes } from './subject-routes.ts';
@@ -34,7 +34,10 @@ export function registryRoutes(registry: Registry, write: Write, clusterId: () =
 export type RegistryRequest = { readonly method: string; readonly url: string; readonly body: string };
 
 /** Throws RegistryError. */
-export async function answerTo(routes: readonly Route[], { method, url, body }: RegistryRequest): Promise<Answer> {
+export async function dispatchRequest(
+  routes: readonly Route[],
+  { method, url, body }: RegistryRequest,
+): Promise<RouteResponse> {
   const { pathname, searchParams } = new URL(url, 'http://localhost');
   const all = partsOf(pathname).map(decoded);
   // /contexts/.NAME/subjects means /subjects within that context.
@@ -53,7 +56,7 @@ export async function answerTo(routes: readonly Route[], { method, url, body }: 
     for (const name of ['subject', 'subjectPrefix'])
       searchParams.set(name, joinSubject(context, searchParams.get(name) ?? ''));
   }
-  return route.answer(new Call(parameters, searchParams, body));
+  return route.answer(new RouteRequest(parameters, searchParams, body));
 }
 
 function decoded(part: string): string {

@@ -6,9 +6,9 @@ import { conflictTexts } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { contextOf, normalSubject, splitSubject } from '../../subjects.ts';
-import type { Call } from './call.ts';
-import { BareText, type Route } from './route.ts';
-import { isUnder } from './subject-prefix.ts';
+import type { RouteRequest } from './call.ts';
+import { RawTextResponse, type Route } from './route.ts';
+import { matchesSubjectPrefix } from './subject-prefix.ts';
 import { versionView } from './views.ts';
 
 /** The page size limit of Confluent's registry. */
@@ -16,13 +16,13 @@ const schemasMax = 1000;
 
 export function schemaRoutes(registry: Registry): readonly Route[] {
   const { state } = registry;
-  const withId = (call: Call) => registry.withId(call.id, normalSubject(call.text('subject')));
-  const first = (call: Call): SchemaVersion => {
+  const withId = (call: RouteRequest) => registry.withId(call.id, normalSubject(call.text('subject')));
+  const first = (call: RouteRequest): SchemaVersion => {
     const [version] = withId(call);
     if (version === undefined) throw new RegistryError('schemaNotFound', `there is no schema with id ${call.id}`);
     return version;
   };
-  const using = (call: Call) => {
+  const using = (call: RouteRequest) => {
     const wanted = splitSubject(call.text('subject')).subject;
     return withId(call).filter(
       ({ subject, deleted }) =>
@@ -35,7 +35,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       path: '/schemas',
       answer: (call) => {
         // Unlike /subjects, this lists only the default context unless a prefix is given.
-        const subjects = state.subjects(call.filter).filter(isUnder(call.text('subjectPrefix') || ':.:'));
+        const subjects = state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix') || ':.:'));
         const versions = subjects.flatMap((subject) => {
           const all = state.versions(subject, call.filter);
           return call.isSet('latestOnly') ? all.slice(-1) : all;
@@ -48,14 +48,14 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
       path: '/schemas/ids/{id}',
       answer: (call) => {
         const version = first(call);
-        const maxId = call.isSet('fetchMaxId') ? registry.maxIdBeside(version) : undefined;
+        const maxId = call.isSet('fetchMaxId') ? registry.maxIdInContextOf(version) : undefined;
         return versionView(version, { id: undefined, schema: registry.textOf(version, call.text('format')), maxId });
       },
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/schema',
-      answer: (call) => new BareText(registry.textOf(first(call), call.text('format'))),
+      answer: (call) => new RawTextResponse(registry.textOf(first(call), call.text('format'))),
     },
     {
       method: 'GET',
@@ -87,7 +87,7 @@ export function schemaRoutes(registry: Registry): readonly Route[] {
 }
 
 export function compatibilityRoutes(registry: Registry): readonly Route[] {
-  const answer = (call: Call, previous: readonly SchemaVersion[]): Printable => {
+  const answer = (call: RouteRequest, previous: readonly SchemaVersion[]): Printable => {
     const isVerbose = call.isSet('verbose');
     const subject = normalSubject(call.parameter('subject'));
     try {

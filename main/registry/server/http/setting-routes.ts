@@ -13,7 +13,7 @@ import {
 } from '../operations/settings.ts';
 import { configValue, readConfig } from '../state/records.ts';
 import { normalSubject } from '../../subjects.ts';
-import type { Call } from './call.ts';
+import type { RouteRequest } from './call.ts';
 import type { Route, Write } from './route.ts';
 import { changedConfig } from './views.ts';
 
@@ -97,7 +97,7 @@ export function settingRoutes(registry: Registry, write: Write): readonly Route[
 }
 
 /** Returns the subject or context that a setting applies to, or null for the global setting. */
-function settingOf(call: Call): string | null {
+function settingOf(call: RouteRequest): string | null {
   const subject = normalSubject(call.parameter('subject'));
   return subject === '' ? null : subject;
 }

@@ -3,7 +3,7 @@
 import { contextOf, everyContext, splitSubject } from '../../subjects.ts';
 
 /** `:.:` matches only the default context. An empty prefix or `:*:` matches all contexts. */
-export function isUnder(prefix: string): (subject: string) => boolean {
+export function matchesSubjectPrefix(prefix: string): (subject: string) => boolean {
   if (prefix.startsWith(everyContext)) {
     const inContext = prefix.slice(everyContext.length);
     return (subject) => splitSubject(subject).subject.startsWith(inContext);

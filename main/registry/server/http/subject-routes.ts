@@ -4,23 +4,23 @@ import { RegistryError } from '../../registry-error.ts';
 import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
-import { normalSubject, relativeTo } from '../../subjects.ts';
-import type { Call } from './call.ts';
-import { BareText, type Route, type Write } from './route.ts';
-import { isUnder } from './subject-prefix.ts';
+import { normalSubject, resolveSubject } from '../../subjects.ts';
+import type { RouteRequest } from './call.ts';
+import { RawTextResponse, type Route, type Write } from './route.ts';
+import { matchesSubjectPrefix } from './subject-prefix.ts';
 import { schemaParts, versionView } from './views.ts';
 
 export function subjectRoutes(registry: Registry, write: Write): readonly Route[] {
   const { state, registration } = registry;
-  const subjectOf = (call: Call) => aliased(registry, normalSubject(call.parameter('subject')));
-  const chosen = (call: Call) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
-  const view = (call: Call, version: SchemaVersion) =>
+  const subjectOf = (call: RouteRequest) => aliased(registry, normalSubject(call.parameter('subject')));
+  const chosen = (call: RouteRequest) => registry.versionOf(subjectOf(call), call.version, call.isSet('deleted'));
+  const view = (call: RouteRequest, version: SchemaVersion) =>
     versionView(version, { schema: registry.textOf(version, call.text('format')) });
   return [
     {
       method: 'GET',
       path: '/subjects',
-      answer: (call) => call.page(state.subjects(call.filter).filter(isUnder(call.text('subjectPrefix')))),
+      answer: (call) => call.page(state.subjects(call.filter).filter(matchesSubjectPrefix(call.text('subjectPrefix')))),
     },
     {
       method: 'GET',
@@ -60,7 +60,7 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}/schema',
-      answer: (call) => new BareText(registry.textOf(chosen(call), call.text('format'))),
+      answer: (call) => new RawTextResponse(registry.textOf(chosen(call), call.text('format'))),
     },
     {
       method: 'GET',
@@ -105,5 +105,5 @@ export function subjectRoutes(registry: Registry, write: Write): readonly Route[
 
 function aliased({ state }: Registry, subject: string): string {
   const alias = state.config(subject)?.alias ?? '';
-  return alias === '' ? subject : relativeTo(subject, alias);
+  return alias === '' ? subject : resolveSubject(subject, alias);
 }

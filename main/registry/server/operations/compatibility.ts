@@ -1,6 +1,6 @@
 // Checks a new schema against earlier versions according to a compatibility level. Pure.
 
-import { reasonsOf } from '../../formats/incompatibilities.ts';
+import { findIncompatibilities } from '../../formats/incompatibilities.ts';
 import type { Incompatibility, ParsedSchema } from '../../formats/parsed-schema.ts';
 import type { Metadata, StoredConfig } from '../state/records.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
@@ -27,7 +27,7 @@ export function conflictOf(
   const concerned = previous.filter(({ metadata }) => groupOf(metadata) === groupOf(next.metadata));
   const compared = level.endsWith('_TRANSITIVE') ? concerned.toReversed() : concerned.slice(-1);
   for (const version of compared) {
-    const reasons = reasonsOf(
+    const reasons = findIncompatibilities(
       next.parsed,
       reader.parseVersion(version),
       level,

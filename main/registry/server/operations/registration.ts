@@ -12,13 +12,13 @@ import {
   type StoredSchema,
 } from '../state/records.ts';
 import type { RegistryState, SchemaVersion } from '../state/registry-state.ts';
-import { contextOf, defaultContext, requireUsable } from '../../subjects.ts';
+import { contextOf, defaultContext, requireValidSubject } from '../../subjects.ts';
 import { conflictOf, conflictTexts, type Conflict } from './compatibility.ts';
 import type { SchemaReader } from './schema-reader.ts';
 import { configInScope, isImport, modeInScope, requireWritable, type Decision } from './settings.ts';
 
 /** A schema as a client sends it. */
-export type SentSchema = {
+export type SubmittedSchema = {
   /** If empty, the latest version's schema is reused. */
   readonly schema: string;
   readonly schemaType: SchemaType;
@@ -50,7 +50,11 @@ export class Registration {
   }
 
   /** Returns the subject's version that matches this schema, or null. */
-  find(subject: string, sent: SentSchema, options: { normalize: boolean; deleted: boolean }): SchemaVersion | null {
+  find(
+    subject: string,
+    sent: SubmittedSchema,
+    options: { normalize: boolean; deleted: boolean },
+  ): SchemaVersion | null {
     if (sent.schema.trim() === '') return null;
     const config = configInScope(this.#state, subject);
     const found = this.#findPrepared(
@@ -71,8 +75,12 @@ export class Registration {
   }
 
   /** Throws RegistryError if the schema is invalid or incompatible, or the mode forbids registration. */
-  register(subject: string, sent: SentSchema, options: { normalize: boolean; force: boolean }): Decision<Registered> {
-    requireUsable(subject);
+  register(
+    subject: string,
+    sent: SubmittedSchema,
+    options: { normalize: boolean; force: boolean },
+  ): Decision<Registered> {
+    requireValidSubject(subject);
     const config = configInScope(this.#state, subject);
     // An already registered schema is returned in any mode, including READONLY.
     if (sent.version === 0 && config.defaultMetadata === undefined && config.overrideMetadata === undefined) {
@@ -102,7 +110,7 @@ export class Registration {
   /** Checks a schema against the given versions. Returns null if it is compatible. */
   conflictWith(
     subject: string,
-    sent: SentSchema,
+    sent: SubmittedSchema,
     previous: readonly SchemaVersion[],
     normalize: boolean,
   ): Conflict | null {
@@ -112,7 +120,7 @@ export class Registration {
     return conflictOf({ parsed, metadata: stored.metadata }, previous, config, this.#reader);
   }
 
-  #prepare(subject: string, sent: SentSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
+  #prepare(subject: string, sent: SubmittedSchema, config: StoredConfig, normalize: boolean, isNew: boolean): Prepared {
     const isNormalized = normalize || config.normalize === true;
     const numbered = this.#reader.numbered(subject, sent.references);
     const references = isNormalized ? sortedReferences(numbered) : numbered;
@@ -140,7 +148,7 @@ export class Registration {
     );
   }
 
-  #requirePermitted(subject: string, { id }: SentSchema, mode: string): void {
+  #requirePermitted(subject: string, { id }: SubmittedSchema, mode: string): void {
     requireWritable(this.#state, subject);
     if (id !== null && !isImport(mode)) {
       throw new RegistryError(
@@ -192,7 +200,12 @@ export class Registration {
 }
 
 /** Fills in what the client omitted from the latest version and the config. */
-function completed(sent: SentSchema, latest: SchemaVersion | null, config: StoredConfig, next: number): SentSchema {
+function completed(
+  sent: SubmittedSchema,
+  latest: SchemaVersion | null,
+  config: StoredConfig,
+  next: number,
+): SubmittedSchema {
   const { schema, schemaType, references } = sent.schema.trim() === '' && latest !== null ? latest : sent;
   const metadata = mergedMetadata(config, sent.metadata ?? latest?.metadata ?? null);
   const isNumbered = sent.version !== 0 || metadata?.properties?.has(versionProperty) === true;

@@ -64,7 +64,7 @@ export class Registry {
     return versions;
   }
 
-  maxIdBeside(version: SchemaVersion): number {
+  maxIdInContextOf(version: SchemaVersion): number {
     return this.state.maxId(contextOf(version.subject));
   }
 

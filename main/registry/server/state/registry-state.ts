@@ -1,7 +1,7 @@
 // The registry's state: subjects, versions, ids and settings. It changes only by applying records in log order, so a
 // restarted registry reaches the same state by replaying the topic. Pure.
 
-import { contextOf, defaultContext, relativeTo, splitSubject } from '../../subjects.ts';
+import { contextOf, defaultContext, resolveSubject, splitSubject } from '../../subjects.ts';
 import { guidOf } from './guid.ts';
 import type { RegistryRecord, StoredConfig, StoredSchema } from './records.ts';
 
@@ -113,7 +113,7 @@ export class RegistryState {
   referringTo(subject: string, version: number, filter: VersionFilter): readonly SchemaVersion[] {
     return this.subjects(filter).flatMap((each) =>
       this.versions(each, filter).filter(({ references }) =>
-        references.some((one) => one.version === version && relativeTo(each, one.subject) === subject),
+        references.some((one) => one.version === version && resolveSubject(each, one.subject) === subject),
       ),
     );
   }

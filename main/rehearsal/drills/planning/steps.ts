@@ -1,7 +1,7 @@
 // Converts each step of a drill file into one action.
 
 import { faultProblem } from '../../../cluster/faults/fault-plan.ts';
-import { makeFault, rowOf } from '../../../core/fault-kinds.ts';
+import { makeFault, faultKindDefinition } from '../../../core/fault-kinds.ts';
 import { actionNames, isActionName, type FilePath, type FileStep } from '../drill-file.ts';
 import type { Action, Peer, Step } from '../drill-plan.ts';
 import { durationMs } from '../drill-values.ts';
@@ -55,7 +55,7 @@ function faultAction(step: FileStep, path: FilePath, planning: Planning): Action
   // `hold: 10s` is a duration, not a fault.
   if (typeof given?.[1] !== 'object') return null;
   const { kind: fault, broker, from: peers, direction, amounts } = given[1] as FaultStep;
-  const { on } = rowOf(fault);
+  const { on } = faultKindDefinition(fault);
   // The sender of a message may be a producer, whose name is its client id.
   const producer = on === 'message' ? peers.find((each) => each in file.producers) : undefined;
   const from =

@@ -2,14 +2,14 @@
 
 import { JsonProblem } from '../../json/json-tree.ts';
 import { InvalidSchema } from '../invalid-schema.ts';
-import { schemaTexts, withReferences } from '../schema-text.ts';
+import { schemaTexts, withReferenceHint } from '../schema-text.ts';
 import { AvroParser } from './avro-parser.ts';
 import { typeOf, type AvroType, type Named } from './avro-types.ts';
 
 /** Throws InvalidSchema. */
 export function avroDocument(text: string): AvroType {
   const texts = schemaTexts(text, 'Avro');
-  const types = withReferences(texts, () => parsed(texts.map((each) => each.text)));
+  const types = withReferenceHint(texts, () => parsed(texts.map((each) => each.text)));
   const used = types.map((type) => typesIn(type));
   // The main schema is the one that no other schema references.
   const isUsed = (type: AvroType): boolean => types.some((other, index) => other !== type && used[index]?.has(type));

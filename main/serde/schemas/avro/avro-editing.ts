@@ -10,7 +10,7 @@ import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
 
 /** The returned function yields null if the bytes do not match the schema. */
-export function avroEditing(type: AvroType): (bytes: Uint8Array) => string | null {
+export function avroToEditableJson(type: AvroType): (bytes: Uint8Array) => string | null {
   const [plain, named, write] = [avroReader(type), avroReader(type, { namesBranches: true }), avroWriter(type)];
   const isWrittenAs = (json: string, value: string): boolean => {
     try {

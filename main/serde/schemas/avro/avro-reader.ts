@@ -1,12 +1,12 @@
 // Decodes Avro binary data (1.12) with the writer's schema, without resolving against a reader's schema. Logical types
 // are formatted for display. Pure.
 
-import { ByteReader, exact, hexText } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
 import { decimalText, integerOfBytes } from '../decimals.ts';
 import { isoOfNanoseconds } from '../moments.ts';
 import { fullName, type AvroType, type EnumType, type FixedType, type Primitive } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { branchName, looksLikeAnother } from './union-branches.ts';
+import { branchName, isAmbiguousBranch } from './union-branches.ts';
 
 type Read = (reader: ByteReader) => unknown;
 
@@ -51,7 +51,7 @@ const primitives: Readonly<Record<Primitive['kind'], Read>> = {
     const value = reader.zigzag('an int');
     return BigInt.asIntN(32, value) === value ? Number(value) : reader.fail(`${value} does not fit into an int`);
   },
-  long: (reader) => exact(reader.zigzag('a long')),
+  long: (reader) => toNumberIfSafe(reader.zigzag('a long')),
   float: (reader) => reader.float(),
   double: (reader) => reader.double(),
   bytes: (reader) => hexText(bytesOf(reader)),
@@ -105,7 +105,7 @@ class Compiler {
   #branch(branch: AvroType, all: readonly AvroType[]): Read {
     const read = this.compile(branch);
     if (this.#named === 'none' || branch.kind === 'null') return read;
-    if (this.#named === 'alike' && !looksLikeAnother(branch, all)) return read;
+    if (this.#named === 'alike' && !isAmbiguousBranch(branch, all)) return read;
     this.hasNamed = true;
     const name = branchName(branch);
     return (reader) => new Map([[name, read(reader)]]);
@@ -167,7 +167,7 @@ function primitiveReader(type: Primitive): Read {
 function momentText(count: bigint, logical: Exclude<LogicalType, { kind: 'decimal' | 'uuid' }>): unknown {
   const isLocal = logical.kind !== 'timestamp' || logical.isLocal;
   const text = isoOfNanoseconds(count * logical.unitNanoseconds, isLocal);
-  if (text === null) return exact(count);
+  if (text === null) return toNumberIfSafe(count);
   const time = text.indexOf('T');
   if (logical.kind === 'timestamp') return text;
   return logical.kind === 'date' ? text.slice(0, time) : text.slice(time + 1);

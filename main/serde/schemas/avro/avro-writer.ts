@@ -5,12 +5,12 @@ import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
-import { bytesOfInteger, bytesOfLength, decimalOf, wholeOf, withScale } from '../decimals.ts';
-import { dayNanoseconds, momentOf, timeOfDay } from '../moments.ts';
-import { shown, ValuePlace, type ValueProblem } from '../value-problem.ts';
+import { bytesOfInteger, bytesOfLength, decimalOf, parseInteger, withScale } from '../decimals.ts';
+import { dayNanoseconds, parseDateTime, timeOfDay } from '../moments.ts';
+import { valuePreview, PathTracker, type ValueProblem } from '../value-problem.ts';
 import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
-import { branchesFor, branchName, branchNamed } from './union-branches.ts';
+import { candidateBranches, branchName, branchNamed } from './union-branches.ts';
 
 /** The returned function throws ValueProblem if a value does not match the schema. */
 export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuffer> {
@@ -23,7 +23,7 @@ export function avroWriter(type: AvroType): (value: Json) => Uint8Array<ArrayBuf
 
 class AvroWriter {
   readonly out = new ByteWriter();
-  readonly #place = new ValuePlace();
+  readonly #place = new PathTracker();
   /** Set while writing a schema default, which encodes bytes as characters 0 to 255 and ignores logical types. */
   #isDefault = false;
 
@@ -59,7 +59,7 @@ class AvroWriter {
   }
 
   #fail(wanted: string, value: Json): never {
-    return this.#place.fail(`${wanted} is needed, not ${shown(value)}`);
+    return this.#place.fail(`${wanted} is needed, not ${valuePreview(value)}`);
   }
 
   #record({ name, fields }: RecordType, value: Json): void {
@@ -89,7 +89,7 @@ class AvroWriter {
 
   #union(branches: readonly AvroType[], value: Json): void {
     const start = this.out.length;
-    const fitting = branchesFor(branches, value);
+    const fitting = candidateBranches(branches, value);
     const problems: ValueProblem[] = [];
     for (const index of fitting) {
       const problem = this.#place.attempt(() => this.#branch(branches, index, value));
@@ -136,7 +136,7 @@ class AvroWriter {
     const logical = this.#isDefault ? null : logicalTypeOf(type);
     if (logical?.kind === 'decimal') {
       const bytes = bytesOfLength(this.#decimal(logical, value), size);
-      return this.out.bytes(bytes ?? this.#place.fail(`${shown(value)} needs more than ${size} bytes`));
+      return this.out.bytes(bytes ?? this.#place.fail(`${valuePreview(value)} needs more than ${size} bytes`));
     }
     const uuid = logical?.kind === 'uuid' && typeof value === 'string' ? uuidDigits(value) : null;
     const bytes = this.#bytesOf(uuid ?? value);
@@ -175,7 +175,7 @@ class AvroWriter {
     const moment = logical !== null && typeof value === 'string' ? this.#moment(logical, value) : null;
     // Other tools quote long numbers so that JavaScript does not round them.
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
-    const whole = moment ?? wholeOf(text) ?? this.#fail(wordsFor(logical), value);
+    const whole = moment ?? parseInteger(text) ?? this.#fail(wordsFor(logical), value);
     const bits = kind === 'int' ? 32 : 64;
     if (BigInt.asIntN(bits, whole) !== whole) this.#place.fail(`${whole} does not fit into ${bits} bits`);
     return whole;
@@ -193,7 +193,7 @@ class AvroWriter {
   }
 
   #momentOf(logical: LogicalType, text: string): bigint | null {
-    const moment = momentOf(text);
+    const moment = parseDateTime(text);
     if (moment === null) return null;
     const { nanoseconds, hasTime, zone } = moment;
     if (logical.kind === 'date') return hasTime ? this.#place.fail(`a date alone is needed, not ${text}`) : nanoseconds;

@@ -4,7 +4,7 @@ import type { Json } from '../../json/json-tree.ts';
 import { ValueProblem } from '../value-problem.ts';
 import type { AvroType } from './avro-types.ts';
 import { avroWriter } from './avro-writer.ts';
-import { branchesFor, branchName, branchNamed } from './union-branches.ts';
+import { candidateBranches, branchName, branchNamed } from './union-branches.ts';
 
 /** Returns the bare value, or wraps it in the branch name if the writer would otherwise choose another branch. */
 export function valueOfBranch(branches: readonly AvroType[], index: number, value: Json): Json {
@@ -18,7 +18,7 @@ export function chosenBranch(
   branches: readonly AvroType[],
   value: Json,
 ): { readonly index: number; readonly value: Json } | null {
-  const fitting = branchesFor(branches, value);
+  const fitting = candidateBranches(branches, value);
   const index = fitting.find((one) => canWrite(branches[one], value));
   if (index !== undefined) return { index, value };
   const [first] = fitting;

@@ -6,7 +6,7 @@ import { fullName, typeOf, type AvroType } from './avro-types.ts';
 import { logicalTypeOf } from './logical-types.ts';
 
 /** Returns the indexes of the branches that could hold the value, most likely first. */
-export function branchesFor(branches: readonly AvroType[], value: Json): readonly number[] {
+export function candidateBranches(branches: readonly AvroType[], value: Json): readonly number[] {
   return branches
     .map((branch, index) => ({ index, rank: rankOf(branch, value) }))
     .filter((each) => each.rank !== null)
@@ -28,7 +28,7 @@ export function branchNamed(
 }
 
 /** Whether another branch has the same JSON representation, so that only the branch name distinguishes them. */
-export function looksLikeAnother(branch: AvroType, branches: readonly AvroType[]): boolean {
+export function isAmbiguousBranch(branch: AvroType, branches: readonly AvroType[]): boolean {
   return branches.some((other) => other !== branch && lookOf(other) === lookOf(branch));
 }
 

@@ -43,10 +43,10 @@ export type ChoiceForm = {
 export type ChosenOption = { readonly index: number; readonly value: Json };
 
 /** Whether the type has nested fields and therefore needs a wide layout. */
-export function isBroad(type: FormType, depth = 0): boolean {
+export function needsWideLayout(type: FormType, depth = 0): boolean {
   if (type.kind === 'record' || depth > broadDepthMax) return true;
-  if (type.kind === 'list' || type.kind === 'map') return isBroad(type.items(), depth + 1);
-  return type.kind === 'choice' && type.options().some((option) => isBroad(option, depth + 1));
+  if (type.kind === 'list' || type.kind === 'map') return needsWideLayout(type.items(), depth + 1);
+  return type.kind === 'choice' && type.options().some((option) => needsWideLayout(option, depth + 1));
 }
 
 /** Bounds the recursion, since list types can nest indefinitely. */
@@ -61,7 +61,7 @@ export function blankOf(type: FormType, depth = 0): Json {
     case 'record': {
       const blank = new Map<string, Json>();
       for (const field of type.fields()) {
-        if (field.absent === null && isSurrounding(field.type) && depth < blankDepthMax) {
+        if (field.absent === null && needsNoInput(field.type) && depth < blankDepthMax) {
           blank.set(field.name, blankOf(field.type, depth + 1));
         }
       }
@@ -98,7 +98,7 @@ export function blankOf(type: FormType, depth = 0): Json {
 const blankDepthMax = 5;
 
 /** Whether the type needs no input of its own: a container or a single-valued enum. */
-function isSurrounding(type: FormType): boolean {
+function needsNoInput(type: FormType): boolean {
   if (type.kind === 'enum') return type.symbols.length === 1;
   return type.kind === 'record' || type.kind === 'list' || type.kind === 'map';
 }
@@ -110,7 +110,7 @@ export function memberOf(value: Json | undefined, { name, alias }: FormField): J
 }
 
 /** Returns the members that are not in the schema. */
-export function oddMembers(value: JsonObject, fields: readonly FormField[]): readonly (readonly [string, Json])[] {
+export function unknownMembers(value: JsonObject, fields: readonly FormField[]): readonly (readonly [string, Json])[] {
   return [...value].filter(([key]) => !fields.some(({ name, alias }) => name === key || alias === key));
 }
 
@@ -142,14 +142,14 @@ export function withMember(
 }
 
 /** Whether a possibly incomplete value could belong to this type. */
-export function couldBe(type: FormType, value: Json): boolean {
+export function mayMatchType(type: FormType, value: Json): boolean {
   switch (type.kind) {
     case 'record':
       return (
         isObject(value) &&
         type.fields().every((field) => {
           const member = memberOf(value, field);
-          return member === undefined || field.type.kind !== 'enum' || couldBe(field.type, member);
+          return member === undefined || field.type.kind !== 'enum' || mayMatchType(field.type, member);
         })
       );
     case 'list':
@@ -157,7 +157,7 @@ export function couldBe(type: FormType, value: Json): boolean {
     case 'map':
       return isObject(value);
     case 'choice':
-      return type.options().some((option) => couldBe(option, value));
+      return type.options().some((option) => mayMatchType(option, value));
     case 'enum':
       return type.symbols.some((symbol) => printJson(symbol) === printJson(value));
     case 'truth':
@@ -174,6 +174,6 @@ export function couldBe(type: FormType, value: Json): boolean {
 }
 
 /** Parses the input of a number field. Invalid input stays a string, so that the writer's error can quote it. */
-export function typedNumber(text: string): Json {
+export function parseNumberInput(text: string): Json {
   return /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/.test(text.trim()) ? new JsonNumber(text.trim()) : text;
 }

@@ -2,8 +2,8 @@
 // still apply during validation. Pure.
 
 import { isArray, isObject, printJson, type Json, type JsonObject } from '../../json/json-tree.ts';
-import { merged, referredTo } from '../json/json-parts.ts';
-import { couldBe, type FormField, type FormType } from './form-type.ts';
+import { mergeSchemas, resolveReference } from '../json/json-parts.ts';
+import { mayMatchType, type FormField, type FormType } from './form-type.ts';
 
 /** Bounds the recursion for a schema that references itself directly. */
 const stepsMax = 20;
@@ -21,7 +21,7 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
   if (isArray(alternatives) && alternatives.length > 0) {
     const common = new Map([...whole].filter(([keyword]) => keyword !== 'oneOf' && keyword !== 'anyOf'));
     return choiceOf(
-      alternatives.map((each) => merged(common, resolved(each, root))),
+      alternatives.map((each) => mergeSchemas(common, resolved(each, root))),
       root,
       steps,
     );
@@ -61,11 +61,14 @@ function formOf(schema: Json, root: Json, steps = 0): FormType {
 function resolved(schema: Json, root: Json, steps = 0): JsonObject {
   if (!isObject(schema) || steps > stepsMax) return new Map();
   const [reference, all] = [schema.get('$ref'), schema.get('allOf')];
-  const parts = [...(typeof reference === 'string' ? [referredTo(root, reference)] : []), ...(isArray(all) ? all : [])];
+  const parts = [
+    ...(typeof reference === 'string' ? [resolveReference(root, reference)] : []),
+    ...(isArray(all) ? all : []),
+  ];
   // The schema's own keywords override those of its parts.
   const around = parts.map((part) => resolved(part, root, steps + 1));
   const own = [...schema].filter(([keyword]) => keyword !== '$ref' && keyword !== 'allOf');
-  return [...around, new Map(own)].reduce<JsonObject>(merged, new Map());
+  return [...around, new Map(own)].reduce<JsonObject>(mergeSchemas, new Map());
 }
 
 function typeByKeywords(schema: JsonObject): Json | undefined {
@@ -87,7 +90,7 @@ function choiceOf(options: readonly JsonObject[], root: Json, steps: number): Fo
     words: forms.map(({ words }) => words).join(' or '),
     options: () => forms,
     chosen: (value) => {
-      const index = forms.findIndex((form) => couldBe(form, value));
+      const index = forms.findIndex((form) => mayMatchType(form, value));
       return index < 0 ? null : { index, value };
     },
     written: (_, value) => value,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isObject, parseJson, printJson, type Json } from '../../json/json-tree.ts';
 import { messageWriter, type WritingSchema } from '../message-writer.ts';
-import { blankOf, type FormField, type FormType, memberOf, typedNumber, withMember } from './form-type.ts';
+import { blankOf, type FormField, type FormType, memberOf, parseNumberInput, withMember } from './form-type.ts';
 import { valueForm } from './value-form.ts';
 
 const avro: WritingSchema = {
@@ -60,8 +60,8 @@ test('inserts members in schema order and preserves all digits', () => {
   expect(printJson(withMember(value, fieldsOf(form), field(form, 'level'), undefined))).toBe(
     '{"odd":1.10,"id":9223372036854775807,"note":""}',
   );
-  expect(printJson(typedNumber('9223372036854775807'))).toBe('9223372036854775807');
-  expect(typedNumber('12.')).toBe('12.');
+  expect(printJson(parseNumberInput('9223372036854775807'))).toBe('9223372036854775807');
+  expect(parseNumberInput('12.')).toBe('12.');
 });
 
 test('writes the union branch that the user chose', () => {
@@ -145,9 +145,9 @@ test('the writer accepts a blank form once its required fields are filled in', (
   const form = valueForm(avro, null);
   let value: Json = blankOf(form);
   const typed: readonly (readonly [string, Json])[] = [
-    ['id', typedNumber('9007199254740993')],
+    ['id', parseNumberInput('9007199254740993')],
     ['price', '0.10'],
-    ['ref', choice(form, 'ref').written(1, typedNumber('7'))],
+    ['ref', choice(form, 'ref').written(1, parseNumberInput('7'))],
     ['address', parseJson('{"city":""}')],
   ];
   for (const [name, next] of typed) value = withMember(value, fieldsOf(form), field(form, name), next);

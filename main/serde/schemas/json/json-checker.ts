@@ -13,7 +13,7 @@ export function jsonChecker(text: string): (value: Json) => void {
   return (value) => {
     const { valid, errors } = validate(validator, value);
     if (valid) return;
-    const worst = tellingError(errors);
+    const worst = mostSpecificError(errors);
     throw new ValueProblem(pathOf(worst?.instanceLocation ?? '#'), wordsOf(worst));
   };
 }
@@ -53,11 +53,11 @@ const wrappers = new Set([
 ]);
 
 /** Picks the first error that names a cause. For `anyOf` and `oneOf`, prefers an error at a deeper path. */
-function tellingError(errors: readonly OutputUnit[]): OutputUnit | undefined {
+function mostSpecificError(errors: readonly OutputUnit[]): OutputUnit | undefined {
   const first = errors.find(({ keyword }) => !wrappers.has(keyword));
   if (first?.keyword !== 'anyOf' && first?.keyword !== 'oneOf') return first ?? errors[0];
   const inside = errors.filter(({ instanceLocation }) => instanceLocation.startsWith(`${first.instanceLocation}/`));
-  return inside.length === 0 ? first : tellingError(inside);
+  return inside.length === 0 ? first : mostSpecificError(inside);
 }
 
 function pathOf(location: string): ValuePath {

@@ -3,7 +3,7 @@
 import { isArray, isObject, type Json, type JsonObject } from '../../json/json-tree.ts';
 
 /** Returns `true`, the schema that allows everything, if the reference cannot be resolved. */
-export function referredTo(root: Json, reference: string): Json {
+export function resolveReference(root: Json, reference: string): Json {
   const [address = '', pointer = ''] = reference.split('#', 2);
   let found: Json | undefined = address === '' ? root : addressed(root, address);
   for (const part of decodeURIComponent(pointer).split('/').slice(1)) {
@@ -26,7 +26,7 @@ function addressed(root: Json, address: string): Json | undefined {
 }
 
 /** Combines `properties` and `required`. For other keywords, the second schema wins. */
-export function merged(first: JsonObject, second: JsonObject): JsonObject {
+export function mergeSchemas(first: JsonObject, second: JsonObject): JsonObject {
   const whole = new Map([...first, ...second]);
   const [a, b] = [first.get('properties'), second.get('properties')];
   if (isObject(a) && isObject(b)) whole.set('properties', new Map([...a, ...b]));

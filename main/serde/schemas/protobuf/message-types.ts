@@ -1,7 +1,7 @@
 // Protobuf message types with their field types resolved, as the reader and writer need them. Pure.
 
 import { InvalidSchema } from '../invalid-schema.ts';
-import { schemaTexts, withReferences } from '../schema-text.ts';
+import { schemaTexts, withReferenceHint } from '../schema-text.ts';
 import {
   fieldOfGroup,
   optionText,
@@ -11,14 +11,14 @@ import {
   type ProtoEnum,
   type ProtoFile,
 } from './proto-file.ts';
-import { inner, ProtoNames } from './proto-names.ts';
+import { qualifyName, ProtoNames } from './proto-names.ts';
 import { parseProtoFiles } from './proto-parser.ts';
 import { wellKnownText } from './well-known-files.ts';
 
-export type ScalarName = keyof typeof scalarWires;
+export type ScalarName = keyof typeof scalarWireTypes;
 
 /** The wire type of each scalar: 0 is varint, 1 is 8 bytes, 2 is length-delimited and 5 is 4 bytes. */
-export const scalarWires = {
+export const scalarWireTypes = {
   double: 1,
   float: 5,
   int32: 0,
@@ -93,7 +93,7 @@ export class MessageTypes {
     this.#fileOf = new Map([...wellKnown, ...this.#files].flatMap(placesOf));
     this.names = this.#files.flatMap((file) => messagesOf(file).map(({ fullName }) => fullName));
     if (this.names.length === 0) throw new InvalidSchema('there is no message in this file');
-    withReferences(texts, () => this.names.map((name) => this.#message(name)));
+    withReferenceHint(texts, () => this.names.map((name) => this.#message(name)));
     this.#roots = rootsOf((isMainFirst ? first : this.#mainFile()) ?? first);
   }
 
@@ -168,7 +168,7 @@ export class MessageTypes {
     const map = this.#names.mapType(field.type, scope);
     const type = this.#type(map?.value ?? field.type, scope, name);
     const isRepeated = map === null && field.label === 'repeated';
-    const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWires[type.name] !== 2);
+    const canBePacked = type.kind === 'enum' || (type.kind === 'scalar' && scalarWireTypes[type.name] !== 2);
     const packed = optionText(options, 'packed');
     return {
       name,
@@ -221,7 +221,7 @@ function nestedOf({ fullName, message }: Placed): readonly Placed[] {
 
 function placed(types: ProtoFile['types'], around: string): readonly Placed[] {
   return types.flatMap((type) =>
-    type.kind === 'message' ? [{ fullName: inner(around, type.name), message: type }] : [],
+    type.kind === 'message' ? [{ fullName: qualifyName(around, type.name), message: type }] : [],
   );
 }
 
@@ -241,7 +241,7 @@ function enumType(fullName: string, { values }: ProtoEnum): EnumType {
 }
 
 function scalarNamed(name: string): ScalarName {
-  if (name in scalarWires) return name as ScalarName;
+  if (name in scalarWireTypes) return name as ScalarName;
   throw new InvalidSchema(`${name} can’t be the type of a key`);
 }
 

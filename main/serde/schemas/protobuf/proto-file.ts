@@ -17,7 +17,7 @@ export type ProtoType = Message | ProtoEnum;
 export type Message = {
   readonly kind: 'message';
   readonly name: string;
-  readonly reserved: readonly Numbers[];
+  readonly reserved: readonly NumberRanges[];
   readonly options: readonly ProtoOption[];
   readonly fields: readonly Field[];
   readonly oneofs: readonly Oneof[];
@@ -30,7 +30,7 @@ export type Message = {
 export type ProtoEnum = {
   readonly kind: 'enum';
   readonly name: string;
-  readonly reserved: readonly Numbers[];
+  readonly reserved: readonly NumberRanges[];
   readonly options: readonly ProtoOption[];
   readonly values: readonly EnumValue[];
 };
@@ -56,7 +56,7 @@ export type Oneof = {
 /** A proto2 group, which declares a field and its message type together. */
 export type Group = Pick<Field, 'label' | 'name' | 'number'> & Pick<Message, 'fields' | 'groups'>;
 export type Extend = { readonly name: string; readonly fields: readonly Field[] };
-export type ExtensionRange = { readonly numbers: Numbers; readonly options: readonly ProtoOption[] };
+export type ExtensionRange = { readonly numbers: NumberRanges; readonly options: readonly ProtoOption[] };
 
 export type Service = {
   readonly name: string;
@@ -73,7 +73,7 @@ export type Method = {
 };
 
 /** The contents of a `reserved` or `extensions` statement: names, numbers and inclusive ranges. */
-export type Numbers = readonly (string | number | readonly [from: number, to: number])[];
+export type NumberRanges = readonly (string | number | readonly [from: number, to: number])[];
 
 /** `name` is the source text, such as `deprecated` or `(my.option).part`. */
 export type ProtoOption = { readonly name: string; readonly value: OptionValue };

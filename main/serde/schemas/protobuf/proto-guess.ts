@@ -2,12 +2,12 @@
 // as a message, and otherwise shown as hex. Pure.
 
 import { utf8Of } from '../../../core/bytes.ts';
-import { ByteReader, exact, hexText, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import type { Members } from '../value-json.ts';
 
 const depthMax = 100;
 /** The wire types of the two tags that enclose a proto2 group. */
-export const groupWires = { start: 3, end: 4 } as const;
+export const groupWireTypes = { start: 3, end: 4 } as const;
 
 type Tag = readonly [number: number, wire: number];
 
@@ -20,7 +20,7 @@ function readFields(reader: ByteReader, depth: number, group: number | null = nu
   const result: Members = new Map();
   while (group !== null || reader.left > 0) {
     const [number, wire] = readTag(reader);
-    if (wire === groupWires.end && number === group) break;
+    if (wire === groupWireTypes.end && number === group) break;
     const value = readUnknown(reader, [number, wire], depth);
     const known = result.get(`${number}`);
     result.set(`${number}`, known === undefined ? value : [...asList(known), value]);
@@ -30,17 +30,17 @@ function readFields(reader: ByteReader, depth: number, group: number | null = nu
 
 export function readUnknown(reader: ByteReader, [number, wire]: Tag, depth = 0): unknown {
   switch (wire) {
-    case groupWires.start:
+    case groupWireTypes.start:
       if (depth >= depthMax) reader.fail('groups are nested too deeply');
       return readFields(reader, depth + 1, number);
     case 0:
-      return exact(BigInt.asIntN(64, reader.varint('a varint')));
+      return toNumberIfSafe(BigInt.asIntN(64, reader.varint('a varint')));
     case 1:
-      return exact(reader.fixed64());
+      return toNumberIfSafe(reader.fixed64());
     case 5:
       return reader.fixed32();
     case 2:
-      return guess(lengthAndBytes(reader), depth);
+      return guess(readLengthDelimited(reader), depth);
     default:
       return reader.fail(`wire type ${wire} is not used: these bytes are not Protobuf`);
   }
@@ -58,7 +58,7 @@ function guess(bytes: Uint8Array, depth: number): unknown {
   }
 }
 
-export function lengthAndBytes(reader: ByteReader): Uint8Array {
+export function readLengthDelimited(reader: ByteReader): Uint8Array {
   return reader.take(Number(reader.varint('a length')), 'a field');
 }
 

@@ -89,6 +89,6 @@ export function isMapEntry(type: ProtoType): boolean {
   return type.kind === 'message' && optionText(type.options, 'map_entry') === 'true';
 }
 
-export function inner(scope: string, name: string): string {
+export function qualifyName(scope: string, name: string): string {
   return scope === '' ? name : `${scope}.${name}`;
 }

@@ -8,7 +8,7 @@ import {
   type Group,
   type Message,
   type Method,
-  type Numbers,
+  type NumberRanges,
   type Oneof,
   type OptionValue,
   type ProtoEnum,
@@ -118,7 +118,7 @@ class ProtoParser {
   #message(): Message {
     const name = this.#tokens.name('the name of a message');
     if (++this.#depth > depthMax) this.#tokens.fail(`messages are nested more than ${depthMax} deep`);
-    const reserved: Numbers[] = [];
+    const reserved: NumberRanges[] = [];
     const options: ProtoOption[] = [];
     const fields: Field[] = [];
     const oneofs: Oneof[] = [];
@@ -156,7 +156,7 @@ class ProtoParser {
   #enum(): ProtoEnum {
     const tokens = this.#tokens;
     const name = tokens.name('the name of an enum');
-    const reserved: Numbers[] = [];
+    const reserved: NumberRanges[] = [];
     const options: ProtoOption[] = [];
     const values: ProtoEnum['values'][number][] = [];
     this.#block((word) => {
@@ -219,7 +219,7 @@ class ProtoParser {
     const number = this.#number();
     const options = this.#optionList();
     tokens.expect(';');
-    return { label, type: whole, name, number, options: specialLast(options) };
+    return { label, type: whole, name, number, options: movePseudoOptionsLast(options) };
   }
 
   #mapType(): string {
@@ -281,7 +281,7 @@ class ProtoParser {
     };
   }
 
-  #reservedLine(): Numbers {
+  #reservedLine(): NumberRanges {
     const numbers = this.#numbers();
     this.#tokens.expect(';');
     return numbers;
@@ -294,9 +294,9 @@ class ProtoParser {
     return { numbers, options };
   }
 
-  #numbers(): Numbers {
+  #numbers(): NumberRanges {
     const tokens = this.#tokens;
-    const numbers: Numbers[number][] = [];
+    const numbers: NumberRanges[number][] = [];
     do {
       if (isQuoted(tokens.peek())) {
         numbers.push(tokens.text());
@@ -398,7 +398,7 @@ function itemsOf(value: OptionValue): readonly OptionValue[] {
 }
 
 /** Moves `default` and `json_name` after a field's other options, which is where they are printed. */
-export function specialLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
+export function movePseudoOptionsLast(options: readonly ProtoOption[]): readonly ProtoOption[] {
   const isSpecial = ({ name }: ProtoOption) => name === 'default' || name === 'json_name';
   const special = options.filter(isSpecial).toSorted((a, b) => (a.name < b.name ? -1 : 1));
   return special.length === 0 ? options : [...options.filter((option) => !isSpecial(option)), ...special];

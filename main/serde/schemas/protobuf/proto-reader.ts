@@ -1,18 +1,18 @@
 // Decodes Protobuf messages with a schema. Absent fields are omitted, and unknown fields are shown by number. Pure.
 
-import { ByteReader, exact, hexText, SchemaProblem } from '../byte-reader.ts';
+import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import { protobufBytes } from '../byte-text.ts';
 import { durationText, isoOfNanoseconds } from '../moments.ts';
 import type { Members } from '../value-json.ts';
 import {
-  scalarWires,
+  scalarWireTypes,
   type MessageField,
   type MessageType,
   type MessageTypes,
   type ScalarName,
   type ValueType,
 } from './message-types.ts';
-import { groupWires, lengthAndBytes, readTag, readUnknown } from './proto-guess.ts';
+import { groupWireTypes, readLengthDelimited, readTag, readUnknown } from './proto-guess.ts';
 
 const depthMax = 100;
 const wireNames = ['varint', '8 bytes', 'length and bytes', 'group', 'end of group', '4 bytes'] as const;
@@ -21,18 +21,18 @@ const scalars: Readonly<Record<ScalarName, (reader: ByteReader) => unknown>> = {
   double: (reader) => reader.double(),
   float: (reader) => reader.float(),
   int32: (reader) => Number(BigInt.asIntN(32, reader.varint('an int32'))),
-  int64: (reader) => exact(BigInt.asIntN(64, reader.varint('an int64'))),
+  int64: (reader) => toNumberIfSafe(BigInt.asIntN(64, reader.varint('an int64'))),
   uint32: (reader) => Number(BigInt.asUintN(32, reader.varint('a uint32'))),
-  uint64: (reader) => exact(reader.varint('a uint64')),
+  uint64: (reader) => toNumberIfSafe(reader.varint('a uint64')),
   sint32: (reader) => Number(BigInt.asIntN(32, reader.zigzag('a sint32'))),
-  sint64: (reader) => exact(reader.zigzag('a sint64')),
+  sint64: (reader) => toNumberIfSafe(reader.zigzag('a sint64')),
   fixed32: (reader) => reader.fixed32(),
-  fixed64: (reader) => exact(reader.fixed64()),
+  fixed64: (reader) => toNumberIfSafe(reader.fixed64()),
   sfixed32: (reader) => reader.fixed32() | 0,
-  sfixed64: (reader) => exact(BigInt.asIntN(64, reader.fixed64())),
+  sfixed64: (reader) => toNumberIfSafe(BigInt.asIntN(64, reader.fixed64())),
   bool: (reader) => reader.varint('a bool') !== 0n,
-  string: (reader) => reader.text(lengthAndBytes(reader), 'a string'),
-  bytes: (reader) => hexText(lengthAndBytes(reader)),
+  string: (reader) => reader.text(readLengthDelimited(reader), 'a string'),
+  bytes: (reader) => hexText(readLengthDelimited(reader)),
 };
 
 export class ProtoReader {
@@ -53,7 +53,7 @@ export class ProtoReader {
     const result: Members = new Map();
     while (group !== null || reader.left > 0) {
       const [number, wire] = readTag(reader);
-      if (wire === groupWires.end && number === group) break;
+      if (wire === groupWireTypes.end && number === group) break;
       const field = type.fields.get(number);
       if (field === undefined) {
         append(result, `unknown ${number}`, readUnknown(reader, [number, wire]));
@@ -74,7 +74,7 @@ export class ProtoReader {
     }
     if (isRepeated && wire === 2 && wireOf(type) !== 2) {
       // A packed field holds consecutive values without tags.
-      const inner = new ByteReader(lengthAndBytes(reader));
+      const inner = new ByteReader(readLengthDelimited(reader));
       while (inner.left > 0) append(result, name, this.#value(inner, type));
       return;
     }
@@ -88,14 +88,14 @@ export class ProtoReader {
    * distinguish groups from messages.
    */
   #single(reader: ByteReader, { number, type }: MessageField, wire: number): unknown {
-    if (type.kind === 'message' && wire === groupWires.start) return this.#message(reader, type, number);
+    if (type.kind === 'message' && wire === groupWireTypes.start) return this.#message(reader, type, number);
     expectWire(reader, type, wire);
     return this.#value(reader, type);
   }
 
   #entry(reader: ByteReader, mapKey: ScalarName, type: ValueType, wire: number): readonly [string, unknown] {
     expectWire(reader, { kind: 'scalar', name: 'bytes' }, wire);
-    const entry = new ByteReader(lengthAndBytes(reader));
+    const entry = new ByteReader(readLengthDelimited(reader));
     entry.path.push(...reader.path);
     const keyType: ValueType = { kind: 'scalar', name: mapKey };
     // A missing key or value has its type's default.
@@ -120,7 +120,7 @@ export class ProtoReader {
         return type.names.get(number) ?? number;
       }
       case 'message': {
-        const inner = new ByteReader(lengthAndBytes(reader));
+        const inner = new ByteReader(readLengthDelimited(reader));
         inner.path.push(...reader.path);
         return this.#message(inner, type);
       }
@@ -169,7 +169,8 @@ export class ProtoReader {
     if (type === null || bytes === null) return fields;
     try {
       const value = this.read(bytes, 0, type);
-      const members = value instanceof Map && !hasOwnJson(type) ? (value as Members) : new Map([['value', value]]);
+      const members =
+        value instanceof Map && !hasSpecialJsonForm(type) ? (value as Members) : new Map([['value', value]]);
       return new Map([['@type', url], ...members]);
     } catch (error) {
       if (!(error instanceof SchemaProblem)) throw error;
@@ -185,7 +186,7 @@ function append(result: Members, name: string, value: unknown): void {
 }
 
 /** Whether the type is a well-known message with a special JSON representation. */
-export function hasOwnJson({ fullName }: MessageType): boolean {
+export function hasSpecialJsonForm({ fullName }: MessageType): boolean {
   return fullName.startsWith('google.protobuf.') && fullName !== 'google.protobuf.Empty';
 }
 
@@ -203,7 +204,7 @@ function scalarDefault(name: ScalarName): unknown {
 }
 
 function wireOf(type: ValueType): number {
-  return type.kind === 'scalar' ? scalarWires[type.name] : type.kind === 'enum' ? 0 : 2;
+  return type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
 }
 
 function expectWire(reader: ByteReader, type: ValueType, found: number): void {

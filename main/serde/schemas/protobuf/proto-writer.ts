@@ -5,11 +5,11 @@ import { bytesOfUtf8 } from '../../../core/bytes.ts';
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../../json/json-tree.ts';
 import { protobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
-import { wholeOf } from '../decimals.ts';
-import { durationOf, momentOf } from '../moments.ts';
-import { shown, ValuePlace } from '../value-problem.ts';
+import { parseInteger } from '../decimals.ts';
+import { durationOf, parseDateTime } from '../moments.ts';
+import { valuePreview, PathTracker } from '../value-problem.ts';
 import {
-  scalarWires,
+  scalarWireTypes,
   type EnumType,
   type MessageField,
   type MessageType,
@@ -17,8 +17,8 @@ import {
   type ScalarName,
   type ValueType,
 } from './message-types.ts';
-import { groupWires } from './proto-guess.ts';
-import { hasOwnJson, wrappedScalar } from './proto-reader.ts';
+import { groupWireTypes } from './proto-guess.ts';
+import { hasSpecialJsonForm, wrappedScalar } from './proto-reader.ts';
 
 /** The returned function throws ValueProblem if a value does not match the message type. */
 export function protoWriter(types: MessageTypes, type: MessageType): (value: Json) => Uint8Array<ArrayBuffer> {
@@ -43,7 +43,7 @@ const [timestampMin, timestampMax] = [-62_135_596_800n, 253_402_300_799n];
 
 class ProtoWriter {
   readonly #types: MessageTypes;
-  readonly #place = new ValuePlace();
+  readonly #place = new PathTracker();
 
   constructor(types: MessageTypes) {
     this.#types = types;
@@ -69,7 +69,7 @@ class ProtoWriter {
   }
 
   #fail(wanted: string, value: Json): never {
-    return this.#place.fail(`${wanted} is needed, not ${shown(value)}`);
+    return this.#place.fail(`${wanted} is needed, not ${valuePreview(value)}`);
   }
 
   /** Matches members to fields by original or JSON name. Null means unset, except for Value and NullValue fields. */
@@ -129,9 +129,9 @@ class ProtoWriter {
 
   #single(out: ByteWriter, { number, type, isGroup }: MessageField, value: Json): void {
     if (!isGroup || type.kind !== 'message') return this.#tagged(out, number, type, value);
-    out.varint(number * 8 + groupWires.start);
+    out.varint(number * 8 + groupWireTypes.start);
     out.bytes(this.message(type, value));
-    out.varint(number * 8 + groupWires.end);
+    out.varint(number * 8 + groupWireTypes.end);
   }
 
   #isDefault(type: ValueType, value: Json): boolean {
@@ -144,7 +144,7 @@ class ProtoWriter {
   }
 
   #tagged(out: ByteWriter, number: number, type: ValueType, value: Json): void {
-    const wire = type.kind === 'scalar' ? scalarWires[type.name] : type.kind === 'enum' ? 0 : 2;
+    const wire = type.kind === 'scalar' ? scalarWireTypes[type.name] : type.kind === 'enum' ? 0 : 2;
     out.varint(number * 8 + wire);
     this.#value(out, type, value);
   }
@@ -183,7 +183,7 @@ class ProtoWriter {
   /** The JSON mapping quotes 64-bit integers. Both forms are accepted for every integer type. */
   #integer(name: ScalarName, value: Json): bigint {
     const text = value instanceof JsonNumber ? value.text : typeof value === 'string' ? value : '';
-    const whole = wholeOf(text) ?? this.#fail('a whole number', value);
+    const whole = parseInteger(text) ?? this.#fail('a whole number', value);
     const [bits = 64, isSigned = true] = integerBits.get(name) ?? [];
     const fits = (isSigned ? BigInt.asIntN(bits, whole) : BigInt.asUintN(bits, whole)) === whole;
     return fits ? whole : this.#place.fail(`${whole} does not fit into ${name}`);
@@ -233,7 +233,7 @@ class ProtoWriter {
   }
 
   #timestamp(text: string): JsonObject {
-    const moment = momentOf(text);
+    const moment = parseDateTime(text);
     if (moment === null || moment.zone === null) return this.#fail('a time like "2026-01-31T12:30:00Z"', text);
     const seconds = moment.nanoseconds / perSecond;
     if (seconds < timestampMin || seconds > timestampMax) this.#place.fail('only years 1 to 9999 can be written');
@@ -244,7 +244,7 @@ class ProtoWriter {
     const url = value.get('@type');
     const name = typeof url === 'string' ? url.slice(url.lastIndexOf('/') + 1) : '';
     const type = this.#types.known(name) ?? this.#place.fail(`the schema has no message "${name}"`);
-    const inner = hasOwnJson(type)
+    const inner = hasSpecialJsonForm(type)
       ? (value.get('value') ?? null)
       : new Map([...value].filter(([key]) => key !== '@type'));
     const hex = Array.from(this.message(type, inner), (byte) => byte.toString(16).padStart(2, '0'));

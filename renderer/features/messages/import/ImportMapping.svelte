@@ -2,15 +2,15 @@
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';
-  import type { FormKind } from '../../../../main/serde/import/import-form.ts';
-  import type { Found } from '../../../../main/serde/import/import-job.ts';
+  import type { FormatKind } from '../../../../main/serde/import/import-form.ts';
+  import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: Found; isFile: boolean; onchange: (choices: FileChoices) => void };
+  type Props = { found: ScanResult; isFile: boolean; onchange: (choices: FileChoices) => void };
   const { found, isFile, onchange }: Props = $props();
   const { form, mapping, columns, encoding } = $derived(found.view);
 
-  const kinds: Readonly<Record<FormKind, string>> = {
+  const kinds: Readonly<Record<FormatKind, string>> = {
     json: 'JSON',
     table: 'Table (CSV)',
     keyed: 'Key, then value',
@@ -30,7 +30,7 @@
     <select
       {...props}
       value={form.kind}
-      onchange={(event) => onchange({ kind: event.currentTarget.value as FormKind })}
+      onchange={(event) => onchange({ kind: event.currentTarget.value as FormatKind })}
     >
       {#each Object.entries(kinds) as [kind, label] (kind)}<option value={kind}>{label}</option>{/each}
     </select>

@@ -1,10 +1,10 @@
 <!-- Asks about ambiguities in an import. Nothing is written until they are answered. -->
 <script lang="ts">
   import Button from '../../../ui/Button.svelte';
-  import type { Found } from '../../../../main/serde/import/import-job.ts';
+  import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
 
-  type Props = { found: Found; onanswer: (choices: FileChoices) => void };
+  type Props = { found: ScanResult; onanswer: (choices: FileChoices) => void };
   const { found, onanswer }: Props = $props();
   const { questions, firstLine } = $derived(found.view);
 </script>

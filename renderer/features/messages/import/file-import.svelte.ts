@@ -5,14 +5,19 @@ import type { Bridge } from '../../../../main/contract/contract.ts';
 import type { ProducedRecord } from '../../../../main/contract/endpoints/messages.ts';
 import { bytesOfBase64 } from '../../../../main/core/bytes.ts';
 import { unpackRecords } from '../../../../main/serde/records/packed-records.ts';
-import { shownText, type Found, type Portion, type ShownRecord } from '../../../../main/serde/import/import-job.ts';
+import {
+  previewText,
+  type ScanResult,
+  type ImportBatch,
+  type PreviewRecord,
+} from '../../../../main/serde/import/import-job.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
 import type { FileChoices, Source } from '../../../../main/serde/import/read-file.ts';
-import { limitsAt, pause, reasonOf, writePortion, type PortionOutcome } from './write-portion.ts';
+import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-portion.ts';
 
 const refusedShownMax = 500;
 
-export type Writing = {
+export type WriteOptions = {
   readonly topic: string;
   readonly partitionCount: number;
   /** Records per second, or 0 for no limit. */
@@ -26,7 +31,7 @@ export type WriteState =
 export class FileImport {
   source = $state.raw<Source | null>(null);
   choices = $state.raw<FileChoices>({});
-  found = $state.raw<Found | null>(null);
+  found = $state.raw<ScanResult | null>(null);
   /** Whether `found` is incomplete or reflects earlier choices. */
   isReading = $state(false);
   /** Why the file cannot be read, or null. */
@@ -39,7 +44,7 @@ export class FileImport {
   /** Produce results for the records in the table, by row index. */
   outcomes = $state.raw<ReadonlyMap<number, ProducedRecord>>(new Map());
   /** Rejected records beyond the preview, which are appended to the table. */
-  refusedRecords = $state.raw<readonly ShownRecord[]>([]);
+  refusedRecords = $state.raw<readonly PreviewRecord[]>([]);
 
   #worker: Worker | null = null;
   #job = 0;
@@ -47,7 +52,7 @@ export class FileImport {
   #shown: ReadonlySet<number> = new Set();
   /** The index to resume from: one past the last batch that completed. */
   #begin = 0;
-  #portion: { resolve(portion: Portion | null): void; reject(error: Error): void } | null = null;
+  #portion: { resolve(portion: ImportBatch | null): void; reject(error: Error): void } | null = null;
 
   get sent(): number {
     return this.written + this.refused + this.unconfirmed;
@@ -76,22 +81,22 @@ export class FileImport {
     this.#begin = 0;
     this.isReading = source !== null && source.blob.size > 0;
     if (source !== null && this.isReading) {
-      this.#tell({ kind: 'examine', job: ++this.#job, source, choices: this.choices });
+      this.#postToWorker({ kind: 'examine', job: ++this.#job, source, choices: this.choices });
     } else {
       this.found = null;
-      this.#tell({ kind: 'end' });
+      this.#postToWorker({ kind: 'end' });
     }
   }
 
   /** Writes the valid records. After a stop, resumes after the last batch that completed. */
-  async write(bridge: Bridge, { topic, partitionCount, rate }: Writing): Promise<void> {
+  async write(bridge: Bridge, { topic, partitionCount, rate }: WriteOptions): Promise<void> {
     const { source, found } = this;
     if (source === null || found === null) return;
     const controller = new AbortController();
     this.#controller = controller;
     this.state = { kind: 'running' };
     this.#shown = new Set(found.shown.map(({ index }) => index));
-    const plan = { begin: this.#begin, limits: limitsAt(rate), partitionCount };
+    const plan = { begin: this.#begin, limits: batchLimitsForRate(rate), partitionCount };
     const job = ++this.#job;
     const startedMs = performance.now();
     let sent = 0;
@@ -102,10 +107,10 @@ export class FileImport {
         if (portion === null || controller.signal.aborted) break;
         // Let the worker prepare the next batch while this one is written.
         coming = this.#next({ kind: 'next', job });
-        const outcome = await writePortion(bridge, topic, portion, this.#shownOf(portion));
+        const outcome = await writeBatch(bridge, topic, portion, this.#shownOf(portion));
         const { refusal } = outcome;
         if (refusal !== null) {
-          this.state = { kind: 'stopped', reason: reasonOf(refusal, portion.indexes.length) };
+          this.state = { kind: 'stopped', reason: describeStopReason(refusal, portion.indexes.length) };
           return;
         }
         this.#note(portion, outcome);
@@ -134,12 +139,12 @@ export class FileImport {
   }
 
   /** Counts the batch's leading records that appear in the preview table. */
-  #shownOf({ indexes }: Portion): number {
+  #shownOf({ indexes }: ImportBatch): number {
     const first = indexes.findIndex((index) => !this.#shown.has(index));
     return first < 0 ? indexes.length : first;
   }
 
-  #note({ records, indexes, lines }: Portion, { written, refused, unconfirmed, told }: PortionOutcome): void {
+  #note({ records, indexes, lines }: ImportBatch, { written, refused, unconfirmed, told }: BatchOutcome): void {
     const outcomes = new Map<number, ProducedRecord>();
     const rest: { readonly at: number; readonly index: number }[] = [];
     for (const { index: at, result } of told) {
@@ -153,11 +158,11 @@ export class FileImport {
     if (outcomes.size > 0) this.outcomes = new Map([...this.outcomes, ...outcomes]);
     if (rest.length > 0) {
       const sent = unpackRecords(bytesOfBase64(records));
-      const shown = rest.flatMap(({ at, index }): ShownRecord[] => {
+      const shown = rest.flatMap(({ at, index }): PreviewRecord[] => {
         const record = sent[at];
         if (record === undefined) return [];
         const { key, value, timestamp } = record;
-        const texts = { key: shownText(key), value: shownText(value) };
+        const texts = { key: previewText(key), value: previewText(value) };
         return [{ index, line: lines[at] ?? 0, ...texts, timestamp, problem: null }];
       });
       this.refusedRecords = [...this.refusedRecords, ...shown];
@@ -168,23 +173,23 @@ export class FileImport {
     this.#begin = (indexes.at(-1) ?? -1) + 1;
   }
 
-  #next(message: ToWorker): Promise<Portion | null> {
+  #next(message: ToWorker): Promise<ImportBatch | null> {
     return new Promise((resolve, reject) => {
       this.#portion = { resolve, reject };
-      this.#tell(message);
+      this.#postToWorker(message);
     });
   }
 
-  #tell(message: ToWorker): void {
+  #postToWorker(message: ToWorker): void {
     if (this.#worker === null) {
       if (message.kind === 'end') return;
       this.#worker = new Worker(new URL('./import-worker.ts', import.meta.url), { type: 'module' });
-      this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#hear(data));
+      this.#worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => this.#onWorkerMessage(data));
     }
     this.#worker.postMessage(message);
   }
 
-  #hear(message: FromWorker): void {
+  #onWorkerMessage(message: FromWorker): void {
     // Ignore messages from a superseded job.
     if (message.job !== this.#job) return;
     switch (message.kind) {

@@ -3,12 +3,12 @@
 
 import { errorMessage } from '../../../../main/core/error-message.ts';
 import {
-  examine,
-  portionsOf,
-  type Counts,
-  type Found,
-  type Portion,
-  type PortionPlan,
+  scanFile,
+  readBatches,
+  type ScanCounts,
+  type ScanResult,
+  type ImportBatch,
+  type BatchPlan,
 } from '../../../../main/serde/import/import-job.ts';
 import type { FileChoices, FileView, Source } from '../../../../main/serde/import/read-file.ts';
 
@@ -19,26 +19,26 @@ export type ToWorker =
       readonly job: number;
       readonly source: Source;
       readonly view: FileView;
-      readonly plan: PortionPlan;
+      readonly plan: BatchPlan;
     }
   | { readonly kind: 'next'; readonly job: number }
   | { readonly kind: 'end' };
 
 export type FromWorker =
-  | { readonly kind: 'found'; readonly job: number; readonly found: Found }
+  | { readonly kind: 'found'; readonly job: number; readonly found: ScanResult }
   /** Updates only the counts of the last `found` message. */
-  | { readonly kind: 'counted'; readonly job: number; readonly counts: Counts }
+  | { readonly kind: 'counted'; readonly job: number; readonly counts: ScanCounts }
   /** `portion` is null at the end of the file. */
-  | { readonly kind: 'portion'; readonly job: number; readonly portion: Portion | null }
+  | { readonly kind: 'portion'; readonly job: number; readonly portion: ImportBatch | null }
   | { readonly kind: 'failed'; readonly job: number; readonly message: string };
 
 /** Throttles progress messages. A gigabyte is a thousand chunks, and a message for each would keep the page busy. */
 const countedEveryMs = 150;
 
-const tell = (message: FromWorker): void => postMessage(message);
+const post = (message: FromWorker): void => postMessage(message);
 
 let current = 0;
-let portions: AsyncGenerator<Portion> | null = null;
+let portions: AsyncGenerator<ImportBatch> | null = null;
 
 addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   void take(data);
@@ -57,25 +57,25 @@ async function take(message: ToWorker): Promise<void> {
         return await examineFor(message);
       case 'write':
         current = job;
-        portions = portionsOf(message.source, message.view, message.plan);
+        portions = readBatches(message.source, message.view, message.plan);
         return await next(job);
       case 'next':
         return await next(job);
     }
   } catch (error) {
-    if (current === job) tell({ kind: 'failed', job, message: messageOf(error) });
+    if (current === job) post({ kind: 'failed', job, message: messageOf(error) });
   }
 }
 
 async function examineFor({ job, source, choices }: Extract<ToWorker, { kind: 'examine' }>): Promise<void> {
-  let last: Found | null = null;
+  let last: ScanResult | null = null;
   let toldMs = -Infinity;
-  for await (const found of examine(source, choices)) {
+  for await (const found of scanFile(source, choices)) {
     if (current !== job) return;
-    if (found.view !== last?.view || found.shown !== last.shown) tell({ kind: 'found', job, found });
+    if (found.view !== last?.view || found.shown !== last.shown) post({ kind: 'found', job, found });
     else if (found.isComplete || performance.now() - toldMs >= countedEveryMs) {
       const { view: _view, shown: _shown, ...counts } = found;
-      tell({ kind: 'counted', job, counts });
+      post({ kind: 'counted', job, counts });
     } else continue;
     last = found;
     toldMs = performance.now();
@@ -84,7 +84,7 @@ async function examineFor({ job, source, choices }: Extract<ToWorker, { kind: 'e
 
 async function next(job: number): Promise<void> {
   const result = await portions?.next();
-  if (current === job) tell({ kind: 'portion', job, portion: result?.done === false ? result.value : null });
+  if (current === job) post({ kind: 'portion', job, portion: result?.done === false ? result.value : null });
 }
 
 function messageOf(error: unknown): string {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { reasonOf } from './write-portion.ts';
+import { describeStopReason } from './write-portion.ts';
 
 test('the stop reason warns when continuing may write duplicates', () => {
   const gone = { code: 'LEADER_NOT_AVAILABLE', message: 'orders-0 has no leader; nothing was written' };
-  expect(reasonOf(gone, 5000)).toBe('LEADER_NOT_AVAILABLE: orders-0 has no leader; nothing was written');
+  expect(describeStopReason(gone, 5000)).toBe('LEADER_NOT_AVAILABLE: orders-0 has no leader; nothing was written');
   const open = { code: 'REQUEST_TIMED_OUT', message: 'they may have been written' };
-  expect(reasonOf(open, 5000)).toMatch(/may have been written\. Continue sends these 5,000 records again\.$/);
+  expect(describeStopReason(open, 5000)).toMatch(/may have been written\. Continue sends these 5,000 records again\.$/);
   const lost = { code: 'DISCONNECTED', message: 'Check before you repeat it.' };
-  expect(reasonOf(lost, 1)).toMatch(/repeat it\. Continue sends this record again\.$/);
+  expect(describeStopReason(lost, 1)).toMatch(/repeat it\. Continue sends this record again\.$/);
 });

@@ -4,39 +4,39 @@ import type { Bridge, OutputOf } from '../../../../main/contract/contract.ts';
 import { unknownOutcomeCodes } from '../../../../main/contract/endpoints/messages.ts';
 import { toRefusal } from '../../../engine/engine-link.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { Portion, PortionLimits } from '../../../../main/serde/import/import-job.ts';
+import type { ImportBatch, BatchLimits } from '../../../../main/serde/import/import-job.ts';
 
 const recordsMax = 5000;
 const portionsPerSecond = 5;
 /** Keeps a batch small enough for the page to forward in a few milliseconds. */
 const bytesMax = 500_000;
 
-export type PortionOutcome = OutputOf<'messages.import'>;
+export type BatchOutcome = OutputOf<'messages.import'>;
 
 /** Errors for which the page received no response from the engine, so the outcome is unknown. */
-const unheard: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT']);
+const noResponseCodes: ReadonlySet<string> = new Set(['DISCONNECTED', 'TIMED_OUT']);
 
 /** Describes why the import stopped, and warns if continuing may write duplicates. */
-export function reasonOf({ code, message }: NonNullable<PortionOutcome['refusal']>, count: number): string {
-  const isOpen = unknownOutcomeCodes.has(code) || unheard.has(code);
+export function describeStopReason({ code, message }: NonNullable<BatchOutcome['refusal']>, count: number): string {
+  const isOpen = unknownOutcomeCodes.has(code) || noResponseCodes.has(code);
   const words = `${code}: ${message}`;
   if (!isOpen) return words;
   return `${words.replace(/\.$/, '')}. Continue sends ${count === 1 ? 'this record' : `these ${formatCount(count)} records`} again.`;
 }
 
 /** Sizes batches so that `rate` (records per second, 0 for no limit) is spread evenly over each second. */
-export function limitsAt(rate: number): PortionLimits {
+export function batchLimitsForRate(rate: number): BatchLimits {
   const records = rate === 0 ? recordsMax : Math.max(1, Math.min(recordsMax, Math.round(rate / portionsPerSecond)));
   return { records, bytes: bytesMax };
 }
 
 /** Writes one batch. If the request itself fails, reports every record as rejected. */
-export async function writePortion(
+export async function writeBatch(
   bridge: Bridge,
   topic: string,
-  { records, lines }: Portion,
+  { records, lines }: ImportBatch,
   firstTold: number,
-): Promise<PortionOutcome> {
+): Promise<BatchOutcome> {
   try {
     return await bridge.request('messages.import', { topic, records, firstTold });
   } catch (error) {

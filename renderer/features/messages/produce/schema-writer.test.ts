@@ -5,7 +5,7 @@ import {
   draftOfBytes,
   emptyPart,
   headersOf,
-  namedPart,
+  encodePart,
   type RecordDraft,
   withSchema,
 } from '../record-draft.ts';
@@ -76,7 +76,7 @@ function besideHeader(value: string, header: string): Promise<RecordDraft> {
   return readBySchemas(draft, { find: () => null, findByGuid: (one) => (one === guid ? proto : null) });
 }
 const sent = (draft: RecordDraft): readonly string[] => {
-  const [key, value] = [namedPart(draft.key), namedPart(draft.value)];
+  const [key, value] = [encodePart(draft.key), encodePart(draft.value)];
   return [
     hexOf(value.bytes),
     ...headersOf(draft, { key, value }).map((header) => `${header.key} ${hexOf(header.value)}`),

@@ -9,8 +9,12 @@ import type { MessageWriter } from '../../../../main/serde/schemas/message-write
 import type { ValuePath } from '../../../../main/serde/schemas/value-problem.ts';
 import { printJson } from '../../../../main/serde/json/json-tree.ts';
 import { framingBytes, pretty } from '../../../../main/serde/decoders/decoders.ts';
-import { readingById } from '../../../../main/serde/decoders/registry-decoder.ts';
-import { decoderNamed, protobufStart, type SavedSchema } from '../../../../main/serde/decoders/schema-decoders.ts';
+import { withRegistrySchemas } from '../../../../main/serde/decoders/registry-decoder.ts';
+import {
+  decoderNamed,
+  parseProtobufFraming,
+  type SavedSchema,
+} from '../../../../main/serde/decoders/schema-decoders.ts';
 
 /** `id` is null for a saved schema that has no registry id. */
 export type Schema = Omit<SchemaForReading, 'id'> &
@@ -22,8 +26,8 @@ export type Schema = Omit<SchemaForReading, 'id'> &
   };
 export type SchemaField = SchemaForWriting['fields'][number];
 /** How a message identifies its schema: with a payload prefix (`bytes`) or a header. */
-export type Naming = 'bytes' | 'header';
-export type NamedPart = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
+export type SchemaIdLocation = 'bytes' | 'header';
+export type EncodedPart = { readonly bytes: Uint8Array | null; readonly header: Uint8Array | null };
 type ReadValue = { readonly text: string; readonly message: string | null; readonly payload: Uint8Array };
 export type TextProblem = {
   readonly from: number;
@@ -97,7 +101,7 @@ export class SchemaWriter {
    * Adds the schema prefix or header as Confluent's serializers do. Falls back to the prefix if the registry provides
    * no GUID.
    */
-  named(payload: Uint8Array, message: string | null, naming: Naming): NamedPart {
+  named(payload: Uint8Array, message: string | null, naming: SchemaIdLocation): EncodedPart {
     const { places } = this.#writer.writing(message);
     const { id, guid } = this.schema;
     const { framed, schemaHeader } = this.#modules.framing;
@@ -127,7 +131,7 @@ export class SchemaWriter {
   /** Generates a random valid value. Throws if none can be found. */
   example(message: string | null): string {
     const { valueGenerator } = this.#modules.generating;
-    const value = valueGenerator(this.schema, message)(chance);
+    const value = valueGenerator(this.schema, message)(unseededRandom);
     return indentJson(printJson(value));
   }
 
@@ -136,7 +140,7 @@ export class SchemaWriter {
     const { schema } = this;
     const { id } = schema;
     if (id === null) return this.#readBare(bytes);
-    const decoder = readingById(
+    const decoder = withRegistrySchemas(
       decoderNamed('auto', []),
       () => schema,
       () => id,
@@ -164,7 +168,7 @@ export class SchemaWriter {
     const first = { message: null, from: framingBytes };
     if (this.schema.kind !== 'PROTOBUF') return first;
     try {
-      const { from, places } = protobufStart(named);
+      const { from, places } = parseProtobufFraming(named);
       const message = places && this.#writer.messageAt(places);
       return message === null ? first : { message, from };
     } catch {
@@ -183,7 +187,7 @@ function placeIn(text: string, message: string): number {
 }
 
 /** An unseeded random source. */
-export const chance: Random = {
+export const unseededRandom: Random = {
   next: () => Math.random(),
   below: (limit) => Math.floor(Math.random() * limit),
   bytes: (count) => crypto.getRandomValues(new Uint8Array(count)),

@@ -4,7 +4,7 @@
   import { blankOf, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { InnerPart } from './part-props.ts';
-  import { insideOf } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-place.ts';
 
   type Props = {
     type: ChoiceForm;
@@ -30,7 +30,7 @@
   /** The value may be wrapped in its branch name, which then starts the error path. */
   const innerProblem = $derived.by(() => {
     if (problem === null || problem.length === 0 || chosen === null || chosen.value === value) return problem;
-    return insideOf(problem, problem[0]);
+    return relativeProblemPath(problem, problem[0]);
   });
 
   /** Remembers the input for each type, to restore it when the user switches back. */

@@ -1,7 +1,7 @@
 <!-- Renders the control for one part of a value, or its raw JSON if the value does not match the type. -->
 <script lang="ts">
   import { isArray, isObject, type Json, JsonNumber, printJson } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, typedNumber } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { blankOf, parseNumberInput } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import Button from '../../../../ui/Button.svelte';
   import ChoicePart from './ChoicePart.svelte';
   import ListPart from './ListPart.svelte';
@@ -23,7 +23,7 @@
   const placeholder = $derived(value === '' ? 'empty' : (absent ?? 'needed'));
 
   function type_(text: string): void {
-    if (type.kind === 'number') return onchange(typedNumber(text));
+    if (type.kind === 'number') return onchange(parseNumberInput(text));
     onchange(type.kind === 'any' ? jsonOrText(text) : text);
   }
 

@@ -4,13 +4,13 @@
   import Plus from '@lucide/svelte/icons/plus';
   import X from '@lucide/svelte/icons/x';
   import type { Json } from '../../../../../main/serde/json/json-tree.ts';
-  import { blankOf, type FormType, isBroad } from '../../../../../main/serde/schemas/forms/form-type.ts';
+  import { blankOf, type FormType, needsWideLayout } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import { formatCount } from '../../../../text/format.ts';
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
-  import { insideOf } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-place.ts';
 
   type Props = {
     items: () => FormType;
@@ -35,7 +35,7 @@
   /** Enter adds an item after the current one. */
   function takeKey(event: KeyboardEvent, index: number): void {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement) || event.defaultPrevented) return;
-    if (isBroad(type)) return;
+    if (needsWideLayout(type)) return;
     event.preventDefault();
     void addAt(index + 1);
   }
@@ -53,7 +53,7 @@
             value: item,
             label: `${label}[${index}]`,
             absent: null,
-            problem: insideOf(problem, index),
+            problem: relativeProblemPath(problem, index),
             onchange: (next) => onchange(value.with(index, next ?? null)),
           })}
         </div>

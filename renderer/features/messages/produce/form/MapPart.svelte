@@ -8,7 +8,7 @@
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
-  import { insideOf } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-place.ts';
 
   type Props = {
     items: () => FormType;
@@ -58,7 +58,7 @@
           value: each,
           label: `${label}.${name}`,
           absent: null,
-          problem: insideOf(problem, name),
+          problem: relativeProblemPath(problem, name),
           onchange: (next) => onchange(new Map([...value, [name, next ?? null]])),
         })}
       </div>

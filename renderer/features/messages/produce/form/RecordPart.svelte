@@ -4,16 +4,16 @@
   import { type Json, type JsonObject, printJson } from '../../../../../main/serde/json/json-tree.ts';
   import {
     type FormField,
-    isBroad,
+    needsWideLayout,
     memberOf,
-    oddMembers,
+    unknownMembers,
     type RecordForm,
     withMember,
   } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
-  import { insideOf } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-place.ts';
 
   type Props = {
     type: RecordForm;
@@ -25,7 +25,7 @@
   };
   const { type, value, label, problem, onchange, inner }: Props = $props();
   const fields = $derived(type.fields());
-  const odd = $derived(oddMembers(value, fields));
+  const odd = $derived(unknownMembers(value, fields));
 
   const set = (field: FormField, next: Json | undefined): void => onchange(withMember(value, fields, field, next));
   const without = (name: string): Json => new Map([...value].filter(([key]) => key !== name));
@@ -52,7 +52,7 @@
 <div class="fields">
   {#each fields as field (field.name)}
     {@const member = memberOf(value, field)}
-    {@const isWide = member !== undefined && isBroad(field.type)}
+    {@const isWide = member !== undefined && needsWideLayout(field.type)}
     <div class="name" class:long={isWide}>
       <span class="mono">{field.name}</span>
       <span class="words"
@@ -66,7 +66,7 @@
         value: member,
         label: nameIn(field.name),
         absent: field.absent,
-        problem: insideOf(problem, field.name, field.alias),
+        problem: relativeProblemPath(problem, field.name, field.alias),
         onchange: (next) => set(field, next),
       })}
     </div>
