@@ -11,7 +11,7 @@ import { nextBeat } from '../../core/beat.ts';
 import { withHiddenValues, withKnownValues, withoutSecrets } from '../../core/secret-settings.ts';
 import { connectionOf } from '../../cluster/external/connection-settings.ts';
 import { ConnectionTests } from '../../cluster/external/connection-tests.ts';
-import { registryAddresses } from '../../registry/client/registry-place.ts';
+import { registryAddresses } from '../../registry/client/registry-endpoint.ts';
 import { testRegistry } from '../../registry/client/test-registry.ts';
 import { openStoreFile } from '../../cluster/external/key-store-file.ts';
 import type { Processes } from '../../runtime/processes.ts';

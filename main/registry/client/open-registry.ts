@@ -1,7 +1,7 @@
 // The entry point for using an external schema registry.
 
 import type { SchemaHandlers } from '../schema-handlers.ts';
-import { resolveEndpoint, type RegistryAccess } from './registry-place.ts';
+import { resolveEndpoint, type RegistryAccess } from './registry-endpoint.ts';
 import { RemoteRegistry } from './remote-registry.ts';
 
 /** Sends no request yet. Throws ClusterError if the settings are invalid. */

@@ -7,7 +7,7 @@ import { afterEach, expect, test } from 'vitest';
 import { testCertificates } from '../../../tests/support/certificates.ts';
 import type { ConnectionStep } from '../../contract/connection-views.ts';
 import { openRegistry } from './open-registry.ts';
-import type { RegistryAccess } from './registry-place.ts';
+import type { RegistryAccess } from './registry-endpoint.ts';
 import { accessTo, startRegistry, stopRegistries } from './registry.test-kit.ts';
 import { testRegistry } from './test-registry.ts';
 

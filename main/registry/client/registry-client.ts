@@ -5,7 +5,7 @@ import { HttpConnections, sendHttp, type HttpResponse } from '../../runtime/node
 import { NetworkError } from '../../runtime/runtime.ts';
 import { LoginError } from '../../wire/net/sasl/sasl-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
-import type { RegistryEndpoint } from './registry-place.ts';
+import type { RegistryEndpoint } from './registry-endpoint.ts';
 
 type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };

@@ -11,7 +11,7 @@ import { serveHttp, type HttpServer } from '../server/http/http-server.ts';
 import { dispatchRequest, registryRoutes } from '../server/http/routes.ts';
 import { readRecord, writeRecord } from '../server/state/records.ts';
 import { RegistryState } from '../server/state/registry-state.ts';
-import type { RegistryAccess } from './registry-place.ts';
+import type { RegistryAccess } from './registry-endpoint.ts';
 
 const servers: HttpServer[] = [];
 

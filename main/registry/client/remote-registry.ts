@@ -17,7 +17,7 @@ import type { SchemaHandlers } from '../schema-handlers.ts';
 import { findIncompatibilities, reasonText } from '../formats/incompatibilities.ts';
 import { everyContext, resolveSubject } from '../subjects.ts';
 import { isObject, RegistryClient, RemoteRegistryError, type Json } from './registry-client.ts';
-import type { RegistryEndpoint } from './registry-place.ts';
+import type { RegistryEndpoint } from './registry-endpoint.ts';
 import { bodyOf, findRemoteConflict, type SubmittedSchema } from './remote-verdict.ts';
 import { listOf, remoteSchema, type RemoteSchema } from './remote-schema.ts';
 

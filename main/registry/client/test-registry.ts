@@ -4,7 +4,7 @@
 import type { ConnectionStage, ConnectionStep } from '../../contract/connection-views.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { RegistryClient, RemoteRegistryError } from './registry-client.ts';
-import { resolveEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-place.ts';
+import { resolveEndpoint, type RegistryAccess, type RegistryEndpoint } from './registry-endpoint.ts';
 import { explainAccessDenied, explainUnreachable, explainNotARegistry, type Cause } from './registry-causes.ts';
 
 type StepListener = (step: ConnectionStep) => void;

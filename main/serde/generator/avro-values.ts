@@ -5,7 +5,7 @@ import { typeOf, type AvroType } from '../schemas/avro/avro-types.ts';
 import { valueOfBranch } from '../schemas/avro/chosen-branch.ts';
 import { logicalTypeOf, type LogicalType } from '../schemas/avro/logical-types.ts';
 import { hexText } from '../schemas/byte-reader.ts';
-import { isoOfNanoseconds } from '../schemas/moments.ts';
+import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import type { FieldValues } from './field-values.ts';
 
 /** Beyond this depth, arrays and maps are empty and nullable values are null. */

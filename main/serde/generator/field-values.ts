@@ -1,7 +1,7 @@
 // Generates plausible values from field names: an address for `email`, a price for `amount`. The same random sequence
 // produces the same values, so that a run is reproducible. Pure.
 
-import { isoOfNanoseconds } from '../schemas/moments.ts';
+import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import {
   companies,
   firstNames,

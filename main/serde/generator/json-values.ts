@@ -3,7 +3,7 @@
 
 import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../json/json-tree.ts';
 import { mergeSchemas, resolveReference } from '../schemas/json/json-parts.ts';
-import { isoOfNanoseconds } from '../schemas/moments.ts';
+import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import { singular } from './avro-values.ts';
 import type { FieldValues } from './field-values.ts';
 import { textMatching } from './pattern-text.ts';

@@ -2,7 +2,7 @@
 
 import { JsonNumber, printJson, type Json } from '../json/json-tree.ts';
 import { hexText } from '../schemas/byte-reader.ts';
-import { isoOfNanoseconds } from '../schemas/moments.ts';
+import { isoOfNanoseconds } from '../schemas/date-times.ts';
 import type { MessageField, MessageType, ScalarName, ValueType } from '../schemas/protobuf/message-types.ts';
 import { wrappedScalar } from '../schemas/protobuf/proto-reader.ts';
 import { singular } from './avro-values.ts';

@@ -12,7 +12,7 @@ import {
   type RecordHeader,
 } from '../records/record-text.ts';
 import { type Timestamp, timestampOf } from '../../core/timestamp.ts';
-import { isRecordFieldName, wholeLine, wholeRow, type ImportFormat, type Layout } from './import-form.ts';
+import { isRecordFieldName, wholeLine, wholeRow, type ImportFormat, type Layout } from './import-format.ts';
 import { parseImportTime, impliedDateOrder, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
 

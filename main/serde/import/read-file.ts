@@ -2,9 +2,9 @@
 // first pass corrects it before any record is written.
 
 import { decodeFile, EncodingError, guessEncoding, type FileEncoding } from './decode-file.ts';
-import { readerOf } from './import-form.ts';
+import { readerOf } from './import-format.ts';
 import { rowCharactersMax, type Row } from './rows.ts';
-import { analyzeSample, type Choices, type FileAnalysis } from './understand.ts';
+import { analyzeSample, type Choices, type FileAnalysis } from './analyze-sample.ts';
 
 export type FileChoices = Choices & { readonly encoding?: FileEncoding };
 

@@ -45,7 +45,7 @@
   } from '../../../main/serde/decoders/schema-decoders.ts';
   import SchemasDialog from './SchemasDialog.svelte';
   import SendToDialog from './SendToDialog.svelte';
-  import { loadFullMessage } from './whole-messages.ts';
+  import { loadFullMessage } from './full-messages.ts';
 
   const { topic }: { topic: string } = $props();
   const { cluster, router, preferences, schemas, notices, screen } = getPage();

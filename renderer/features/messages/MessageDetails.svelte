@@ -20,7 +20,7 @@
   import type { Decoded } from '../../../main/serde/decoders/decoders.ts';
   import { indentJson, unescapeUnicode } from '../../../main/serde/json/exact-json.ts';
   import { readHeader, readPart, shownText, timestampText, utcText } from './message-parts.ts';
-  import { loadFullMessage } from './whole-messages.ts';
+  import { loadFullMessage } from './full-messages.ts';
   import type { Decoder } from '../../../main/serde/decoders/schema-decoders.ts';
 
   type Props = {

@@ -10,7 +10,7 @@ import {
 import type { FeedQuery } from './message-feed.svelte.ts';
 import type { ExportEncoder } from './export-messages.ts';
 import { inLogOrder } from './log-order.ts';
-import { loadFullMessages } from './whole-messages.ts';
+import { loadFullMessages } from './full-messages.ts';
 
 export type ExportRange = Pick<FeedQuery, 'topic' | 'isolation' | 'text' | 'expression' | 'control' | 'decoders'> & {
   readonly positions: readonly Position[];

@@ -2,7 +2,7 @@
 
 import type { Printable } from '../../../serde/json/json-tree.ts';
 import type { Decision } from '../operations/settings.ts';
-import type { RouteRequest } from './call.ts';
+import type { RouteRequest } from './route-request.ts';
 
 /** Runs `decide` after all earlier writes have finished, and resolves once its records are written. */
 export type Write = <RouteResponse>(decide: () => Decision<RouteResponse>) => Promise<RouteResponse>;

@@ -3,7 +3,7 @@
 import { RegistryError } from '../../registry-error.ts';
 import type { Registry } from '../operations/registry.ts';
 import { joinSubject } from '../../subjects.ts';
-import { RouteRequest } from './call.ts';
+import { RouteRequest } from './route-request.ts';
 import { parametersOf, partsOf, type RouteResponse, type Route, type Write } from './route.ts';
 import { compatibilityRoutes, schemaRoutes } from './schema-routes.ts';
 import { settingRoutes } from './setting-routes.ts';

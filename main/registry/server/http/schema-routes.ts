@@ -6,7 +6,7 @@ import { conflictTexts } from '../operations/compatibility.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { contextOf, normalSubject, splitSubject } from '../../subjects.ts';
-import type { RouteRequest } from './call.ts';
+import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
 import { versionView } from './views.ts';

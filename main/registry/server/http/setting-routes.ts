@@ -13,7 +13,7 @@ import {
 } from '../operations/settings.ts';
 import { configValue, readConfig } from '../state/records.ts';
 import { normalSubject } from '../../subjects.ts';
-import type { RouteRequest } from './call.ts';
+import type { RouteRequest } from './route-request.ts';
 import type { Route, Write } from './route.ts';
 import { changedConfig } from './views.ts';
 

@@ -5,7 +5,7 @@ import { deleteSubject, deleteVersion } from '../operations/deletion.ts';
 import type { Registry } from '../operations/registry.ts';
 import type { SchemaVersion } from '../state/registry-state.ts';
 import { normalSubject, resolveSubject } from '../../subjects.ts';
-import type { RouteRequest } from './call.ts';
+import type { RouteRequest } from './route-request.ts';
 import { RawTextResponse, type Route, type Write } from './route.ts';
 import { matchesSubjectPrefix } from './subject-prefix.ts';
 import { schemaParts, versionView } from './views.ts';

@@ -3,7 +3,7 @@
 
 import { ByteReader, toNumberIfSafe, hexText } from '../byte-reader.ts';
 import { decimalText, integerOfBytes } from '../decimals.ts';
-import { isoOfNanoseconds } from '../moments.ts';
+import { isoOfNanoseconds } from '../date-times.ts';
 import { fullName, type AvroType, type EnumType, type FixedType, type Primitive } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';
 import { branchName, isAmbiguousBranch } from './union-branches.ts';

@@ -6,7 +6,7 @@ import { isArray, isObject, JsonNumber, type Json } from '../../json/json-tree.t
 import { ByteWriter } from '../byte-writer.ts';
 import { avroBytes, bytesOfCharacters } from '../byte-text.ts';
 import { bytesOfInteger, bytesOfLength, decimalOf, parseInteger, withScale } from '../decimals.ts';
-import { dayNanoseconds, parseDateTime, timeOfDay } from '../moments.ts';
+import { dayNanoseconds, parseDateTime, timeOfDay } from '../date-times.ts';
 import { valuePreview, PathTracker, type ValueProblem } from '../value-problem.ts';
 import { fullName, typeOf, type AvroType, type FixedType, type Primitive, type RecordType } from './avro-types.ts';
 import { logicalTypeOf, type LogicalType } from './logical-types.ts';

@@ -1,7 +1,7 @@
 // Avro's logical types. As the specification requires, one that does not match its underlying type is ignored. Pure.
 
 import { JsonNumber } from '../../json/json-tree.ts';
-import { dayNanoseconds } from '../moments.ts';
+import { dayNanoseconds } from '../date-times.ts';
 import type { AvroType, Properties } from './avro-types.ts';
 
 export type LogicalType =

@@ -2,7 +2,7 @@
 
 import { ByteReader, toNumberIfSafe, hexText, SchemaProblem } from '../byte-reader.ts';
 import { protobufBytes } from '../byte-text.ts';
-import { durationText, isoOfNanoseconds } from '../moments.ts';
+import { durationText, isoOfNanoseconds } from '../date-times.ts';
 import type { Members } from '../value-json.ts';
 import {
   scalarWireTypes,

@@ -6,7 +6,7 @@ import { isArray, isObject, JsonNumber, type Json, type JsonObject } from '../..
 import { protobufBytes } from '../byte-text.ts';
 import { ByteWriter } from '../byte-writer.ts';
 import { parseInteger } from '../decimals.ts';
-import { durationOf, parseDateTime } from '../moments.ts';
+import { durationOf, parseDateTime } from '../date-times.ts';
 import { valuePreview, PathTracker } from '../value-problem.ts';
 import {
   scalarWireTypes,

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Field from '../../../ui/Field.svelte';
   import { fileEncodings, type FileEncoding } from '../../../../main/serde/import/decode-file.ts';
-  import type { FormatKind } from '../../../../main/serde/import/import-form.ts';
+  import type { FormatKind } from '../../../../main/serde/import/import-format.ts';
   import type { ScanResult } from '../../../../main/serde/import/import-job.ts';
   import type { FileChoices } from '../../../../main/serde/import/read-file.ts';
 

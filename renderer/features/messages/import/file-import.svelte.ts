@@ -13,7 +13,7 @@ import {
 } from '../../../../main/serde/import/import-job.ts';
 import type { FromWorker, ToWorker } from './import-worker.ts';
 import type { FileChoices, Source } from '../../../../main/serde/import/read-file.ts';
-import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-portion.ts';
+import { batchLimitsForRate, pause, describeStopReason, writeBatch, type BatchOutcome } from './write-batch.ts';
 
 const refusedShownMax = 500;
 

@@ -4,7 +4,7 @@
   import { blankOf, type ChoiceForm } from '../../../../../main/serde/schemas/forms/form-type.ts';
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import type { InnerPart } from './part-props.ts';
-  import { relativeProblemPath } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
     type: ChoiceForm;

@@ -10,7 +10,7 @@
   import Button from '../../../../ui/Button.svelte';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
-  import { relativeProblemPath } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
     items: () => FormType;

@@ -13,7 +13,7 @@
   import type { ValuePath } from '../../../../../main/serde/schemas/value-problem.ts';
   import IconButton from '../../../../ui/IconButton.svelte';
   import type { InnerPart } from './part-props.ts';
-  import { relativeProblemPath } from './problem-place.ts';
+  import { relativeProblemPath } from './problem-path.ts';
 
   type Props = {
     type: RecordForm;

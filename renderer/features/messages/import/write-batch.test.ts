@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeStopReason } from './write-portion.ts';
+import { describeStopReason } from './write-batch.ts';
 
 test('the stop reason warns when continuing may write duplicates', () => {
   const gone = { code: 'LEADER_NOT_AVAILABLE', message: 'orders-0 has no leader; nothing was written' };

@@ -1,7 +1,7 @@
 // Infers a file's format, its columns and the questions for the user from its beginning. The user's choices override
 // the guesses. Pure.
 
-import { formatOfKind, detectFormat, layoutOf, readerOf, type FormatKind, type ImportFormat } from './import-form.ts';
+import { formatOfKind, detectFormat, layoutOf, readerOf, type FormatKind, type ImportFormat } from './import-format.ts';
 import { columnsOf, guessDateOrder, guessMapping, type Mapping, type RecordPlan } from './import-records.ts';
 import { parseImportTime, type DateOrder } from './import-times.ts';
 import type { Row } from './rows.ts';
