@@ -1,4 +1,4 @@
-<!-- The metadata log as readable changes, newest first, and which node has got how far. -->
+<!-- Lists the metadata log's records as readable changes, newest first, and shows which nodes are behind. -->
 <script lang="ts">
   import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -39,7 +39,7 @@
         facts = rest;
         refusal = null;
         if (fresh.length === 0) return;
-        // Two readings may overlap when one was slow.
+        // Two requests can overlap if one was slow, so skip the known entries.
         const newest: number = after ?? -1;
         entries = [...entries, ...fresh.filter((entry) => entry.offset > newest)].slice(-entriesMax);
         after = entries.at(-1)?.offset ?? null;
@@ -68,7 +68,7 @@
   );
   const chosen = $derived(Number(router.query('offset') || NaN));
   const selected = $derived(all.find((row) => row.offset === chosen));
-  /** How far the nodes have read; of one that is down or frozen nobody knows. */
+  /** Summarizes how far each node has replicated the log. This is unknown for a node that is down or frozen. */
   const progress = $derived.by(() => {
     const { quorum } = model.current.facts;
     const parts = model.current.brokers.flatMap(({ id, process }) => {
@@ -92,7 +92,7 @@
         <CloseButton label="Close details" onclick={() => router.setQuery({ offset: null })} />
       </header>
       <p>{selected.sentence}</p>
-      <!-- It scrolls, so the keyboard must be able to reach it. -->
+      <!-- A scrollable region must be focusable by keyboard. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre tabindex="0" aria-label="Fields of the record">{JSON.stringify(selected.fields, null, 2)}</pre>
     </aside>

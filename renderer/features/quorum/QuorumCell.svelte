@@ -1,4 +1,4 @@
-<!-- One node of the metadata quorum: role, epoch, vote, and the deadline that would start an election. -->
+<!-- One node of the metadata quorum in the matrix: its role, epoch, vote and election timeout. -->
 <script lang="ts">
   import { getPage, getModel } from '../../state/context.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
@@ -13,7 +13,7 @@
   const { cluster } = getPage();
   const model = getModel();
 
-  // What a silent node last said of itself may long be untrue: a frozen leader still believes that it leads.
+  // Ignore the last report of a node that is not running. A frozen leader, for example, still believes that it leads.
   const silent = $derived(
     model.current.brokers.some((broker) => broker.id === node.id && broker.process !== 'running'),
   );
@@ -22,7 +22,7 @@
   const deadlineMs = $derived(
     silent || node.deadlineInMs === null ? null : Math.max(0, node.deadlineInMs - cluster.carriedOnMs),
   );
-  // A follower's deadline starts anew with each fetch; it is news only once nobody answers those fetches.
+  // A follower's timeout resets with every fetch, so show the countdown only when there is no running leader.
   const pressing = $derived.by(() => {
     const { leaderId } = model.current.facts.quorum;
     const leader = model.current.brokers.find((broker) => broker.id === leaderId);
@@ -34,7 +34,7 @@
     [
       `Node ${node.id}: ${look.word} in quorum epoch ${node.epoch}`,
       look.meaning,
-      // Elsewhere clients are not told who voted for whom.
+      // External clusters do not report votes to clients.
       external ? '' : node.votedFor === null ? 'No vote in this epoch' : `Voted for node ${node.votedFor}`,
       `Metadata log end ${formatCount(node.logEndOffset)}`,
       deadlineMs === null ? '' : `Starts an election in ${formatDuration(deadlineMs)} unless a leader contacts it`,

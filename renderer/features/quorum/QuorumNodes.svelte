@@ -1,4 +1,4 @@
-<!-- The nodes of the metadata quorum: role, epoch, vote, how far each log reaches, and the deadline that runs. -->
+<!-- The table of metadata quorum nodes: role, epoch, vote, log end offset and election timeout. -->
 <script lang="ts">
   import type { QuorumDescription } from '../../../main/contract/quorum-views.ts';
   import type { QuorumView } from '../../../main/contract/views.ts';
@@ -14,11 +14,11 @@
   const refreshMs = 1000;
 
   const quorum = $derived(model.current.facts.quorum);
-  // Not the last answer: its times would be those of the last visit.
+  // Do not start from the cached response, because its fetch times would be stale.
   const described = new Loaded<QuorumDescription>();
   $effect(() => {
     const ask = (): void => {
-      // A paused view stands still, also here.
+      // Do not refresh while the view is paused or the page is hidden.
       if (!cluster.paused && !document.hidden) void described.load(cluster.answers.ask('quorum.describe', {}));
     };
     ask();
@@ -28,7 +28,7 @@
 
   type Node = QuorumView['nodes'][number];
   const external = $derived(model.current.facts.external !== null);
-  /** Elsewhere controllers may be nodes of their own: the quorum says who they are. */
+  /** An external cluster may have dedicated controller nodes, so list the quorum's nodes instead of the brokers. */
   const nodes = $derived(
     external
       ? quorum.nodes.map(({ id }) => ({ id, runs: true }))
@@ -51,7 +51,7 @@
     }),
   );
   const longest = $derived(Math.max(1, ...quorum.nodes.map((node) => node.logEndOffset)));
-  /** Logs differ by a few records at their end: the bar shows the last of them, not ten thousand that are equal. */
+  /** The logs differ only in their last few records, so the bar shows just the last 60 offsets. */
   const barFrom = $derived(Math.max(0, longest - 60));
   const place = (offset: number): number => (Math.max(0, offset - barFrom) / Math.max(1, longest - barFrom)) * 100;
 </script>

@@ -13,7 +13,7 @@ const journal = (...entries: [number, `broker-${number}`, JournalEntry][]): Jour
     entry,
   }));
 
-it('an election holds its messages, its winner and how long it took; a later one stands alone', () => {
+it("groups an election's messages with its winner and duration, and separates a later election", () => {
   const elections = electionsOf(
     journal(
       [100, 'broker-2', { kind: 'quorum.prospective', epoch: 4, reason: 'nothing heard' }],
@@ -45,7 +45,7 @@ it('an election holds its messages, its winner and how long it took; a later one
   );
 });
 
-it('quiet time parts two elections', () => {
+it('separates two elections after a quiet period', () => {
   const elections = electionsOf(
     journal(
       [100, 'broker-1', { kind: 'quorum.leaderElected', epoch: 1, leader: 1 }],
@@ -59,7 +59,7 @@ it('quiet time parts two elections', () => {
   ]);
 });
 
-it('a node that finds the leader again held no election, one that asked for pre-votes left the leader in place', () => {
+it('ignores a node that only rediscovers the leader, and reports the leader as kept after a failed pre-vote', () => {
   const elections = electionsOf(
     journal(
       [100, 'broker-2', { kind: 'quorum.following', epoch: 5, leader: 1 }],
@@ -80,7 +80,7 @@ it('a node that finds the leader again held no election, one that asked for pre-
   ]);
 });
 
-it('a refusal keeps its reason', () => {
+it('keeps the reason of a denied vote', () => {
   const [election] = electionsOf(
     journal([
       5,

@@ -1,4 +1,4 @@
-// The messages of the quorum's elections, as a ladder draws them: one step each, between two nodes. Pure.
+// Groups the quorum's journal events into elections, each a list of steps for the sequence diagram.
 
 import type { JournalEvent } from '../../../main/contract/views.ts';
 import { timeOf } from '../../state/bursts.ts';
@@ -8,7 +8,7 @@ export type LadderStep = {
   readonly id: string;
   readonly wallMs: number;
   readonly sentence: string;
-  /** A message between two nodes, or something that one node does. */
+  /** A message between two nodes, or a state change of one node. */
   readonly shape:
     | {
         readonly type: 'message';
@@ -23,26 +23,26 @@ export type LadderStep = {
         readonly look: 'stands' | 'wins' | 'follows' | 'resigns';
         readonly word: string;
       };
-  /** Beside a refusal: why. */
+  /** The reason for a denied vote, a pre-vote round or a resignation. Null for other steps. */
   readonly reason: string | null;
 };
 
 export type Election = {
-  /** The epoch it ended in. */
+  /** The highest epoch seen in the election. */
   readonly epoch: number;
   readonly steps: readonly LadderStep[];
   readonly winner: number | null;
-  /** Nobody won: the leader that there was goes on; null: there is none, or it is not known. */
+  /** If there was no winner, the previous leader that remained in place. Otherwise, or if it is unknown, null. */
   readonly kept: number | null;
   readonly beganMs: number;
-  /** From the first message until a leader was known; null while there is none. */
+  /** Time from the first step until a leader was elected, or null if none was. */
   readonly tookMs: number | null;
 };
 
-/** Elections are apart when nothing of the kind happens for so long. */
+/** A gap this long between quorum events starts a new election. */
 const quietMs = 3000;
 
-/** Newest first. */
+/** Returns the elections in `events`, newest first. */
 export function electionsOf(events: readonly JournalEvent[]): readonly Election[] {
   const elections: {
     steps: LadderStep[];
@@ -70,7 +70,8 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
     const { entry } = event;
     if ('epoch' in entry) current.epoch = Math.max(current.epoch, entry.epoch);
     if ('epoch' in entry) current.beganEpoch ??= entry.epoch;
-    // In an epoch that nobody is known to have won before it is a new leader, whose victory the journal does not have.
+    // A node that follows a leader in the starting epoch, or in one already won, has found the old leader. In any other
+    // epoch it follows a new leader whose election is missing from the journal.
     const isOld = entry.kind === 'quorum.following' && (entry.epoch === current.beganEpoch || won.has(entry.epoch));
     if (entry.kind === 'quorum.following') current.followed = isOld ? entry.leader : null;
     else if (stands) current.followed = null;
@@ -80,7 +81,7 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
       current.wonMs = atMs;
     }
   }
-  // A node that came back and found the leader held no election.
+  // A node that restarts and simply follows the existing leader is not an election.
   return elections
     .filter(({ steps }) => steps.some(({ shape }) => shape.type === 'message' || shape.look !== 'follows'))
     .map(({ steps, epoch, winner, followed, wonMs }) => {
@@ -91,7 +92,7 @@ export function electionsOf(events: readonly JournalEvent[]): readonly Election[
     .toReversed();
 }
 
-/** Answers that come after the decision still belong to it. */
+/** Whether an event is part of the election that ended in `epoch`. Late vote responses still are. */
 function belongs({ entry }: JournalEvent, epoch: number): boolean {
   return 'epoch' in entry && entry.epoch <= epoch;
 }

@@ -1,4 +1,4 @@
-// One sentence for each record of the metadata log: what it changed.
+// Describes each metadata log record in one sentence.
 
 import type { MetadataLogEntry } from '../../../main/contract/quorum-views.ts';
 import { isrText, listed, plural } from '../../text/format.ts';

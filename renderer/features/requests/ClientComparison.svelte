@@ -1,4 +1,7 @@
-<!-- Two clients under the same fault: their figures side by side, their requests on one time axis, and what each did. -->
+<!--
+  Compares two clients during the same fault: their metrics, their requests on a shared timeline and their recovery
+  steps.
+-->
 <script lang="ts">
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
   import { faultClause, readingOf } from '../../../main/rehearsal/timeline/journal-sentences.ts';
@@ -12,7 +15,7 @@
   type Props = {
     clients: readonly ClientView[];
     requests: readonly RequestView[];
-    /** Keys of the two. */
+    /** Keys of the two compared clients. */
     chosen: readonly [string, string];
     onchoose: (chosen: readonly [string, string]) => void;
     onclose: () => void;
@@ -22,17 +25,17 @@
   const model = getModel();
 
   const faultsOffered = 8;
-  /** After all is well again the axis goes on for this share of what it took. */
+  /** After both clients recover, extend the time axis by this fraction of the recovery time. */
   const afterwards = 0.15;
   const spanMsMin = 1000;
   const pushMs = 200;
   const toldAfterMs = 800;
-  /** Who waited for an answer less than this did not notice. */
+  /** Durations shorter than this are not shown in the list of steps. */
   const worthTellingMs = 100;
 
   const own = $derived(chosen.map((key) => requests.filter(({ client }) => client === key)));
   const firstMs = $derived(Math.min(...own.map(([first]) => first?.wallMs ?? Infinity)));
-  /** What was done to the cluster while both were looked at, the newest first. */
+  /** Faults since the clients' first recorded request, newest first. */
   const faults = $derived(
     model.current.events
       .filter((event) => {
@@ -43,14 +46,17 @@
       .slice(-faultsOffered)
       .reverse(),
   );
-  /** Null: not chosen, the newest fault. */
+  /** Id of the selected fault, `all` for the whole history, or null for the newest fault. */
   let sinceId = $state<string | null>(null);
   const since = $derived(faults.find(({ id }) => id === sinceId) ?? (sinceId === 'all' ? null : (faults[0] ?? null)));
-  /** What is younger may not have been told yet. In steps, since all requests are looked through. */
+  /**
+   * Stay slightly behind, because the latest requests may not be reported yet. Advance in steps, since every change
+   * rescans all requests.
+   */
   const nowMs = $derived(Math.floor((cluster.engineNowMs - toldAfterMs) / pushMs) * pushMs);
   const fromMs = $derived(since !== null ? timeOf(since) : Math.min(firstMs, nowMs - spanMsMin));
   const troubles = $derived(own.map((each) => troubleOf(each, fromMs, nowMs)));
-  /** Until both are well again, and a little longer. */
+  /** The time range runs until shortly after both clients have recovered. */
   const span = $derived.by(() => {
     const ends = troubles.map((trouble) => (trouble === null ? fromMs : (trouble.toMs ?? nowMs)));
     const tookMs = since === null ? nowMs - fromMs : (Math.max(...ends) - fromMs) * (1 + afterwards);
@@ -131,7 +137,7 @@
     <span class="space"></span>
     <CloseButton label="Close the comparison" onclick={onclose} />
   </Toolbar>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0" role="region" aria-label="What both did">
     <table>
@@ -291,7 +297,7 @@
     min-width: 1px;
     background: var(--accent);
   }
-  /* Taller, not only of another colour. */
+  /* Make failures taller, so that they do not differ by color alone. */
   i.failed {
     inset-block: 0;
     min-width: 3px;

@@ -1,5 +1,7 @@
-<!-- Awaited and held messages: their content, the waiting sender and its timeout, and what happened afterwards. They
-     are released or dropped here. The last one stays until it is closed, because its effects come later. -->
+<!--
+  Shows pending holds and held messages, with their content, the sender's timeout and the events that followed. The
+  user releases or drops a message here. The last one stays visible until it is closed, because its effects come later.
+-->
 <script lang="ts">
   import { describeHeld, describeHoldTarget } from '../../../main/core/fault-text.ts';
   import type { MessageTree as Message, RequestView } from '../../../main/contract/request-views.ts';
@@ -22,7 +24,7 @@
 
   const openedMs = cluster.engineNowMs;
   const sentencesMax = 4;
-  /** What comes later is hardly its work. */
+  /** Events more than this long after the release or drop are unlikely to be caused by it. */
   const aftermathMs = 10_000;
 
   const holds = $derived(
@@ -34,14 +36,14 @@
   const isCaught = (hold: (typeof holds)[number]): hold is Caught => hold.held !== null;
   const caught = $derived(holds.findLast(isCaught) ?? null);
   let closedId = $state<string | null>(null);
-  /** The newest that went on or broke, while this screen was open. */
+  /** The latest message that was released or dropped while this screen was open. */
   const ended = $derived.by(() => {
     const event = model.current.events.findLast(({ entry }) => endOf(entry) !== null);
     const end = event === undefined ? null : endOf(event.entry);
     if (event === undefined || end === null || event.wallMs < openedMs || end.faultId === closedId) return null;
     return { id: end.faultId, fault: end.fault, held: end.held, event };
   });
-  /** Shown in full. */
+  /** The message whose details are shown. */
   const shown = $derived<Caught | null>(caught ?? ended);
   const isOver = $derived(caught === null);
   const shownId = $derived(shown?.id ?? null);
@@ -58,7 +60,7 @@
     const asked = cluster.bridge.request('broker.configs', { brokerId });
     void limits.load(asked.then(({ configs }) => new Map(configs.map(({ name, value }) => [name, Number(value)]))));
   });
-  /** The header is known from the line above. */
+  /** Omit the request header, which the summary line already describes. */
   const headerFields = ['requestApiKey', 'requestApiVersion', 'correlationId', 'clientId'];
   const fields = $derived(message.value?.fields.filter(({ name }) => !headerFields.includes(name)) ?? null);
 
@@ -66,13 +68,13 @@
     return entry.kind === 'message.released' || entry.kind === 'message.dropped' ? entry : null;
   }
   let region = $state<HTMLElement>();
-  /** The button goes with its message: the keyboard stays at what comes of it. */
+  /** The clicked button disappears with its message, so move focus to the section that shows the result. */
   async function decide(fate: Promise<void>): Promise<void> {
     await fate;
     region?.focus();
   }
   const heldMs = ({ held }: Caught): number => Math.max(0, cluster.engineNowMs - held.sinceWallMs);
-  /** Whole tenths of seconds: a number that changes its length all the time can't be read. */
+  /** Always show one decimal, because a running number that keeps changing its width is hard to read. */
   const seconds = (ms: number): string => `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 
   const untilMs = $derived(isOver && ended !== null ? ended.event.wallMs + aftermathMs : Infinity);
@@ -86,7 +88,7 @@
           })
           .slice(-sentencesMax),
   );
-  /** What the client that sent it asked after it. */
+  /** The requests that the same client sent after the held message. */
   const asked = $derived.by(() => {
     if (shown === null || shown.held.from !== 'clients') return [];
     const { clientId, sinceWallMs } = shown.held;

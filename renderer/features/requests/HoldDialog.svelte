@@ -1,5 +1,4 @@
-<!-- Chooses the next message to hold: its sender, receiver and API, and whether to hold the request or the response.
-     -->
+<!-- A dialog that holds the next matching message, selected by sender, receiver, API, and request or response. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClientView, RequestView } from '../../../main/contract/request-views.ts';
@@ -15,7 +14,7 @@
   type Props = {
     clients: readonly ClientView[];
     requests: readonly RequestView[];
-    /** `2:1`, `clients:1`, `1:clients`: what goes from whom to whom; anything else: any client to a broker. */
+    /** The preselected link as `from:to`, such as `2:1`, `clients:1` or `1:clients`. Other values mean any client. */
     link: string;
     onclose: () => void;
   };
@@ -27,12 +26,12 @@
   const clientIds = $derived([
     ...new Set(clients.flatMap(({ kind, clientId }) => (kind === 'client' && clientId !== null ? [clientId] : []))),
   ]);
-  // Brokers ask clients nothing: what goes to them is an answer.
+  // Brokers send no requests to clients, so a link to the clients means a response.
   const [source = 'clients', target = ''] = untrack(() => link).split(':');
   const isToClients = target === 'clients';
-  /** `clients`, a broker's id, or `client ` and its name. */
+  /** The sender: `clients`, a broker id, or `client ` followed by a client id. */
   let from = $state(isToClients || !/^\d+$/.test(source) ? 'clients' : source);
-  /** 0: not chosen yet; then whoever was asked last for the like. */
+  /** The receiving broker. While it is 0, it defaults to the broker that last received a matching request. */
   let to = $state(Number(isToClients ? source : target));
   let api = $state('Produce');
   let message = $state<MessageHold['message']>(isToClients ? 'answer' : 'request');
@@ -41,10 +40,10 @@
   const isBroker = $derived(/^\d+$/.test(from));
   const apis = $derived(isBroker ? brokerApis : clientApis);
   const asked = $derived(ids.filter((id) => `${id}` !== from));
-  // Everybody sends a Fetch, not everybody the rest.
+  // If the sender does not use the selected API, fall back to Fetch, which both brokers and clients send.
   const chosenApi = $derived(apis.includes(api) ? api : 'Fetch');
   $effect(() => {
-    // Once: it must not change under the pointer with every request.
+    // Pick the default only once, so that it does not change with every new request.
     if (to !== 0) return;
     const last = requests.findLast(({ kind, clientId, api: name }) => {
       const isFrom = from === 'clients' ? kind === 'client' : from === `client ${clientId}`;

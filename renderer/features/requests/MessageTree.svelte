@@ -1,4 +1,4 @@
-<!-- The fields of one message as a tree. Only visible rows exist; pointing at a field, or walking to it, marks its bytes. -->
+<!-- A virtualized tree of a message's fields. Hovering over a field or selecting it highlights its bytes. -->
 <script lang="ts">
   import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { MessageField } from '../../../main/contract/request-views.ts';
@@ -76,7 +76,7 @@
     {#each rows.slice(visible.first, visible.end) as row, offset (row.path)}
       {@const index = visible.first + offset}
       {@const { name, value, meaning } = row.field}
-      <!-- The tree has the keyboard; a click is the pointer's way. -->
+      <!-- The tree handles the keyboard for all rows, so a row only needs pointer handlers. -->
       <!-- svelte-ignore a11y_click_events_have_key_events -->
       <div
         role="treeitem"

@@ -1,4 +1,4 @@
-<!-- One request on the time axis that all visible ones share: what it waited for, in fills as well as in colours. -->
+<!-- One request's bar in the waterfall column. Its phases differ in fill as well as in color. -->
 <script lang="ts">
   import type { RequestView } from '../../../main/contract/request-views.ts';
   import { phasesOf, timesText, tookMs } from './request-words.ts';
@@ -32,7 +32,7 @@
     position: absolute;
     inset-block: 0;
     display: flex;
-    /* What took no time is still to be seen. */
+    /* Keep very short requests visible. */
     min-width: 2px;
     background: var(--accent);
   }

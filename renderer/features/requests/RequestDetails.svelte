@@ -1,4 +1,6 @@
-<!-- One request in full: how it went and what clients do then, all attempts, where the time went, both messages. -->
+<!--
+  Details of one request: its outcome, how clients react to it, its retries, its timing, and the decoded messages.
+-->
 <script lang="ts">
   import type { MessageField, RequestDetails, RequestView } from '../../../main/contract/request-views.ts';
   import { getPage } from '../../state/context.ts';
@@ -20,7 +22,7 @@
 
   type Props = {
     request: RequestView;
-    /** All attempts at the same, first to last. */
+    /** The original request and its retries, in order. */
     attempts: readonly RequestView[];
     onjump: (id: number) => void;
     onclose: () => void;
@@ -33,7 +35,7 @@
   const id = $derived(request.id);
   const isOver = $derived(request.state !== 'under way');
   $effect(() => {
-    // Asked again when the answer is there.
+    // Reload when the request completes, to get the response.
     void isOver;
     void answer.load(cluster.bridge.request('requests.details', { id }));
   });
@@ -68,7 +70,7 @@
     {#snippet facts()}<span class="caption truncate">{request.subject}</span>{/snippet}
     {#snippet actions()}<CloseButton label="Close details" onclick={onclose} />{/snippet}
   </PanelHead>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="facts" tabindex="0" role="region" aria-label="How it went">
     <p class="caption">

@@ -6,7 +6,7 @@ import { notLeader, request as answered } from './request.test-kit.ts';
 const request = (id: number, wallMs: number, change: Partial<RequestView> = {}): RequestView =>
   answered(id, { wallMs, handledMs: 10, ...change });
 
-/** Its leader dies at 1000: the answer never comes, the next broker refuses twice, the third time is well. */
+/** The leader dies at 1000 ms. The first attempt gets no response, the second is rejected, and the third succeeds. */
 const throughElection = [
   request(1, 900),
   request(2, 990, { state: 'lost' }),
@@ -21,7 +21,7 @@ const span = { fromMs: 1000, toMs: 1500 };
 const conduct = (requests: readonly RequestView[], { fromMs, toMs }: Span) =>
   conductOf(requests, { fromMs, toMs }, troubleOf(requests, fromMs, toMs));
 
-test('a client’s way through an election is counted: attempts, pauses, time without metadata and without a success', () => {
+test("measures a client's attempts, back-off, stale metadata time and outage during an election", () => {
   expect(conduct(throughElection, span)).toMatchObject({
     requests: 7,
     failed: 2,
@@ -32,13 +32,13 @@ test('a client’s way through an election is counted: attempts, pauses, time wi
     retries: 2,
     attemptsMax: 3,
     pauseMs: { median: 200, max: 200 },
-    // 1000 to 1020, and 1110 to 1130.
+    // The metadata is stale from 1000 to 1020 and from 1110 to 1130.
     staleMs: 40,
     gap: { api: 'Produce', ms: 320 },
   });
 });
 
-test('what it did is told from the first failure to the first success, the same things once', () => {
+test('lists the steps from the first failure to the first success, merging repeated ones', () => {
   const { steps } = conduct(throughElection, span);
   expect(steps.map(({ api, brokerId, outcome, count }) => `${api} ${brokerId} ${outcome} ${count}`)).toEqual([
     'Produce 1 never answered 1',
@@ -51,7 +51,7 @@ test('what it did is told from the first failure to the first success, the same 
   expect(troubleOf(throughElection.slice(0, 6), 1000, 1500)?.toMs).toBeNull();
 });
 
-test('lanes show a failure also where successes lie on the same place, and what is under way to the end', () => {
+test('lanes draw a failure over overlapping successes, and extend an in-flight request to the end', () => {
   const requests = [request(1, 0, { errors: [notLeader] }), request(2, 0), request(3, 900, { state: 'under way' })];
   const [work] = conduct(requests, { fromMs: 0, toMs: 1000 }).lanes;
   expect(work?.name).toBe('Produce');
@@ -61,7 +61,7 @@ test('lanes show a failure also where successes lie on the same place, and what 
   ]);
 });
 
-test('a dead broker tells nobody of an error: that a busy client is silent is trouble, too', () => {
+test('treats the silence of a busy client as an outage, since a dead broker reports no error', () => {
   const busy = Array.from({ length: 30 }, (_, index) => request(index, index * 20 + (index < 10 ? 0 : 900)));
   const asks = request(99, 700, { api: 'Metadata', brokerId: 2, subject: '' });
   const requests = [...busy.slice(0, 10), asks, ...busy.slice(10)];
@@ -69,12 +69,12 @@ test('a dead broker tells nobody of an error: that a busy client is silent is tr
   expect(conduct(requests, { fromMs: 100, toMs: 1500 }).steps.map(({ api }) => api)).toEqual(['Metadata', 'Produce']);
 });
 
-test('nothing that failed, nothing to tell', () => {
+test('reports no retries or steps when nothing failed', () => {
   const calm = conduct([request(1, 10), request(2, 30)], { fromMs: 0, toMs: 100 });
   expect(calm).toMatchObject({ failed: 0, retries: 0, pauseMs: null, staleMs: null, steps: [], gap: { ms: 60 } });
 });
 
-test('what a client asked of several brokers in turn is one line for each', () => {
+test('sumsOf merges interleaved requests into one line per API, broker and outcome', () => {
   const turns = [1, 2, 1, 2, 1].map((brokerId, index) => request(index, index * 10, { brokerId }));
   const asked = sumsOf([...turns, request(9, 60, { errors: [notLeader] })]);
   expect(asked.map(({ brokerId, outcome, count }) => `${brokerId} ${outcome} ${count}`)).toEqual([

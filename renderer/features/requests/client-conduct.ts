@@ -1,5 +1,5 @@
-// What one client did in a span of time: attempts, pauses, errors and the steps of its recovery, for comparing two
-// clients. Based on the requests that brokers received; failed connection attempts are not included. Pure.
+// Analyzes one client's behavior over a time range (attempts, back-off, errors and recovery steps), for comparing two
+// clients. It is based on the requests that brokers received, so failed connection attempts are not included.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { outcomeText, tookMs } from './request-words.ts';
@@ -7,10 +7,10 @@ import { isFailed } from './request-filter.ts';
 
 export type Span = { readonly fromMs: number; readonly toMs: number };
 
-/** From the first sign that something is wrong until all is well; null: not yet. */
+/** A client's outage, from the first symptom until recovery. `toMs` is null if it has not recovered. */
 export type Trouble = { readonly fromMs: number; readonly toMs: number | null };
 
-/** Requests one after another that were the same and ended the same. */
+/** A run of consecutive requests with the same API, broker and outcome. */
 export type Step = {
   readonly atMs: number;
   readonly api: string;
@@ -18,46 +18,53 @@ export type Step = {
   readonly outcome: string;
   readonly isFailed: boolean;
   readonly count: number;
-  /** The longest of them. */
+  /** Duration of the slowest request in the run. */
   readonly tookMs: number;
 };
 
-/** From 0 to 1 of the span. */
+/** A bar in a lane. `from` and `to` are fractions of the time range. */
 export type Mark = { readonly from: number; readonly to: number; readonly state: 'ok' | 'failed' | 'open' };
 export type Lane = { readonly name: string; readonly marks: readonly Mark[] };
 
 export type Conduct = {
   readonly requests: number;
   readonly failed: number;
-  /** By name, the most frequent first. */
+  /** Error counts by outcome, most frequent first. */
   readonly errors: readonly (readonly [outcome: string, count: number])[];
   readonly retries: number;
-  /** At one and the same thing. */
+  /** The highest number of attempts for a single request. */
   readonly attemptsMax: number;
-  /** From the end of a failed attempt to the next one; null: nothing was tried again. */
+  /** Time from the end of a failed attempt to its retry, or null if nothing was retried. */
   readonly pauseMs: { readonly median: number; readonly max: number } | null;
-  /** From an error that says its picture is wrong to the next answer that puts it right; null: nobody told it. */
+  /**
+   * Total time from an error that implies stale metadata until a response corrects it, or null if there was no such
+   * error.
+   */
   readonly staleMs: number | null;
-  /** What it is here for, and the longest time in which none of it succeeded; null: it only asks about the cluster. */
+  /**
+   * The client's main API and its longest time without a success, or null if the client neither produces nor fetches.
+   */
   readonly gap: { readonly api: string; readonly ms: number } | null;
-  /** While it was in trouble. */
+  /** The client's requests during its outage. */
   readonly steps: readonly Step[];
   readonly lanes: readonly Lane[];
 };
 
-/** In this order: who writes and reads is judged by its writes. */
+/** Candidates for a client's main API, by priority. A client that both writes and reads is judged by its writes. */
 const workApis = ['Produce', 'Fetch', 'ShareFetch'];
 export const stepsMax = 60;
-/** More can't be told apart on a screen. */
+/** Horizontal resolution of a lane. Finer slots could not be distinguished on screen. */
 const places = 400;
-/** Nothing succeeded for longer than this, and for longer than so many usual pauses: that is trouble without an error. */
+/**
+ * A gap between successes counts as an outage if it is at least this long and at least this multiple of the median gap.
+ */
 const silenceMsMin = 250;
 const silencePausesMin = 4;
 
 const endOf = (request: RequestView): number => request.wallMs + tookMs(request);
 const isDone = (request: RequestView): boolean => !isFailed(request) && request.state !== 'under way';
 
-/** `requests`: of one client, by time. */
+/** Analyzes the requests of one client, which must be sorted by time. */
 export function conductOf(requests: readonly RequestView[], span: Span, trouble: Trouble | null): Conduct {
   const within = requests.filter((each) => endOf(each) >= span.fromMs && each.wallMs <= span.toMs);
   const failed = within.filter(isFailed);
@@ -78,8 +85,8 @@ export function conductOf(requests: readonly RequestView[], span: Span, trouble:
 }
 
 /**
- * What went wrong for a client since a moment: answers with errors, or none at all. Where a broker died the brokers see no
- * error, only that a client which wrote all the time is silent; null: neither.
+ * Finds a client's outage after `fromMs`, or returns null if it had none. An outage is marked by failed requests or by
+ * unusual silence, because a dead broker records no errors and a busy client simply goes quiet.
  */
 export function troubleOf(requests: readonly RequestView[], fromMs: number, nowMs: number): Trouble | null {
   const later = requests.filter((each) => endOf(each) >= fromMs);
@@ -114,7 +121,7 @@ function countsOf(names: readonly string[]): (readonly [string, number])[] {
   return [...counts].sort(([, a], [, b]) => b - a);
 }
 
-/** In rising order. */
+/** Returns the delay before each retry, in ascending order. */
 function pausesOf(requests: readonly RequestView[]): number[] {
   const byId = new Map(requests.map((each) => [each.id, each]));
   return requests
@@ -137,7 +144,7 @@ function staleMsOf(requests: readonly RequestView[], work: string | null, toMs: 
   for (const request of requests.toSorted((a, b) => endOf(a) - endOf(b))) {
     const isWrong = request.state === 'lost' || request.errors.some(({ refreshesMetadata }) => refreshesMetadata);
     if (isWrong) sinceMs ??= endOf(request);
-    // Newer answers to Produce and Fetch name the new leader themselves (KIP-951).
+    // Newer Produce and Fetch responses name the new leader themselves (KIP-951).
     else if (sinceMs !== null && isDone(request) && (request.api === 'Metadata' || request.api === work)) {
       sum = (sum ?? 0) + endOf(request) - sinceMs;
       sinceMs = null;
@@ -166,7 +173,10 @@ function stepsOf(requests: readonly RequestView[]): readonly Step[] {
   return steps;
 }
 
-/** What a client asked, the same things once wherever they stand: a busy one asks several brokers in turn. */
+/**
+ * Groups requests by API, broker and outcome, even if they are not consecutive, since a client alternates between
+ * brokers.
+ */
 export function sumsOf(requests: readonly RequestView[]): readonly Step[] {
   const sums = new Map<string, Step>();
   for (const step of requests.flatMap((request) => stepsOf([request]))) {
@@ -187,7 +197,7 @@ function lanesOf(requests: readonly RequestView[], work: string | null, span: Sp
   ];
 }
 
-/** What lies close together is one mark; a failure is never hidden by what went well. */
+/** Converts requests to bars, merging adjacent ones. A failure takes precedence over a success in the same slot. */
 function marksOf(requests: readonly RequestView[], { fromMs, toMs }: Span): readonly Mark[] {
   const states = new Array<Mark['state'] | null>(places).fill(null);
   const placeOf = (ms: number): number =>

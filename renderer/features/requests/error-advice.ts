@@ -1,4 +1,4 @@
-// Kafka's error codes in plain words: what one means, and what clients do about it by themselves.
+// Explains Kafka's error codes: what each one means and how clients react to it.
 
 import type { RequestError } from '../../../main/contract/request-views.ts';
 

@@ -1,16 +1,16 @@
-// What the sender of a held message does meanwhile, and which timeout of the brokers is running.
+// Describes what the sender of a held message does while it waits, and which broker timeout applies.
 
 import type { HeldMessage, MessageHold } from '../../../main/contract/views.ts';
 
 export type Meanwhile = {
   readonly says: string;
-  /** A setting of the brokers; null: the client's own request.timeout.ms, or none. */
+  /** The broker config that limits the wait, or null if only the client's own timeout applies, or none. */
   readonly limit: string | null;
 };
 
 type Asks = Readonly<Record<string, readonly [says: string, limit?: string]>>;
 
-/** Nodes of the metadata quorum. */
+/** Effects of holding a request sent by a metadata quorum node. */
 const voters: Asks = {
   Fetch: [
     'It gets neither metadata nor fetch responses from the quorum leader. After the timeout it starts an election.',
@@ -66,7 +66,7 @@ const clients: Asks = {
 
 const anything = ['It waits for its request timeout, then closes the connection and retries.'] as const;
 
-/** Requests that are worth a pause, by who sends them. */
+/** The APIs that the Hold dialog offers for brokers and for clients. */
 export const brokerApis = [...new Set([...Object.keys(brokers), ...Object.keys(voters)])].sort();
 export const clientApis = Object.keys(clients).sort();
 

@@ -11,7 +11,7 @@ const field = (name: string, ...fields: MessageField[]): MessageField => ({
   fields,
 });
 
-test('short lists are open at first, long ones closed, and both turn', () => {
+test('expands short lists and collapses long ones by default, and toggles both', () => {
   const many = Array.from({ length: 50 }, (_, index) => field(`${index}`));
   const tree = [field('topics', field('0', field('name'))), field('partitions', ...many)];
   const paths = (turned: string[]) => fieldRows(tree, new Set(turned)).map(({ path }) => path);
@@ -20,7 +20,7 @@ test('short lists are open at first, long ones closed, and both turn', () => {
   expect(paths(['partitions'])).toHaveLength(54);
 });
 
-test('bytes stand where they stood in the frame, and those that were not kept are known', () => {
+test('restores captured bytes to their positions in the frame and marks the gaps', () => {
   const frame = { size: 10, bytes: btoa('abcdef'), gaps: [2, 3, 8, 1] };
   const { bytes, isMissing } = frameBytes(frame, 100);
   expect(new TextDecoder().decode(bytes).replaceAll('\0', '·')).toBe('ab···cde·f');

@@ -1,21 +1,21 @@
-// A decoded message as rows: what is open shows what it holds. And its bytes, with the places that were not kept. Pure.
+// Flattens a decoded message into tree rows, and rebuilds its frame from the captured bytes.
 
 import type { CapturedFrame, MessageField } from '../../../main/contract/request-views.ts';
 import { bytesOfBase64 } from '../../../main/core/bytes.ts';
 
 export type FieldRow = {
-  /** `topics/0/partitions`. */
+  /** Path of the field, such as `topics/0/partitions`. */
   readonly path: string;
   readonly depth: number;
   readonly field: MessageField;
-  /** null: it holds nothing. */
+  /** Whether the row is expanded, or null if it has no children. */
   readonly isOpen: boolean | null;
 };
 
-/** Lists longer than this are closed at first. */
+/** Fields with more children than this start collapsed. */
 const openAtFirstMax = 12;
 
-/** `turned`: those that a person opened or closed. */
+/** Returns the visible rows. `turned` holds the paths that the user toggled from their default state. */
 export function fieldRows(fields: readonly MessageField[], turned: ReadonlySet<string>): readonly FieldRow[] {
   const rows: FieldRow[] = [];
   const add = (list: readonly MessageField[], depth: number, before: string): void => {
@@ -35,7 +35,9 @@ export type FrameBytes = {
   isMissing(at: number): boolean;
 };
 
-/** In their places, up to `bytesMax`; what was not kept is 0 and says so. */
+/**
+ * Rebuilds the first `bytesMax` bytes of a frame. Bytes that were not captured are zero, and `isMissing` reports them.
+ */
 export function frameBytes({ size, bytes, gaps }: CapturedFrame, bytesMax: number): FrameBytes {
   const kept = bytesOfBase64(bytes);
   const whole = new Uint8Array(Math.min(size, bytesMax));

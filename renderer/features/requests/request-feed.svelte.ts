@@ -1,22 +1,22 @@
-// The requests on the Requests screen: those from before it was opened, then pushed ones. Bounded. Brokers report
-// requests only while someone follows them.
+// A bounded list of requests for the Requests screen: the recent ones at opening, followed by pushed ones. Brokers
+// report requests only while there is a subscriber.
 
 import type { Bridge } from '../../../main/contract/contract.ts';
 import type { ClientView, RequestsPush, RequestView } from '../../../main/contract/request-views.ts';
 
-/** Requests kept; older ones leave the view, and the screen says how many. */
+/** Maximum number of requests kept. The screen shows how many older ones were dropped. */
 export const requestsShownMax = 5_000;
 
 type Clients = Pick<RequestsPush, 'clientCount'> & { readonly clients: readonly ClientView[] };
 const nobody: Clients = { clients: [], clientCount: 0 };
 
 export class RequestFeed {
-  /** Oldest first. */
+  /** The requests, oldest first. */
   requests = $state.raw<readonly RequestView[]>([]);
   dropped = $state(0);
   #own = $state.raw(nobody);
   #brokers = $state.raw(nobody);
-  /** What was cleared away does not come back with a late end. */
+  /** Highest request id at the last clear. Late updates to cleared requests are ignored. */
   #clearedTo = 0;
   readonly #bridge: Bridge;
 
@@ -32,13 +32,13 @@ export class RequestFeed {
     return this.#own.clientCount + this.#brokers.clientCount;
   }
 
-  /** Returns the function that ends it. */
+  /** Subscribes to client requests. Returns an unsubscribe function. */
   follow(): () => void {
     const end = this.#bridge.subscribe('requests.clients', (push) => {
       if (push.clients !== null) this.#own = { clients: push.clients, clientCount: push.clientCount };
       this.#add(push.requests);
     });
-    // A link that breaks asks again by itself; what was before is then not told.
+    // If this fails, only the earlier requests are missing. The subscription is restored on reconnect.
     this.#bridge.request('requests.recent', {}).then(
       (recent) => this.#add(recent),
       () => undefined,
@@ -46,7 +46,7 @@ export class RequestFeed {
     return end;
   }
 
-  /** What brokers ask each other, besides. */
+  /** Also subscribes to requests between brokers. Returns an unsubscribe function. */
   followBrokers(): () => void {
     const end = this.#bridge.subscribe('requests.brokers', (push) => {
       if (push.clients !== null) this.#brokers = { clients: push.clients, clientCount: push.clientCount };
@@ -73,7 +73,7 @@ export class RequestFeed {
   }
 }
 
-/** By the time at which each came; what comes again replaces what was known of it. */
+/** Merges new requests in order of start time. An update to a known request replaces it. */
 function mergeRequests(
   known: readonly RequestView[],
   arrived: readonly RequestView[],
@@ -84,7 +84,7 @@ function mergeRequests(
   for (const request of arrived) {
     if (request.id > clearedTo && request.wallMs >= oldest) newer.set(request.id, request);
   }
-  // Thousands are known, hundreds come five times a second: only these are put into a map.
+  // Index only the new requests. Hundreds arrive five times per second, while thousands are already known.
   const merged = known.map((request) => {
     const now = newer.get(request.id) ?? request;
     newer.delete(request.id);

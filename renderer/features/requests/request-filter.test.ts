@@ -13,20 +13,20 @@ const requests = [
 ];
 const found = (filter: Partial<typeof all>) => filterRequests(requests, { ...all, ...filter }).map(({ id }) => id);
 
-test('brokers and this app are shown when asked for, or when one of them is chosen', () => {
+test('hides broker and Highwater requests unless they are enabled or their client is selected', () => {
   expect(found({})).toEqual([1, 2, 3, 4]);
   expect(found({ withBrokers: true, withHighwater: true })).toEqual([1, 2, 3, 4, 5, 6]);
   expect(found({ client: 'broker-2' })).toEqual([5]);
 });
 
-test('filters narrow together', () => {
+test('filters by outcome, broker and text', () => {
   expect(found({ outcome: anyError })).toEqual([1, 3]);
   expect(found({ outcome: 'NOT_LEADER_OR_FOLLOWER' })).toEqual([1]);
   expect(found({ broker: '2' })).toEqual([4]);
   expect(found({ text: 'orders metadata' })).toEqual([2]);
 });
 
-test('all attempts are found from any of them', () => {
+test('attemptsOf finds the whole retry chain from any attempt', () => {
   for (const id of [1, 3, 4]) {
     const chosen = requests.find((each) => each.id === id);
     expect(chosen && attemptsOf(chosen, requests).map((each) => each.id)).toEqual([1, 3, 4]);

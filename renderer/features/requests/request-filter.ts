@@ -1,18 +1,18 @@
-// Which requests are shown, by client, API, broker, outcome and words. Pure.
+// Filters requests by client, API, broker, outcome and text.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { outcomeText } from './request-words.ts';
 
 export type RequestFilter = {
-  /** A ClientView's key; empty: all. */
+  /** A ClientView key, or an empty string for all clients. */
   readonly client: string;
   readonly api: string;
   readonly broker: string;
-  /** `errors`: whatever went wrong; else one error's name; empty: all. */
+  /** An error name, `errors` for any failure, or an empty string for all outcomes. */
   readonly outcome: string;
   readonly text: string;
   readonly withBrokers: boolean;
-  /** What this app asks for itself. */
+  /** Includes the requests that Highwater itself sends. */
   readonly withHighwater: boolean;
 };
 
@@ -42,7 +42,7 @@ export function isFailed({ errors, state }: RequestView): boolean {
   return errors.length > 0 || state === 'lost' || state === 'refused';
 }
 
-/** All attempts at one thing, first to last, as far as they are known. */
+/** Returns the known attempts in a request's retry chain, from first to last. */
 export function attemptsOf(request: RequestView, requests: readonly RequestView[]): readonly RequestView[] {
   const byId = new Map(requests.map((each) => [each.id, each]));
   const retries = new Map(requests.map((each) => [each.retryOf, each]));

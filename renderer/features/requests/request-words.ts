@@ -1,4 +1,4 @@
-// A request's outcome and times in words.
+// Formats a request's outcome and timing.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 import { formatDuration } from '../../text/format.ts';
@@ -12,10 +12,10 @@ export const phaseNames: Readonly<Record<Phase['name'], string>> = {
   held: 'ready, waiting for earlier responses',
 };
 
-/** Shorter ones are shown as 0.0 ms. */
+/** Shorter phases are omitted, because they would be shown as 0.0 ms. */
 const phaseMsMin = 0.05;
 
-/** In their order; those that took next to no time are left out. */
+/** Returns a request's phases in order, omitting negligible ones. */
 export function phasesOf(request: RequestView): readonly Phase[] {
   const phases: readonly Phase[] = [
     { name: 'queued', ms: request.queuedMs },

@@ -1,4 +1,4 @@
-// Requests as the brokers tell of them, for tests: answered at once, unless said otherwise.
+// Test fixtures for requests. By default, a request succeeds after 1 ms.
 
 import type { RequestView } from '../../../main/contract/request-views.ts';
 

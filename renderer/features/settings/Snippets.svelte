@@ -1,4 +1,4 @@
-<!-- Code to paste for this cluster: a client library, a preset, a topic. -->
+<!-- Shows client code for this cluster, for a selected library, preset and topic. -->
 <script lang="ts">
   import { securityOf } from '../../../main/contract/client-security.ts';
   import { getModel, getPage } from '../../state/context.ts';
@@ -20,7 +20,7 @@
   const topics = $derived(model.current.topics.filter((topic) => !topic.internal).map(({ topic }) => topic));
   const topic = $derived(topics.find((each) => each === router.query('topic')) ?? topics[0] ?? 'orders');
   const facts = $derived(model.current.facts);
-  /** A cluster elsewhere is known by one listener; here the plaintext port may be closed. */
+  /** Offer no listener choice for an external cluster, or for a local one whose plaintext port is closed. */
   const isOnly = $derived(facts.external !== null || facts.secured?.isOnlyWay === true);
   const secured = $derived(isOnly || router.query('listener') === 'secured' ? facts.secured : null);
   const code = $derived(
@@ -81,7 +81,7 @@
   <header>
     <span class="caption">{language?.library ?? ''}</span><CopyButton text={code} label="Copy the code" />
   </header>
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <pre tabindex="0" aria-label="Code for {language?.label ?? ''}">{code}</pre>
 </div>

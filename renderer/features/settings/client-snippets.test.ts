@@ -31,7 +31,7 @@ const subject = {
   registry: null,
 };
 
-it('every language names this cluster and this topic', () => {
+it('every snippet contains the bootstrap address and the topic', () => {
   for (const { id } of snippetLanguages) {
     const code = snippet(id, subject);
     expect(code, id).toContain('127.0.0.1:19092');
@@ -39,22 +39,22 @@ it('every language names this cluster and this topic', () => {
   }
 });
 
-it('settings take the names and units of each library', () => {
+it("translates settings to each library's names and units", () => {
   expect(snippet('java', subject)).toContain('settings.put("batch.size", "65536");');
   expect(snippet('go', subject)).toContain('kgo.AllISRAcks()');
   expect(snippet('node', subject)).toContain('acks: -1');
   expect(snippet('python', subject)).toContain('"enable.idempotence": True');
-  // librdkafka refuses a name that it does not know.
+  // librdkafka rejects unknown setting names.
   expect(snippet('kcat', subject)).not.toContain('buffer.memory');
 });
 
-it('clients of librdkafka put a key where Java does', () => {
+it('configures librdkafka clients to partition keys as the Java client does', () => {
   expect(snippet('python', subject)).toContain('"partitioner": "murmur2_random",');
   expect(snippet('kcat', subject)).toContain('-X partitioner=murmur2_random');
   expect(snippet('java', subject)).not.toContain('partitioner');
 });
 
-it('acks=all names the topic setting that makes it durable; acks=1 can’t be made durable', () => {
+it('mentions min.insync.replicas for acks=all, but not for acks=1', () => {
   const leaderOnly = { ...subject, preset: preset({ ...settings, acks: '1' }) };
   for (const { id } of snippetLanguages) {
     expect(snippet(id, subject), id).toMatch(/^\s*(#|\/\/) .*min\.insync\.replicas=2/m);
@@ -71,7 +71,7 @@ it('an unsafe preset stays unsafe in Go, where idempotence is the default', () =
   expect(snippet('go', unsafe)).toContain('kgo.RecordRetries(0)');
 });
 
-it('a listener with TLS and a login is told to every library in its own words', () => {
+it('configures TLS and SASL for every library', () => {
   const security = securityOf({
     bootstrap: '127.0.0.1:19142',
     protocol: 'SASL_SSL',
@@ -96,7 +96,7 @@ it('a listener with TLS and a login is told to every library in its own words', 
   expect(snippet('kcat', secured).match(/-X security.protocol=SASL_SSL/g)).toHaveLength(2);
 });
 
-it('a certificate of the client is named only where one is asked for', () => {
+it('includes a client certificate only if the listener requests one', () => {
   const files = { authority: '/tls/ca.pem', client: '/tls/client-client.pem' };
   const tls = { clientAuth: 'none', files, certificateEndsMs: null } as const;
   const security = securityOf({ bootstrap: '127.0.0.1:19142', protocol: 'SSL', isBetweenNodes: false, users: [], tls });
@@ -114,7 +114,7 @@ const codeFor = (login: ClientLogin) =>
     snippetLanguages.map(({ id }) => [id, snippet(id, { ...subject, security: { ...security, login } })]),
   );
 
-it('a connection’s own mechanism is what the code uses', () => {
+it("uses the connection's SASL mechanism", () => {
   const plain = codeFor({ mechanism: 'PLAIN', user: 'KEY' });
   expect(plain['java']).toContain('PlainLoginModule required username=\\"KEY\\"');
   expect(plain['node']).toContain("mechanism: 'plain', username: 'KEY'");
@@ -123,7 +123,7 @@ it('a connection’s own mechanism is what the code uses', () => {
   expect(codeFor({ mechanism: 'SCRAM-SHA-256', user: 'a' })['go']).toContain('AsSha256Mechanism()');
 });
 
-it('tokens are asked for where the connection asks for them, with its extensions', () => {
+it("uses the connection's OAuth token endpoint and SASL extensions", () => {
   const token = { url: 'https://login.example.com/token', scope: 'kafka', extensions: { logicalCluster: 'lkc-1' } };
   const code = codeFor({ mechanism: 'OAUTHBEARER', user: 'app', token });
   for (const id of ['java', 'node', 'python', 'kcat', 'properties']) expect(code[id], id).toContain(token.url);
@@ -134,7 +134,7 @@ it('tokens are asked for where the connection asks for them, with its extensions
   expect(code['node']).toContain('oauthBearerProvider: async () => ({ value: await askForToken() })');
 });
 
-it('AWS’s login names the library that each client needs', () => {
+it('names the library that each client needs for AWS IAM authentication', () => {
   const code = codeFor({ mechanism: 'AWS_MSK_IAM', user: 'AKID', awsRegion: 'eu-west-1' });
   expect(code['properties']).toContain('sasl.mechanism=AWS_MSK_IAM');
   expect(code['node']).toContain("generateAuthToken({ region: 'eu-west-1' })");
@@ -154,7 +154,7 @@ const local = {
   securedSchemaRegistryUrl: 'https://127.0.0.1:19201',
 };
 
-it('the code finds the local registry as the chosen listener has it', () => {
+it('uses the local registry URL and credentials that match the selected listener', () => {
   const open = registryOf(local, null);
   for (const { id } of snippetLanguages) {
     const code = snippet(id, { ...subject, registry: open });
@@ -171,7 +171,7 @@ it('the code finds the local registry as the chosen listener has it', () => {
   expect(code('go')).toContain('sr.DialTLSConfig(tlsConfig)');
 });
 
-it('the registry of a cluster elsewhere has a login of its own', () => {
+it('uses the separate registry credentials of an external cluster', () => {
   const external = {
     environment: 'test',
     isReadOnly: true,
@@ -207,6 +207,6 @@ it('the registry of a cluster elsewhere has a login of its own', () => {
     expect(oauth(id)).toContain('// TOKEN: from https://login.example.com/token, for client app');
     expect(oauth(id)).toMatch(/Confluent-Identity-Pool-Id.*pool-2/);
   }
-  // It can't log in with a token.
+  // kcat does not support token authentication to the registry.
   expect(code('kcat', 'bearer')).not.toContain('one.example.com');
 });

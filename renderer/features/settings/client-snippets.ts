@@ -1,5 +1,5 @@
-// Code to paste: a producer of each common client for this cluster, with the settings of a preset. Names and units
-// are those of each library; what a library can not do is said in a comment.
+// Generates producer code for common client libraries, using this cluster and a preset's settings. Setting names and
+// units follow each library, and unsupported settings are noted in comments.
 
 import {
   franzGoSettings,
@@ -38,9 +38,9 @@ export type SnippetSubject = {
   readonly bootstrap: string;
   readonly topic: string;
   readonly preset: PresetView;
-  /** Null: over the plaintext listener. */
+  /** Null for the plaintext listener. */
   readonly security: ClientSecurity | null;
-  /** Null: the cluster has none. */
+  /** Null if the cluster has no schema registry. */
   readonly registry: RegistrySubject | null;
 };
 
@@ -61,7 +61,7 @@ function valueOf(preset: PresetView, name: string): string {
   return preset.settings.find((setting) => setting.name === name)?.value ?? '';
 }
 
-/** What acks=all needs of the topic, as a comment; nothing for other acks. */
+/** Returns a comment about the topic setting that acks=all requires, or no lines for other acks values. */
 function topicNote(preset: PresetView, comment: '#' | '//'): readonly string[] {
   if (valueOf(preset, 'acks') !== 'all') return [];
   return [
@@ -69,7 +69,7 @@ function topicNote(preset: PresetView, comment: '#' | '//'): readonly string[] {
   ];
 }
 
-/** What a login needs besides its settings. */
+/** Returns a comment about what the authentication mechanism needs besides its settings. */
 function loginNotes(
   { security }: SnippetSubject,
   library: 'java' | 'librdkafka',
@@ -174,7 +174,7 @@ function node({ bootstrap, topic, preset, security, registry }: SnippetSubject):
   ].join('\n');
 }
 
-/** librdkafka takes the Java names, except these. */
+/** Java setting names that librdkafka does not accept. */
 const unknownToLibrdkafka: ReadonlySet<string> = new Set(['buffer.memory']);
 
 function librdkafka({ preset, security }: SnippetSubject): readonly (readonly [string, string])[] {
@@ -255,7 +255,7 @@ function go({ bootstrap, topic, preset, security, registry }: SnippetSubject): s
   ].join('\n');
 }
 
-/** What stands below the code of the producer. */
+/** Returns the schema registry code that follows the producer code, if there is a registry. */
 function after(
   registry: RegistrySubject | null,
   linesOf: (registry: RegistrySubject) => readonly string[],

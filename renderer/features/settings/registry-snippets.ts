@@ -1,4 +1,4 @@
-// The schema registry in code to paste: what the serializers of each client need to reach it and log in there.
+// Generates the code that each client library needs to connect and authenticate to the schema registry.
 
 import { securityOf } from '../../../main/contract/client-security.ts';
 import type { RegistrySettings } from '../../../main/contract/registry-settings.ts';
@@ -6,14 +6,20 @@ import type { ClusterView, SecuredView } from '../../../main/contract/views.ts';
 
 export type RegistrySubject = Pick<RegistrySettings, 'login' | 'user' | 'token' | 'cloud'> & {
   readonly urls: readonly string[];
-  /** PEM of what the client trusts, and of its own key and certificate; null: what its platform trusts, and none. */
+  /**
+   * Paths of the PEM files with the trusted CA and with the client's key and certificate. Null means the platform's
+   * trust store and no client certificate, respectively.
+   */
   readonly authorityFile: string | null;
   readonly clientFile: string | null;
 };
 
 type Facts = Pick<ClusterView, 'external' | 'schemaRegistryUrl' | 'securedSchemaRegistryUrl' | 'schemaRegistryLogin'>;
 
-/** As a client finds it that uses this listener; null: the cluster has none. A local one has the listener's logins. */
+/**
+ * Returns the registry's URLs and credentials for a client of the given listener, or null if there is no registry. A
+ * local registry uses the listener's credentials.
+ */
 export function registryOf(facts: Facts, secured: SecuredView | null): RegistrySubject | null {
   const isLocal = facts.external === null;
   const url = (isLocal && secured !== null ? facts.securedSchemaRegistryUrl : null) ?? facts.schemaRegistryUrl ?? '';
@@ -31,7 +37,7 @@ export function registryOf(facts: Facts, secured: SecuredView | null): RegistryS
 
 type Setting = readonly [name: string, value: string];
 
-/** Of Confluent's clients in all languages. */
+/** Returns the bearer token settings, which Confluent's clients share across languages. */
 function bearerSettings({ login, user, token, cloud }: RegistrySubject): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const { logicalCluster = '', identityPool = '' } = cloud ?? {};
@@ -55,7 +61,7 @@ function bearerSettings({ login, user, token, cloud }: RegistrySubject): readonl
   return [...settings, ...ids].filter(([, value]) => value !== '');
 }
 
-/** Of Confluent's serializers for Java. */
+/** Returns the settings for Confluent's Java serializers. */
 export function registrySettings(registry: RegistrySubject): readonly Setting[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const stores = [
@@ -77,7 +83,7 @@ export function registrySettings(registry: RegistrySubject): readonly Setting[] 
   ];
 }
 
-/** Of `confluent_kafka.schema_registry`. */
+/** Returns the code for `confluent_kafka.schema_registry`. */
 export function pythonRegistry(registry: RegistrySubject): readonly string[] {
   const { urls, login, user, cloud, authorityFile, clientFile } = registry;
   const bearer = bearerSettings(registry);
@@ -85,7 +91,7 @@ export function pythonRegistry(registry: RegistrySubject): readonly string[] {
     ['url', urls.join(',')],
     ...(login === 'basic' ? [['basic.auth.user.info', `${user}:PASSWORD`] as const] : []),
     ...bearer,
-    // It refuses to start without; registries other than Confluent Cloud's don't look at it.
+    // This client requires a logical cluster. Registries other than Confluent Cloud's ignore the value.
     ...(bearer.length > 0 && !cloud?.logicalCluster ? [['bearer.auth.logical.cluster', 'NONE'] as const] : []),
     ...(authorityFile === null ? [] : [['ssl.ca.location', authorityFile] as const]),
     ...(clientFile === null ? [] : [['ssl.certificate.location', clientFile] as const]),
@@ -99,7 +105,7 @@ export function pythonRegistry(registry: RegistrySubject): readonly string[] {
   ];
 }
 
-/** What a request brings where a client knows nothing of OAuth and of Confluent Cloud's ids. */
+/** Returns the HTTP headers for clients without built-in support for OAuth and Confluent Cloud ids. */
 function headersOf({ login, cloud }: RegistrySubject): readonly Setting[] {
   if (login !== 'bearer' && login !== 'oauth') return [];
   const headers: readonly Setting[] = [
@@ -113,7 +119,10 @@ function headersOf({ login, cloud }: RegistrySubject): readonly Setting[] {
 const tokenNote = ({ login, user, token }: RegistrySubject): readonly string[] =>
   login === 'oauth' ? [`// TOKEN: from ${token?.url ?? ''}, for client ${user}`] : [];
 
-/** Of `@kafkajs/confluent-schema-registry`, which knows one address. The files are read as for the cluster's client. */
+/**
+ * Returns the code for `@kafkajs/confluent-schema-registry`, which accepts only one URL. It relies on the
+ * `readFileSync` import of the producer code.
+ */
 export function nodeRegistry(registry: RegistrySubject): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const read = (name: string, file: string | null): string[] =>
@@ -138,14 +147,14 @@ export function nodeRegistry(registry: RegistrySubject): readonly string[] {
   ];
 }
 
-/** What kcat is told to read Avro; it knows neither tokens nor authorities of one's own. */
+/** Returns a comment with kcat's Avro options, unless the registry needs a token or a custom CA, which kcat lacks. */
 export function kcatRegistry({ urls, login, user, authorityFile }: RegistrySubject): readonly string[] {
   if (login === 'bearer' || login === 'oauth' || authorityFile !== null) return [];
   const from = login === 'basic' ? `://${encodeURIComponent(user)}:PASSWORD@` : '://';
   return [`# Values in Avro are read with: -s value=avro -r ${(urls[0] ?? '').replace('://', from)}`];
 }
 
-/** Of `github.com/twmb/franz-go/pkg/sr`; `tlsConfig` is the one of the cluster's client. */
+/** Returns the code for `github.com/twmb/franz-go/pkg/sr`. It reuses the `tlsConfig` of the producer code. */
 export function goRegistry(registry: RegistrySubject): readonly string[] {
   const { urls, login, user, authorityFile, clientFile } = registry;
   const [token, ...ids] = headersOf(registry);

@@ -1,4 +1,4 @@
-<!-- The name and state of the cluster, and the address for clients. -->
+<!-- The page header, with the cluster's name, status and bootstrap address. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { clusterStanding } from '../../state/cluster-standing.ts';

@@ -1,4 +1,6 @@
-<!-- Shown when the engine does not respond: since when, the time of the next attempt, and the age of the data. -->
+<!--
+  A banner shown when the page is disconnected from the engine, with a retry countdown or the reason for a rejection.
+-->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { formatDuration } from '../../text/format.ts';

@@ -1,4 +1,6 @@
-<!-- How an external cluster is polled, and what it does not report. In the place where local clusters have their workload. -->
+<!--
+  Shows an external cluster's polling interval and the data that it does not report. It replaces the workload panel.
+-->
 <script lang="ts">
   import type { ExternalFacts } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';

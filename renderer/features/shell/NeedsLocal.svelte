@@ -1,4 +1,4 @@
-<!-- Stands where something would be that only a cluster of our own has: what it needs, and where to get one. -->
+<!-- The placeholder for a feature that needs a local cluster, with a link to the cluster list. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- What actions did, in the corner. Refusals stay until they are dismissed. -->
+<!-- Renders the toast notifications. Error notices stay until they are dismissed. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import type { Notices } from '../../state/notices.svelte.ts';
@@ -10,13 +10,13 @@
 
   let section = $state<HTMLElement>();
 
-  /** Of the pointer and the keyboard one has gone, perhaps only to the next button; the other may still be there. */
+  /** Releases the hold only if neither the pointer nor keyboard focus is still inside the list. */
   function leave({ relatedTarget }: MouseEvent | FocusEvent): void {
     const isInside = relatedTarget instanceof Node && section?.contains(relatedTarget) === true;
     notices.hold(isInside || section?.matches(':hover, :has(:focus-visible)') === true);
   }
 
-  /** The button goes with its notice, and tells nobody that the pointer left it. */
+  /** A removed button fires no pointer-leave event, so release the hold explicitly. */
   function dismiss(id: number): void {
     notices.dismiss(id);
     notices.hold(false);

@@ -1,4 +1,4 @@
-<!-- Asks for the cluster's name before a destructive action in production. -->
+<!-- Asks the user to type the cluster's name before a destructive action on a production cluster. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import { changeWords } from './change-words.ts';

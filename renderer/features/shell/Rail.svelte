@@ -1,4 +1,4 @@
-<!-- The side bar: all screens, grouped by what people do. In narrow windows only the icons are left. -->
+<!-- The sidebar with all screens, grouped by task. In narrow windows it shows only icons. -->
 <script lang="ts">
   import Siren from '@lucide/svelte/icons/siren';
   import Search from '@lucide/svelte/icons/search';
@@ -12,7 +12,7 @@
   const { drills, preferences, screen, router } = getPage();
   const themeNames = { system: 'as the system', dark: 'dark', light: 'light' } as const;
 
-  /** Screens, and their parts that have an entry of their own. */
+  /** One entry per screen, plus the screen sections that are marked `inSideBar`. */
   const entries = screens.flatMap(({ name, label, hint, key, icon, task, parts = [] }) => [
     {
       id: name,
@@ -36,7 +36,7 @@
       })),
   ]);
   let width = $state(innerWidth);
-  /** As the styles below have it. */
+  /** Must match the breakpoint in the styles below. */
   const hasLabels = $derived(width > 1180);
   const current = $derived.by(() => {
     const { screen: name, path } = router.route;

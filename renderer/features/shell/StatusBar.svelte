@@ -1,4 +1,4 @@
-<!-- The foot of the page: the few sums that one wants at any time, and whether they are live. -->
+<!-- The status bar, with cluster totals and an indicator of whether the view is live. -->
 <script lang="ts">
   import Crown from '@lucide/svelte/icons/crown';
   import Pause from '@lucide/svelte/icons/pause';
@@ -19,7 +19,7 @@
   const up = $derived(brokers.filter(isUp).length);
   const quorum = $derived(model.current.facts.quorum);
   const allMessages = $derived(rateSum(brokers.map(({ messagesInPerSecond }) => messagesInPerSecond)));
-  /** As the Topics screen counts them. */
+  /** Excludes internal topics, to match the Topics screen. */
   const messages = $derived(
     addRates(
       model.current.topics
@@ -31,7 +31,7 @@
   const external = $derived(model.current.facts.external);
   const residentBytes = $derived(brokers.reduce((sum, broker) => sum + (broker.residentBytes ?? 0), 0));
   const freshness = $derived(cluster.freshness);
-  /** When the last broker answered. */
+  /** The last time that any broker responded. */
   const lastSeenMs = $derived(Math.max(0, ...brokers.map(({ lastSeenWallMs }) => lastSeenWallMs ?? 0)));
 </script>
 

@@ -1,4 +1,4 @@
-<!-- The name of the cluster that is shown, which opens the way to the others. -->
+<!-- The current cluster's name, which opens a menu for switching clusters. -->
 <script lang="ts">
   import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
   import Boxes from '@lucide/svelte/icons/boxes';

@@ -3,7 +3,7 @@ import { inputs } from '../../../main/contract/contract.ts';
 import { effectOf } from '../../../main/contract/changes.ts';
 import { changeWords } from './change-words.ts';
 
-test('whatever asks for a name in production says what it does', () => {
+test('every destructive endpoint has a specific description', () => {
   const losses = Object.keys(inputs).filter((endpoint) => effectOf(endpoint, {}) === 'loss');
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter((endpoint) => changeWords(endpoint, {}) === 'changes the cluster')).toEqual([]);

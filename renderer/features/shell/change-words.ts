@@ -1,4 +1,4 @@
-// Describes the effect of a request for the confirmation dialog. Pure.
+// Describes the effect of a request for the production confirmation dialog.
 
 type Change = {
   readonly transactionalId?: string;
@@ -11,7 +11,7 @@ type Change = {
   readonly brokerId?: number | null;
 };
 
-/** Completes “This …”. */
+/** Returns a verb phrase that completes the sentence “This …”. */
 export function changeWords(endpoint: string, input: unknown): string {
   const {
     topics = [],

@@ -10,6 +10,6 @@ test.each([
   ['#/@dev/brokers/2', 'Orders dev', 'Broker 2 · Brokers · Orders dev · Highwater'],
   ['#/@dev/cluster', 'Orders dev', 'Orders dev · Highwater'],
   ['#/drills/run', null, 'Drills · Highwater'],
-])('%s', (address, cluster, title) => {
+])('builds the title for %s', (address, cluster, title) => {
   expect(pageTitle(readRoute(address), cluster)).toBe(title);
 });

@@ -1,9 +1,9 @@
-// What the tab, the window and the browser's history call a place: the most special part first. Pure.
+// Builds the document title for a route, with the most specific part first.
 
 import type { Route } from '../../state/route.ts';
 import { screenFacts } from '../../state/screen-list.ts';
 
-/** `cluster`: the name of another cluster than the one that the app was started with. */
+/** `cluster` is the workspace's name, or null for the cluster that the app was started with. */
 export function pageTitle(route: Route, cluster: string | null): string {
   const label = route.screen === 'cluster' ? null : screenFacts.find(({ name }) => name === route.screen)?.label;
   return [thingOf(route), label, cluster, 'Highwater'].filter(Boolean).join(' · ');

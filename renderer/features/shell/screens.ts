@@ -1,4 +1,4 @@
-// The screens with their icons, for the side bar, the palette and the list of shortcuts.
+// The screens with their icons, for the sidebar, the palette and the list of shortcuts.
 
 import type { Component } from 'svelte';
 import Activity from '@lucide/svelte/icons/activity';

@@ -1,4 +1,7 @@
-<!-- Adds partitions to a topic. Kafka validates the number while one types; the dialog names what happens to keys. -->
+<!--
+  Adds partitions to a topic. The broker validates the count as the user types, and the dialog explains the effect on
+  keys.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';

@@ -1,5 +1,7 @@
-<!-- One config of a topic: its sentence, the chain its value comes through, and an editor. Kafka checks as one types
-     (IncrementalAlterConfigs with validateOnly), so what it would refuse is seen before it is sent. -->
+<!--
+  Edits one topic config and shows its description and sources. The broker validates the value as the user types
+  (IncrementalAlterConfigs with validateOnly), so errors appear before saving.
+-->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
@@ -19,7 +21,7 @@
 
   const checkAfterMs = 250;
   let text = $state(untrack(() => config.value ?? ''));
-  /** What Kafka says of the text, and why it was not saved. */
+  /** The error from live validation, and the error from the last attempt to save. */
   let judged = $state.raw<Refusal | null>(null);
   let refused = $state.raw<Refusal | null>(null);
   const refusal = $derived(judged ?? refused);
@@ -64,11 +66,14 @@
     };
   });
 
-  /** Whoever closes the editor before the answer came is told it all the same. */
+  /** If the editor is closed before the response arrives, the result is shown as a notice instead. */
   let isClosed = false;
   onDestroy(() => (isClosed = true));
 
-  /** `outcome`: in words, once the configs were read again. False: refused, or nobody looks on any more. */
+  /**
+   * Saves the change and reloads the configs. `outcome` then describes the new value for the notice. Returns false if
+   * the change was refused or the editor has been closed.
+   */
   async function send(set: Record<string, string>, unset: string[], outcome: () => string): Promise<boolean> {
     const what = `${config.name} of ${topic}`;
     saving = true;
@@ -94,7 +99,7 @@
   }
 
   async function reset(): Promise<void> {
-    // Kafka does not always say beforehand what holds without the override.
+    // Describe the value after the reload, because Kafka does not always report the inherited value in advance.
     const outcome = (): string => `back to ${config.source === 'topic' ? 'its default' : config.value || 'empty'}`;
     if (await send({}, [config.name], outcome)) text = config.value ?? '';
   }

@@ -1,5 +1,4 @@
-<!-- A topic's configs: value in force and where it comes from, what it would be without the override, and an editor
-     whose judge is Kafka itself. -->
+<!-- The table of a topic's configs, with each effective value, its source and the inherited value, and an editor. -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ConfigView } from '../../../main/contract/endpoints/topics.ts';

@@ -1,4 +1,4 @@
-<!-- Creates a topic. Kafka validates; its refusals are shown where they belong. -->
+<!-- Creates a topic. The broker validates the input, and each error is shown beside the field that caused it. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { topicTexts } from '../../../main/core/setting-texts/topics-and-groups.ts';
@@ -34,7 +34,7 @@
     replicationFactor = Math.min(3, brokerCount);
   });
 
-  // What a new topic would have, asked once each time the form opens; its names are offered while one types.
+  // The default topic configs, loaded each time the dialog opens. The common ones are offered as shortcuts.
   const defaults = new Loaded<{ readonly configs: readonly ConfigView[] }>();
   $effect(() => {
     if (screen.createTopicOpen) void defaults.load(cluster.bridge.request('topic.configDefaults', {}));
@@ -57,12 +57,12 @@
     configsField?.focus();
   }
 
-  // Kafka is asked while one types, so that what it would refuse is seen before it is sent.
+  // Validate with the broker after a short pause in typing, so that errors appear before submitting.
   const checkAfterMs = 300;
   $effect(() => {
     const asked = { topic, partitions, replicationFactor, configs: configs.values };
     if (!screen.createTopicOpen || topic.trim() === '' || configs.problem !== null) return;
-    // An emptied field holds no number that Kafka could be asked about.
+    // Skip validation while a number field is empty.
     if (!Number.isInteger(partitions) || !Number.isInteger(replicationFactor)) return;
     let ended = false;
     const timer = setTimeout(() => {
@@ -78,7 +78,7 @@
   });
 
   const configs = $derived(readConfigLines(configText));
-  /** Which field Kafka's refusals are about. */
+  /** The form field that each Kafka error code refers to. */
   const fields: Readonly<Record<string, 'topic' | 'partitions' | 'replicationFactor' | 'configs'>> = {
     INVALID_TOPIC_EXCEPTION: 'topic',
     TOPIC_ALREADY_EXISTS: 'topic',

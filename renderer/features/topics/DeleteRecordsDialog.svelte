@@ -1,5 +1,7 @@
-<!-- Deletes records from the beginning of partitions (DeleteRecords): up to a time, an offset or the high watermark. What goes
-     is counted before. -->
+<!--
+  Deletes records from the start of partitions (DeleteRecords), up to a time, an offset or the high watermark. The
+  dialog first shows how many records will be deleted.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { PartitionView } from '../../../main/contract/views.ts';
@@ -25,7 +27,7 @@
   let partition = $state<number | null>(null);
   let time = $state('');
   let offset = $state(0);
-  /** By time: asked once for each time, however often the partitions change meanwhile. */
+  /** The offsets for the selected time. They are requested once per time value, not on every partition update. */
   const found = new Loaded<readonly Cut[]>();
   $effect(() => {
     if (!open) return;
@@ -44,7 +46,7 @@
       { forget: true },
     );
   });
-  /** Null: not known yet. */
+  /** The offset to delete up to in each partition, or null while it is unknown. */
   const before = $derived.by((): readonly Cut[] | null => {
     if (way !== 'time') return cutsAt(chosen, way === 'all' ? null : offset);
     if (Number.isNaN(wallMs)) return null;
@@ -54,7 +56,7 @@
 
   async function remove(): Promise<void> {
     if (before === null) return;
-    // Afterwards they are gone from the view, too.
+    // Capture the count now, because it drops to zero once the records are deleted.
     const count = going;
     const { results } = await cluster.bridge.request('topic.deleteRecords', {
       topic,

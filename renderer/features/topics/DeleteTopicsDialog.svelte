@@ -1,4 +1,4 @@
-<!-- Deleting topics can't be undone: the one question this screen asks, with its consequences. -->
+<!-- Confirms the deletion of topics, which cannot be undone, and lists its consequences. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { bytesGone, recordsGone } from './deletion-sums.ts';

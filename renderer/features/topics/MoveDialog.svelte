@@ -1,5 +1,7 @@
-<!-- Replicas of one topic, of several, or of a broker that is to be empty: planned for all at once or by hand, weighed
-     before, followed and cancelled while they are copied. -->
+<!--
+  Reassigns the replicas of one or more topics, or moves all replicas off a broker. The plan is generated or edited by
+  hand, and shows the bytes to copy. Running moves show their progress and can be canceled.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Refusal } from '../../../main/contract/contract.ts';
@@ -47,7 +49,7 @@
 
   let plan = $state.raw<Plan>(new Map());
   let stuck = $state.raw<readonly string[]>([]);
-  /** What was asked for last; its partitions may be on their way. */
+  /** The last plan that was submitted. Its moves may still be in progress. */
   let sent = $state.raw<Plan>(new Map());
   let factor = $state<number | null>(null);
   let throttle = $state(0);
@@ -67,7 +69,7 @@
 
   $effect(() => {
     const request = asked;
-    // Only opening begins anew, not every figure that moves.
+    // Reset the form only when the dialog opens, not on every model update.
     untrack(() => {
       [plan, stuck, sent, refusal, note] = [new Map(), [], new Map(), null, ''];
       factor = null;
@@ -75,7 +77,7 @@
     });
   });
 
-  /** Partitions on the move stay out of it. */
+  /** Generates a plan, leaving out partitions that are already being reassigned. */
   function wish(what: Wish): void {
     const still = rows.filter(({ move }) => move === undefined);
     ({ plan, stuck } = planFor(what, still, model.current.brokers));

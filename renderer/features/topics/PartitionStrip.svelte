@@ -1,5 +1,7 @@
-<!-- A partition's log as a line: from its start to its end, with the high watermark, each replica's end and where the
-     groups are. Replaces a row of numbers; the numbers are in its tooltip. -->
+<!--
+  Draws a partition's log as a line, with marks for the high watermark, each follower's log end offset and each group's
+  committed offset. The tooltip has the numbers.
+-->
 <script lang="ts">
   import type { PartitionView } from '../../../main/contract/views.ts';
   import { formatCount } from '../../text/format.ts';

@@ -1,4 +1,4 @@
-<!-- A topic's partitions: who leads, who holds copies, how far the log reaches. -->
+<!-- The table of a topic's partitions, with their leaders, replicas and offsets. -->
 <script lang="ts">
   import type { GroupView, PartitionMove, PartitionView } from '../../../main/contract/views.ts';
   import { getPage } from '../../state/context.ts';

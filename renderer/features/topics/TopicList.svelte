@@ -1,4 +1,4 @@
-<!-- All topics: find, sort, open. -->
+<!-- The searchable, sortable table of all topics. -->
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import { topicsDeletedMax } from '../../../main/contract/endpoints/cluster.ts';
@@ -32,10 +32,10 @@
   const words = $derived(filter.toLowerCase().split(/\s+/).filter(Boolean));
   const matching = $derived(rows.filter((row) => words.every((word) => row.topic.toLowerCase().includes(word))));
   const named = $derived(
-    // Whoever names an internal topic means it.
+    // A search also matches internal topics while they are hidden.
     matching.filter((row) => preferences.showInternal || !row.internal || words.length > 0),
   );
-  // Trouble of internal topics is shown also while those are hidden.
+  // The health filters include internal topics even while they are hidden.
   const underReplicated = $derived(matching.filter((row) => row.underReplicated > 0));
   const offline = $derived(matching.filter((row) => row.offline > 0));
   const shown = $derived(condition === 'all' ? named : condition === 'offline' ? offline : underReplicated);
@@ -61,7 +61,7 @@
     },
   ]);
 
-  /** Topics selected for something that is done to all of them. */
+  /** Topics selected for a bulk action. */
   let marked = $state.raw<ReadonlySet<string>>(new Set());
   const chosen = $derived(rows.filter((row) => marked.has(row.topic)).map((row) => row.topic));
   const deletable = $derived(rows.filter((row) => marked.has(row.topic) && !row.internal).map((row) => row.topic));
@@ -147,7 +147,7 @@
 </script>
 
 {#snippet markCell(row: TopicRow)}
-  <!-- A click on the row opens the topic. -->
+  <!-- Stop the click here, because a click on the row opens the topic. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
   <span class="mark" onclick={(event) => event.stopPropagation()}
     ><input

@@ -1,4 +1,4 @@
-<!-- One topic: its figures, and its partitions, configs and groups. -->
+<!-- The page of one topic: its metrics, partitions, configs and consumer groups. -->
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import { getModel, getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- Elects leaders from outside the ISR, after it has said what that may lose, partition by partition. -->
+<!-- Confirms an unclean leader election, after showing how many records each partition may lose. -->
 <script lang="ts">
   import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
   import { getPage } from '../../state/context.ts';

@@ -7,7 +7,7 @@ const partitions = [
   aPartition('orders', 1, { logStartOffset: 0, highWatermark: 50 }),
 ];
 
-test('an offset is kept within each partition', () => {
+test("clamps the offset to each partition's log start offset and high watermark", () => {
   const cuts = cutsAt(partitions, 70);
   expect(cuts.map(({ offset }) => offset)).toEqual([70, 50]);
   expect(recordsBefore(cuts, partitions)).toBe(110);
@@ -15,7 +15,7 @@ test('an offset is kept within each partition', () => {
   expect(recordsBefore(cutsAt(partitions, null), partitions)).toBe(140);
 });
 
-test('what was written after the question is not older than the time that was asked about', () => {
+test('does not count records that were written after the time lookup', () => {
   const cuts = cutsAtTime(partitions, [
     { partition: 0, offset: 40 },
     { partition: 1, offset: -1 },
@@ -25,6 +25,6 @@ test('what was written after the question is not older than the time that was as
   expect(recordsBefore(cuts, later)).toBe(80);
 });
 
-test('a partition that nobody answered for keeps its records', () => {
+test('skips a partition that is missing from the time lookup', () => {
   expect(cutsAtTime(partitions, [{ partition: 0, offset: 40 }])).toEqual([{ partition: 0, offset: 40 }]);
 });

@@ -1,11 +1,11 @@
-// Up to which offset records of each partition are to go, and how many that are. Pure.
+// Computes the offset up to which each partition's records are deleted, and the number of records affected.
 
 import type { PartitionView } from '../../../main/contract/views.ts';
 
-/** Everything before `offset` goes. */
+/** All records of the partition before `offset` are deleted. */
 export type Cut = { readonly partition: number; readonly offset: number };
 
-/** `offset` null: up to the high watermark. */
+/** Clamps `offset` to each partition's range. A null offset means the high watermark. */
 export function cutsAt(partitions: readonly PartitionView[], offset: number | null): readonly Cut[] {
   return partitions.map((one) => {
     const end = one.highWatermark ?? 0;
@@ -14,8 +14,9 @@ export function cutsAt(partitions: readonly PartitionView[], offset: number | nu
 }
 
 /**
- * `found`: the first offset that is not older than the time, or −1. `partitions`: as they were when that was asked, since what
- * was written later is not older either. A partition that nobody answered for keeps its records.
+ * Converts the result of a time lookup to cuts. `found` has each partition's first offset at or after the time, or −1
+ * if all its records are older. `partitions` must be the state at the time of the lookup, so that later records are
+ * kept. Partitions missing from `found` are left alone.
  */
 export function cutsAtTime(partitions: readonly PartitionView[], found: readonly Cut[]): readonly Cut[] {
   const offsets = new Map(found.map(({ partition, offset }) => [partition, offset]));

@@ -23,7 +23,7 @@ const partition = (logEndOffset: number | null): PartitionView => ({
   messagesInPerSecond: 0,
 });
 
-test('what is not known of a deletion is never left out of its words', () => {
+test('marks record and byte totals as partial or unknown when values are missing', () => {
   expect(recordsGone([partition(1010), partition(10)])).toBe('≈ 1,000 records');
   expect(recordsGone([partition(1010), partition(null)])).toBe('at least 1,000 records');
   expect(recordsGone([partition(null)])).toBe('an unknown number of records');

@@ -1,4 +1,4 @@
-// How much goes with partitions that are deleted, in words that tell when some of it is not known. Pure.
+// Formats the total records and bytes of partitions or replicas, and says when a total is partial or unknown.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import { recordsOf } from './topic-rows.ts';

@@ -8,7 +8,7 @@ const loss = (logEndOffset: number | null, lastEndOffset: number | null) => ({
   lastEndOffset,
 });
 
-test('what is not known is never said to be nothing', () => {
+test('never reports an unknown loss as no loss', () => {
   expect(lossWords(loss(1000, 27_000))).toBe('26,000 records');
   expect(lossWords(loss(1000, 1000))).toBe('nothing');
   expect(lossWords(loss(null, 1000))).toBe('not known');

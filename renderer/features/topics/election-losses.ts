@@ -1,9 +1,9 @@
-// How many records an unclean election may lose, in words. Pure.
+// Computes and formats how many records an unclean election may lose.
 
 import type { ElectionLoss } from '../../../main/contract/endpoints/topics.ts';
 import { plural } from '../../text/format.ts';
 
-/** Null: nobody can say. */
+/** Returns the number of records that may be lost, or null if either offset is unknown. */
 export function lossOf({ logEndOffset, lastEndOffset }: ElectionLoss): number | null {
   return logEndOffset === null || lastEndOffset === null ? null : Math.max(0, lastEndOffset - logEndOffset);
 }
@@ -14,7 +14,7 @@ export function lossWords(loss: ElectionLoss): string {
   return lost === null ? 'not known' : lost === 0 ? 'nothing' : plural(lost, 'record');
 }
 
-/** “Up to 26,000 records may be lost” */
+/** Summarizes the losses, for example “Up to 26,000 records may be lost”. */
 export function totalLoss(losses: readonly ElectionLoss[]): string {
   const known = losses.reduce((sum, loss) => sum + (lossOf(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => lossOf(loss) !== null);

@@ -15,7 +15,7 @@ const none: Plan = new Map();
 const broker = (id: number, process: BrokerView['process'] = 'running') =>
   ({ id, rack: null, process, registration: 'active' }) as BrokerView;
 
-test('replicas come and go, the last one stays, and what is as it was is no change', () => {
+test('toggles replicas, never removes the last one, and drops unchanged partitions from the plan', () => {
   const added = toggleReplica(none, partition, 3);
   expect(wantedOf(added, partition)).toEqual([1, 2, 3]);
   expect(toggleReplica(added, partition, 3).size).toBe(0);
@@ -25,13 +25,13 @@ test('replicas come and go, the last one stays, and what is as it was is no chan
   expect(wantedOf(preferLeader(none, partition, 2), partition)).toEqual([2, 1]);
 });
 
-test('only new replicas cost a copy', () => {
+test('counts only added replicas as bytes to copy', () => {
   const moved = toggleReplica(toggleReplica(none, partition, 3), partition, 2);
   expect(weightOf(moved, [partition])).toEqual({ bytes: 100, byBroker: new Map([[3, 100]]), isPartial: false });
   expect(weightOf(preferLeader(none, partition, 2), [partition]).bytes).toBe(0);
 });
 
-test('a plan for a broker that is to be empty covers all topics, and names what can’t leave', () => {
+test('a plan to empty a broker covers all topics and lists the partitions that cannot move', () => {
   const other = aPartition('payments', 3, { replicas: [sized(2, 7)], leader: 2, inSyncReplicas: [2] });
   const whole = aPartition('audit', 0, { replicas: [sized(1, 1), sized(2, 1), sized(3, 1)] });
   const brokers = [broker(1), broker(2), broker(3), broker(4, 'unreachable')];

@@ -1,4 +1,4 @@
-// Where replicas are to be: changed partition by partition or for many at once, weighed before anything is sent. Pure.
+// Builds a reassignment plan, by hand or automatically, and computes its cost before it is submitted.
 
 import type { BrokerView, PartitionView } from '../../../main/contract/views.ts';
 import { isUp } from '../../../main/contract/broker-status.ts';
@@ -6,10 +6,10 @@ import { partitionName } from '../../../main/core/ids.ts';
 import { planEven, planReplicationFactor } from '../../../main/core/replica-balance.ts';
 import { type PlacedPartition, planLeaving, type SpreadBroker } from '../../../main/core/replica-spread.ts';
 
-/** Wanted replicas by `topic-partition`, the preferred leader first; only partitions that change. */
+/** Target replicas by `topic-partition`, with the preferred leader first. Contains only partitions that change. */
 export type Plan = ReadonlyMap<string, readonly number[]>;
 
-/** What many partitions are asked for at once. */
+/** The goal of a generated plan: spread replicas evenly, change the replication factor, or empty a broker. */
 export type Wish =
   | { readonly kind: 'even' }
   | { readonly kind: 'factor'; readonly factor: number }
@@ -25,7 +25,7 @@ export function wantedOf(plan: Plan, partition: PartitionView): readonly number[
   return plan.get(nameOf(partition)) ?? replicasOf(partition);
 }
 
-/** A new replica comes last; the last one of a partition stays. */
+/** Adds a broker to the end of the replica list, or removes it. The only remaining replica cannot be removed. */
 export function toggleReplica(plan: Plan, partition: PartitionView, brokerId: number): Plan {
   const wanted = wantedOf(plan, partition);
   const next = wanted.includes(brokerId) ? wanted.filter((id) => id !== brokerId) : [...wanted, brokerId];
@@ -45,8 +45,8 @@ function withWanted(plan: Plan, partition: PartitionView, wanted: readonly numbe
 }
 
 /**
- * A plan for all of these partitions, on brokers that are up. `stuck`: partitions that can't leave a broker, because the
- * others hold them already.
+ * Generates a plan for the partitions, using only brokers that are up. `stuck` lists the partitions that cannot leave a
+ * broker because all other brokers already hold them.
  */
 export function planFor(
   wish: Wish,
@@ -76,9 +76,9 @@ export function planFor(
 
 export type Weight = {
   readonly bytes: number;
-  /** Copies to be made, by broker that gets them. */
+  /** Bytes to copy, by destination broker. */
   readonly byBroker: ReadonlyMap<number, number>;
-  /** Some sizes are not reported: the bytes are too few. */
+  /** Whether some sizes are unknown, which makes `bytes` a lower bound. */
   readonly isPartial: boolean;
 };
 

@@ -18,13 +18,13 @@ const moving = aPartition('orders', 0, {
   move: { adding: [3], removing: [2] },
 });
 
-test('progress is what has arrived of what is copied', () => {
+test('reports the fraction of bytes that has been copied', () => {
   expect(moveProgress([moving, aPartition('orders', 1)])).toEqual({ partitions: 1, share: 0.25 });
   expect(moveText({ partitions: 3, share: 0.624 })).toBe('3 partitions moving, 62 %');
   expect(moveProgress([{ ...moving, move: { adding: [], removing: [2] } }])).toEqual({ partitions: 1, share: null });
 });
 
-test('a partition that moves is not under-replicated while all replicas that it had are in sync', () => {
+test('a partition being reassigned is not under-replicated while its original replicas are in sync', () => {
   expect(isUnderReplicated(moving)).toBe(false);
   expect(isUnderReplicated({ ...moving, inSyncReplicas: [1] })).toBe(true);
   expect(clusterStanding(modelOf(aView({ partitions: [moving] })))).toBe('ready');

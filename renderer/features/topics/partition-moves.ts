@@ -1,15 +1,15 @@
-// Replicas on their way to other brokers: how many partitions, and how much of what is copied has arrived. Pure.
+// Computes the progress of replica reassignments: the number of partitions and the fraction of bytes copied.
 
 import type { PartitionView } from '../../../main/contract/views.ts';
 import { formatPercent, plural } from '../../text/format.ts';
 
 export type MoveProgress = {
   readonly partitions: number;
-  /** 0 to 1; null: nothing is copied, or nobody says how much there is. */
+  /** Fraction copied, from 0 to 1. Null if there is nothing to copy or the sizes are unknown. */
   readonly share: number | null;
 };
 
-/** Of those of them that move. */
+/** Returns the combined progress of those partitions that are being reassigned. */
 export function moveProgress(partitions: Iterable<PartitionView>): MoveProgress {
   let count = 0;
   let done = 0;
@@ -27,7 +27,7 @@ export function moveProgress(partitions: Iterable<PartitionView>): MoveProgress 
   return { partitions: count, share: all === 0 ? null : done / all };
 }
 
-/** “3 partitions moving, 62 %” */
+/** Formats the progress, for example “3 partitions moving, 62 %”. */
 export function moveText({ partitions, share }: MoveProgress): string {
   return `${plural(partitions, 'partition')} moving${share === null ? '' : `, ${formatPercent(share)}`}`;
 }

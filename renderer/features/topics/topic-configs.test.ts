@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readableValue } from './topic-configs.ts';
 
-test('values are read out where the number alone says little', () => {
+test('formats durations, sizes and special values, and returns null for plain numbers', () => {
   expect(readableValue('retention.ms', '604800000')).toBe('7 d');
   expect(readableValue('segment.ms', '90000')).toBe('1 m 30 s');
   expect(readableValue('segment.bytes', '1073741824')).toBe('1.1 GB');

@@ -1,10 +1,10 @@
-// How the values of topic configs read, and which ones are offered. Kafka judges them; what they do is in main/api.
+// Units and suggested values of topic configs. The broker validates the values, and main/api has their descriptions.
 
 import { formatBytes, formatPeriod } from '../../text/format.ts';
 
 export type ConfigNote = {
   readonly unit?: 'ms' | 'bytes';
-  /** Offered as choices; several may be joined for lists. */
+  /** The values offered in a drop-down list. */
   readonly options?: readonly string[];
 };
 
@@ -40,14 +40,14 @@ export const topicConfigNotes: Readonly<Record<string, ConfigNote>> = {
 
 const longest = '9223372036854775807';
 
-/** `604800000` is `7 d`: what a person reads beside the value; null when the value says it itself. */
+/** Returns a readable form of a value, such as `7 d` for `604800000`, or null if the raw value is already clear. */
 export function readableValue(name: string, value: string | null): string | null {
   const unit = topicConfigNotes[name]?.unit;
   if (value === null) return null;
   if (value === longest) return 'without bound';
   const number = Number(value);
   if (unit === undefined || value === '' || !Number.isFinite(number)) return null;
-  // −2 is as the log's own limit, −1 none.
+  // For the local.* configs, −2 means the same as the overall retention limit. −1 means no limit.
   if (number === -2 && name.startsWith('local.')) return `as ${name.slice('local.'.length)}`;
   if (number < 0) return 'without bound';
   if (unit === 'bytes') return number < 1000 ? null : formatBytes(number);

@@ -1,4 +1,4 @@
-// Topics as rows of a list: sums over their partitions, worked out again only where partitions changed. Pure.
+// Builds the rows of the topic list. A topic's sums are recomputed only when its partitions change.
 
 import type { PartitionView, TopicView } from '../../../main/contract/views.ts';
 import { type MoveProgress, moveProgress } from './partition-moves.ts';
@@ -12,24 +12,26 @@ export type TopicRow = {
   readonly internal: boolean;
   readonly partitionCount: number;
   readonly replicationFactor: number;
-  /** Offsets between log start and log end: exact without compaction and transactions. */
+  /**
+   * Number of offsets between log start and log end. It equals the record count without compaction and transactions.
+   */
   readonly records: number | null;
-  /** The leaders' logs alone, and all replicas together. */
+  /** Size of the leaders' logs, and of all replicas together. */
   readonly leaderBytes: number | null;
   readonly bytes: number | null;
-  /** Sums that leave out partitions or replicas of which nothing is known. */
+  /** The sums that omit partitions or replicas with unknown values. */
   readonly partial: ReadonlySet<TopicSum>;
   readonly messagesIn: RateSum;
   readonly underReplicated: number;
   readonly offline: number;
-  /** Partitions with replicas on their way to other brokers. */
+  /** Progress of the topic's reassignments. */
   readonly moves: MoveProgress;
-  /** Partitions that another replica than the first leads. */
+  /** Number of partitions that are not led by their preferred leader. */
   readonly misplaced: number;
 };
 
 export class TopicRows {
-  /** By the list of partitions, which keeps its identity while nothing in it changes. */
+  /** Rows cached by partition list, which keeps its identity until a partition changes. */
   readonly #known = new WeakMap<readonly PartitionView[], TopicRow>();
 
   of(topics: readonly TopicView[], partitions: ReadonlyMap<string, readonly PartitionView[]>): readonly TopicRow[] {
@@ -77,7 +79,7 @@ export function recordsOf(partition: PartitionView): number | null {
   return Math.max(0, partition.logEndOffset - (partition.logStartOffset ?? 0));
 }
 
-/** null when nothing is known of any; what is not known counts nothing. */
+/** Sums the known values. Returns null if none is known. */
 function total<Item>(items: readonly Item[], valueOf: (item: Item) => number | null): number | null {
   let sum: number | null = null;
   for (const item of items) {

@@ -1,4 +1,4 @@
-// Sums over a topic's partitions in words: `≈` what offsets estimate, `≥` what some partitions do not tell. Pure.
+// Formats a topic's sums. `≈` marks an estimate from offsets, and `≥` a sum with unknown parts.
 
 import type { TopicRow, TopicSum } from './topic-rows.ts';
 import { formatBytes, formatCount, formatEstimate } from '../../text/format.ts';

@@ -1,4 +1,6 @@
-<!-- Transactions that a partition has open while no coordinator will ever end them (KIP-664), and the marker for each. -->
+<!--
+  Finds and aborts hanging transactions (KIP-664), which are open on a partition but which no coordinator will end.
+-->
 <script lang="ts">
   import type { HangingSearch, HangingTransaction } from '../../../main/contract/endpoints/transactions.ts';
   import { toRefusal } from '../../engine/engine-link.ts';
@@ -15,7 +17,7 @@
   let { open = $bindable() }: { open: boolean } = $props();
   const { cluster, notices } = getPage();
   const minuteMs = 60_000;
-  /** What `kafka-transactions find-hanging` takes unless it is told: the longest that a transaction may last. */
+  /** The default of `kafka-transactions find-hanging`, which is the default maximum transaction timeout. */
   let minutes = $state(15);
   const found = new Loaded<HangingSearch>();
   const ask = (): Promise<void> =>

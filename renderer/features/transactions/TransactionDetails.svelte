@@ -1,4 +1,7 @@
-<!-- One transaction: where it has written, whom it holds back there, and the way to end it. -->
+<!--
+  Details of one transaction: its partitions, the records that it blocks for read_committed consumers, and a Fence
+  button.
+-->
 <script lang="ts">
   import {
     isOpenState,
@@ -30,7 +33,7 @@
   const look = $derived(transactionLook(transaction.state));
   const partitions = new Loaded<readonly TransactionPartition[]>();
   $effect(() => {
-    // Each answer of the list is a new object: what is held back is asked for as often.
+    // `transaction` is replaced on every refresh of the list, so the partitions are reloaded at the same rate.
     if (isOpenState(transaction.state))
       void partitions.load(cluster.bridge.request('transactions.partitions', { transactionalId }));
     else partitions.value = null;
@@ -38,7 +41,7 @@
   const rows = $derived(partitions.value ?? []);
   const heldBack = ({ highWatermark, lastStableOffset }: TransactionPartition): number | null =>
     highWatermark === null || lastStableOffset === null ? null : Math.max(0, highWatermark - lastStableOffset);
-  /** Null: some leader does not say. */
+  /** Total number of blocked records, or null if any partition's count is unknown. */
   const heldBackSum = $derived(
     rows.reduce<number | null>((sum, row) => {
       const own = heldBack(row);
@@ -134,7 +137,7 @@
     {/each}
   {/if}
   <PanelHead title="Last events" />
-  <!-- It scrolls, so the keyboard must be able to reach it. -->
+  <!-- A scrollable region must be focusable by keyboard. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <ol tabindex="0" aria-label="Last events of the transaction">
     {#each events as event (event.id)}

@@ -1,4 +1,4 @@
-<!-- Every transactional id that a coordinator knows: what is open, for how long, and what it holds back. -->
+<!-- Lists all transactional ids that the coordinators know, with their state and how long they have been open. -->
 <script lang="ts">
   import { isOpenState, type TransactionView } from '../../../main/contract/endpoints/transactions.ts';
   import type { Lane } from '../../../main/rehearsal/timeline/lane-types.ts';
@@ -47,12 +47,12 @@
     ),
   );
   const selected = $derived(all.find((each) => each.transactionalId === router.query('id')) ?? null);
-  // Those that hold others back stand first.
+  // Sort the longest-open transactions first, because they block consumers.
   let sort = $state<Sort | null>({ column: 'age', descending: true });
   let detailsWidth = $state(420);
   let hangingOpen = $state(false);
 
-  /** The last minute of those that were busy in it, from the journal. */
+  /** Timeline lanes for the transactional ids that were active in the last minute, built from the journal. */
   const lanes = $derived.by((): readonly Lane[] => {
     const beginMs = model.current.facts.wallMs - windowMs;
     const events = model.current.events.map((event) => ({ ...event, atMs: event.wallMs - beginMs }));

@@ -1,4 +1,4 @@
-// The states of a transaction as its coordinator has them, in words. Pure.
+// Labels, glyphs and descriptions for a coordinator's transaction states.
 
 import type { Look } from '../../state/standings.ts';
 

@@ -1,4 +1,4 @@
-<!-- Something to look at where there is nothing yet: the demo workload, which only local clusters run. -->
+<!-- A button for empty states that starts the demo workload. It is shown only for local clusters. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import Button from '../../ui/Button.svelte';

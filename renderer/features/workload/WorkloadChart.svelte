@@ -1,4 +1,4 @@
-<!-- The canvas of the workload's last minute, with the same figures as a table for those who don't see it. -->
+<!-- A canvas chart of the workload's last minute, with a summary table for screen readers. -->
 <script lang="ts">
   import { getModel, getPage } from '../../state/context.ts';
   import { gapsSince, marksSince } from './workload-gaps.ts';
@@ -10,7 +10,7 @@
   const { cluster, preferences } = getPage();
   const model = getModel();
   let canvas = $state<HTMLCanvasElement>();
-  /** 0: not laid out yet. */
+  /** Width in pixels, or 0 before the first layout. */
   let width = $state(0);
   const height = 92;
 
@@ -22,7 +22,7 @@
 
   const look = $derived.by((): ChartLook => {
     void preferences.resolvedTheme;
-    // Of the root, which stands: to ask a canvas that has just come makes the browser style the whole page at once.
+    // Read the colors from the root element. Reading them from the new canvas would force a restyle of the whole page.
     const style = getComputedStyle(document.documentElement);
     const role = (name: string): string => style.getPropertyValue(`--${name}`).trim() || '#888';
     return {
@@ -39,7 +39,7 @@
   });
 
   $effect(() => {
-    // Drawn in memory: without a graphics card each drawing would wait for the emulation of one.
+    // Request a software canvas. Without a GPU, every draw would otherwise wait for GPU emulation.
     const context = canvas?.getContext('2d', { willReadFrequently: true });
     if (!canvas || !context || width === 0) return;
     const scale = devicePixelRatio;

@@ -1,4 +1,4 @@
-<!-- The built-in workload: is it acknowledged, how fast, and for how long not. -->
+<!-- The panel of the built-in workload: its controls, throughput, latency and outages. -->
 <script lang="ts">
   import Play from '@lucide/svelte/icons/play';
   import Square from '@lucide/svelte/icons/square';
@@ -23,7 +23,10 @@
     workload.unavailableForMs === null ? null : workload.unavailableForMs + cluster.carriedOnMs,
   );
   const lastGap = $derived(model.current.events.findLast((event) => event.entry.kind === 'client.recovered')?.entry);
-  /** Three digits at most, since the columns are narrow: in milliseconds unless a unit follows. */
+  /**
+   * Formats a latency with at most three digits to fit the narrow columns. The unit is milliseconds unless one is
+   * returned.
+   */
   const latency = (ms: number | null): { readonly value: string; readonly unit?: string } => {
     if (ms === null) return { value: unknown };
     if (ms >= 999.5) return { value: (ms / 1000).toFixed(ms < 9950 ? 1 : 0), unit: 's' };

@@ -1,11 +1,11 @@
-// Draws the workload's last minute on a canvas: acknowledged and consumed per second, gaps without an
-// acknowledgement, and marks for faults and elections. Nothing here knows of Svelte.
+// Draws the workload's last minute on a canvas: the acknowledged and consumed rates, gaps without acknowledgements, and
+// marks for faults and elections. This module does not depend on Svelte.
 
 import type { Gap, Mark } from './workload-gaps.ts';
 import type { WorkloadHistory } from '../../state/workload-history.ts';
 import { formatShort } from '../../text/format.ts';
 
-/** Read from the theme. */
+/** The chart's colors and font, read from the theme. */
 export type ChartLook = Readonly<
   Record<'acknowledged' | 'fill' | 'consumed' | 'line' | 'text' | 'lost' | 'lostSoft' | 'ok' | 'font', string>
 >;
@@ -20,7 +20,7 @@ export type Chart = {
 };
 
 const axisHeight = 14;
-/** Two samples further apart than this are not joined: in between nothing was reported. */
+/** Samples further apart than this are not connected, because nothing was reported between them. */
 const joinMs = 2_500;
 
 export function drawChart(context: CanvasRenderingContext2D, width: number, height: number, chart: Chart): void {
@@ -47,7 +47,7 @@ function highest({ history }: Chart): number {
   return most;
 }
 
-/** 1, 2 or 5 times a power of ten, at least a tenth above the data. */
+/** Returns a round axis maximum at least 10 % above `value`: 1, 1.5, 2, 3, 5 or 7.5 times a power of ten. */
 export function niceCeiling(value: number): number {
   const wanted = value * 1.1;
   const power = 10 ** Math.floor(Math.log10(wanted));
@@ -172,7 +172,7 @@ function drawMark(context: CanvasRenderingContext2D, x: number, plotHeight: numb
   context.lineTo(Math.round(x) + 0.5, plotHeight);
   context.stroke();
   context.setLineDash([]);
-  // Shape says which: a cross for a fault, a diamond for an election.
+  // Draw a cross for a fault and a diamond for an election.
   context.lineWidth = 1.5;
   context.beginPath();
   if (mark.tone === 'bad') {

@@ -6,17 +6,17 @@ const { workload } = aView();
 const recovered = (sequence: number, atMs: number, unavailableMs: number) =>
   anEvent(sequence, atMs, { kind: 'client.recovered', client: 'producer', unavailableMs }, 'workload');
 
-test('a gap ends when the journal says so and is as long as it says', () => {
+test("takes a finished gap's end and duration from the journal", () => {
   expect(gapsSince([recovered(0, 1_000, 10), recovered(1, 5_000, 1_200)], workload, 6_000, 2_000)).toEqual([
     { fromMs: 3_800, untilMs: 5_000 },
   ]);
 });
 
-test('the gap that lasts comes from the workload', () => {
+test('takes the ongoing gap from the workload', () => {
   expect(gapsSince([], { ...workload, unavailableForMs: 300 }, 6_000, 0)).toEqual([{ fromMs: 5_700, untilMs: null }]);
 });
 
-test('many elections of one moment are one mark, a fault is its own', () => {
+test('merges nearly simultaneous elections into one mark, and marks a fault separately', () => {
   const elected = (sequence: number, atMs: number) =>
     anEvent(sequence, atMs, { kind: 'controller.active', epoch: sequence });
   const marks = marksSince(

@@ -1,10 +1,10 @@
-// The spans without an acknowledged write, for the chart and its totals. They come from the journal, so that the chart,
-// the events and the narrator agree. Only the current gap comes from the workload. Pure.
+// Finds the periods without an acknowledged write, for the chart and its totals. Finished gaps come from the journal,
+// so that the chart, the event list and the narrator agree. Only the ongoing gap comes from the workload.
 
 import type { JournalEvent, WorkloadView } from '../../../main/contract/views.ts';
 import { FaultFinder, timeOf } from '../../state/bursts.ts';
 
-/** `untilMs` null: it lasts. */
+/** A period without acknowledged writes. `untilMs` is null while it is ongoing. */
 export type Gap = { readonly fromMs: number; readonly untilMs: number | null };
 
 export function gapsSince(
@@ -25,7 +25,7 @@ export function gapsSince(
 
 export type Mark = { readonly atMs: number; readonly tone: 'bad' | 'good' };
 
-/** Elections closer together than this are one mark. */
+/** Elections closer together than this share one mark. */
 const electionGapMs = 200;
 
 /** Faults and elections to mark on the chart. */

@@ -1,4 +1,4 @@
-<!-- The settings of a connection to an external cluster, with a test. Existing ones can be changed while disconnected. -->
+<!-- Creates, edits and tests a connection to an external cluster. An existing one can be edited while disconnected. -->
 <script lang="ts">
   import { usesTls, environments, usesSasl, securityProtocols } from '../../../main/contract/connection-views.ts';
   import type { Refusal } from '../../../main/contract/contract.ts';
@@ -19,11 +19,11 @@
   import { sharedRegistries } from './registry-draft.svelte.ts';
   import RegistryFields from './RegistryFields.svelte';
 
-  /** null: a new one. */
+  /** The connection to edit, or null to create one. */
   const { workspace }: { workspace: WorkspaceView | null } = $props();
   const { router, workspaceActions, workspaces } = getPage();
 
-  // The form is made anew each time it opens.
+  // The form is recreated each time it opens, so the initial value of the prop is enough.
   // svelte-ignore state_referenced_locally
   const draft = new ConnectionDraft(workspace, (endpoint, input) => workspaceActions.request(endpoint, input));
   const { settings, secrets, withoutTls } = $derived(draft);
@@ -33,13 +33,16 @@
   const testing = new ConnectionTesting((endpoint, input) => workspaceActions.request(endpoint, input));
   $effect(() => () => testing.end());
 
-  /** Keeps the newest step of a test in sight, and what can be done then. */
+  /** Scrolls to keep the test's latest step and the form's buttons visible. */
   function inView(element: HTMLElement): void {
     void [testing.steps, testing.report];
     element.closest('form')?.lastElementChild?.scrollIntoView({ block: 'end' });
   }
 
-  /** A client's configuration fills in everything. A list of addresses stays one, though the field has one line. */
+  /**
+   * Handles a multi-line or `name=value` paste. A client configuration fills in the whole form, and any other text is
+   * joined into a comma-separated address list.
+   */
   async function paste(event: ClipboardEvent & { currentTarget: HTMLInputElement }): Promise<void> {
     const pasted = event.clipboardData?.getData('text').trim() ?? '';
     if (!/[\r\n=]/.test(pasted)) return;

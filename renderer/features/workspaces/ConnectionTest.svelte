@@ -1,4 +1,4 @@
-<!-- The staged test of a connection, live: each stage as it ends, and for a failed one the way out, with lines to copy. -->
+<!-- Shows the stages of a connection test as they finish. A failed stage has advice and config lines to copy. -->
 <script lang="ts">
   import {
     noBrokersFoundText,
@@ -13,7 +13,7 @@
 
   type Props = {
     steps: readonly ConnectionStep[];
-    /** null: it goes on, or never began. */
+    /** Null while the test is running or if it could not start. */
     report: ConnectionReport | null;
     running: boolean;
     refusal: Refusal | null;
@@ -33,7 +33,7 @@
     'registry-login': 'Its login',
   };
   const lost = $derived(report?.brokers.filter(({ reachable }) => !reachable).map(({ id }) => id) ?? []);
-  /** It answers at none of its addresses. */
+  /** Whether the schema registry checks failed at every address. */
   const isRegistryLost = $derived.by(() => {
     const ofRegistry = steps.filter(({ stage }) => stage.startsWith('registry'));
     const lostAt = ofRegistry.filter(({ outcome }) => outcome === 'failed').map(({ target }) => target);

@@ -1,4 +1,4 @@
-<!-- Another workspace with the same settings, on ports of its own; with the data of a stopped one if wanted. -->
+<!-- Duplicates a workspace with the same settings and its own ports. A stopped cluster's data can be copied too. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
@@ -13,7 +13,7 @@
   const { workspace }: { workspace: WorkspaceView } = $props();
   const { router, workspaceActions } = getPage();
 
-  // The dialog is made anew each time it opens.
+  // The dialog is recreated each time it opens, so the initial value of the prop is enough.
   // svelte-ignore state_referenced_locally
   let name = $state(`${workspace.name} copy`);
   let withData = $state(false);

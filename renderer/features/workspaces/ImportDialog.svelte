@@ -1,4 +1,4 @@
-<!-- A workspace out of a file: what somebody exported, as a file or pasted. -->
+<!-- Imports a workspace from an exported file, which can be chosen or pasted. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- As whom a connection logs in: the mechanism, what it needs, and where the secret comes from. -->
+<!-- The SASL fields of the connection form: the mechanism, its credentials and the source of the secret. -->
 <script lang="ts">
   import { saslMechanisms, sendsSecretInPlaintext } from '../../../main/contract/connection-views.ts';
   import { loginSources, mechanismWords } from '../../text/external-words.ts';

@@ -1,5 +1,7 @@
-<!-- The question before a workspace's data goes: reset keeps the settings, delete keeps nothing,
-     and to stop an ephemeral cluster takes its data. -->
+<!--
+  Confirms an action that deletes a workspace's data: resetting it (which keeps the settings), deleting it, or stopping
+  an ephemeral cluster.
+-->
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';

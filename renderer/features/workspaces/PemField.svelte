@@ -1,4 +1,4 @@
-<!-- A certificate or a key as PEM: pasted, or from a file, which may also be DER or a key store with a password. -->
+<!-- A field for a PEM certificate or key. It can be pasted, or loaded from a PEM file, a DER file or a key store. -->
 <script lang="ts">
   import { toRefusal } from '../../engine/engine-link.ts';
   import type { ConnectionDraft } from './connection-draft.svelte.ts';
@@ -13,7 +13,7 @@
     hint: string;
     value: string;
     draft: ConnectionDraft;
-    /** Told what a key store holds. */
+    /** Called with the contents of a key store after it has been opened. */
     onstore: (opened: Opened) => void;
   };
   let { label, hint, value = $bindable(), draft, onstore }: Props = $props();
@@ -35,16 +35,16 @@
     value = pemOfFile(bytes) ?? textOfFile(bytes);
     unreadable = pemOfFile(bytes) === null ? file.name : null;
   }
-  /** Beyond any chain of certificates, and any key store. */
+  /** Read limit, well above the size of any certificate chain or key store. */
   const fileBytesMax = 1024 * 1024;
 
-  /** Neither text nor a single certificate or key: PKCS #12, or Java's own format. */
+  /** Detects a JKS file by its magic bytes, and a PKCS #12 file as DER that is not a single certificate or key. */
   function isKeyStore(bytes: Uint8Array): boolean {
     const isJks = bytes[0] === 0xfe && bytes[1] === 0xed;
     return isJks || (bytes[0] === 0x30 && pemOfFile(bytes) === null);
   }
 
-  /** A key store that waits for its password. */
+  /** The chosen key store, until it has been opened with its password. */
   let store = $state.raw<{ readonly name: string; readonly bytes: Uint8Array } | null>(null);
   let storePassword = $state('');
   let refusal = $state<string | null>(null);
@@ -64,7 +64,7 @@
       refusal = advice === null ? message : `${message}: ${advice}`;
     }
   }
-  /** The file that was chosen last, when nothing in it could be used. */
+  /** Name of the last chosen file, if it contained no usable certificate or key. */
   let unreadable = $state<string | null>(null);
   const problem = $derived.by(() => {
     if (value.trim() === '' && unreadable === null) return null;
@@ -86,7 +86,7 @@
         placeholder="-----BEGIN …"></textarea>
     {/snippet}
   </Field>
-  <!-- The browser's own button has no look of ours. -->
+  <!-- Hide the native file input, which cannot be styled to match, and open it with the button below. -->
   <input
     bind:this={picker}
     type="file"

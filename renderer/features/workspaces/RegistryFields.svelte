@@ -1,4 +1,4 @@
-<!-- The schema registry of a connection: where it is, as whom it is asked, and which certificates it goes by. -->
+<!-- The schema registry fields of the connection form: its address, credentials and certificates. -->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { registryLogins } from '../../../main/contract/registry-settings.ts';
@@ -13,7 +13,7 @@
 
   type Props = {
     draft: ConnectionDraft;
-    /** Those of other connections. */
+    /** Registries shared by other connections. */
     shared: readonly SharedRegistry[];
     refusal: Refusal | null;
   };
@@ -33,7 +33,7 @@
     oauth: 'Registry client secret',
   };
 
-  /** The configuration of a client may be pasted here, too. */
+  /** A client configuration can also be pasted into this field. */
   async function paste(event: ClipboardEvent): Promise<void> {
     const pasted = event.clipboardData?.getData('text').trim() ?? '';
     if (!/[\r\n=]/.test(pasted)) return;

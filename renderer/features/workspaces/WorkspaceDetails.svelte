@@ -1,4 +1,4 @@
-<!-- One workspace beside the list: how it stands, what it is made of, what can be done with it. -->
+<!-- The details panel of a workspace: its status, metrics, settings and actions. -->
 <script lang="ts">
   import ArrowRight from '@lucide/svelte/icons/arrow-right';
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
@@ -165,7 +165,7 @@
   }
   .body {
     display: grid;
-    /* A long path or config bends inside: without this the widest line would widen the panel beyond its edge. */
+    /* Let long paths and configs wrap. Otherwise the widest line would stretch the content beyond the panel. */
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: 16px;

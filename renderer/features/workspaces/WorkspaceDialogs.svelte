@@ -1,4 +1,4 @@
-<!-- The one dialog about workspaces that is open, wherever it was asked for. -->
+<!-- Renders whichever workspace dialog is open, regardless of the screen that opened it. -->
 <script lang="ts">
   import { getPage } from '../../state/context.ts';
   import ConnectionForm from './ConnectionForm.svelte';

@@ -1,5 +1,6 @@
-<!-- Makes a local cluster, or changes the settings of one that is stopped. Configs are judged by Kafka's own rules
-     while one types. -->
+<!--
+  Creates a local cluster or edits a stopped one. Broker configs are validated by Kafka's rules as the user types.
+-->
 <script lang="ts">
   import type { Refusal } from '../../../main/contract/contract.ts';
   import { workspaceBrokersMax, type WorkspaceView } from '../../../main/contract/workspace-views.ts';
@@ -14,11 +15,11 @@
   import NumberField from '../../ui/NumberField.svelte';
   import Switch from '../../ui/Switch.svelte';
 
-  /** null: a new one. */
+  /** The workspace to edit, or null to create one. */
   const { workspace }: { workspace: WorkspaceView | null } = $props();
   const { router, workspaceActions } = getPage();
 
-  // The form is made anew each time it opens.
+  // The form is recreated each time it opens, so the initial value of the prop is enough.
   // svelte-ignore state_referenced_locally
   const before = workspace?.settings.kind === 'local' ? workspace.settings : null;
   // svelte-ignore state_referenced_locally
@@ -38,7 +39,10 @@
     advertise.trim() === '' || isHostName(advertise.trim()) ? null : 'a host name or an address, without a port',
   );
   let startAtOnce = $state(true);
-  /** It exists but could not be started; what is sent next is meant for it. */
+  /**
+   * Set once the cluster has been created. If its start then fails, resubmitting updates it instead of creating
+   * another.
+   */
   let createdId = $state<string | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let problems = $state.raw<readonly { name: string; message: string; severity: 'error' | 'warning' }[]>([]);

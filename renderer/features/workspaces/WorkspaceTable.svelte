@@ -1,4 +1,4 @@
-<!-- All workspaces: how each stands, at a glance. -->
+<!-- The table of all workspaces, with their status and key metrics. -->
 <script lang="ts">
   import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
   import { getPage } from '../../state/context.ts';

@@ -1,4 +1,5 @@
-// A connection as it stands in the form: what was saved, typed, pasted or dropped there, and what is still missing.
+// The state of the connection form: its field values, the resulting settings and secrets, and whether they are
+// complete.
 
 import {
   usesTls,
@@ -20,10 +21,10 @@ import { listed } from '../../text/format.ts';
 import { extensionsOf, extensionText } from './extension-text.ts';
 import { RegistryDraft } from './registry-draft.svelte.ts';
 
-/** Beyond any configuration, certificate chain or key store. */
+/** Read limit, well above the size of any configuration, certificate chain or key store. */
 const fileBytesMax = 1024 * 1024;
 
-/** What was taken from a configuration, and what a person still has to do. */
+/** The result of importing a client configuration: a summary of what was filled in, and the steps left to the user. */
 export type TakenConfig = { readonly filled: string; readonly left: readonly string[] };
 
 export class ConnectionDraft {
@@ -55,7 +56,7 @@ export class ConnectionDraft {
   readOnly = $state(false);
   withoutTls = $state(false);
   taken = $state.raw<TakenConfig | null>(null);
-  /** Of key stores that a configuration named, by the name of their file. */
+  /** Passwords of the key stores that an imported configuration refers to, by file name. */
   storePasswords = $state.raw<ReadonlyMap<string, StoreFile>>(new Map());
 
   readonly settings = $derived.by((): ExternalSettings & { readonly kind: 'external' } => {
@@ -76,15 +77,15 @@ export class ConnectionDraft {
       readOnly: this.readOnly,
     };
   });
-  /** What was saved is for the addresses that it was saved for. */
+  /** The saved secrets that still apply. They are valid only for the addresses that they were saved for. */
   readonly kept = $derived.by(() =>
     this.before !== null && leadsToSameAddresses(this.before, this.settings) ? this.saved : [],
   );
   readonly asksForPlainText = $derived.by(() => this.before !== null && disablesTls(this.before, this.settings));
-  /** What is left empty stays as it is kept; a key goes with its certificate. */
+  /** The secrets to update. An empty field keeps its saved value, and removing the certificate also removes its key. */
   readonly secrets = $derived.by(() => ({
     ...(this.password === '' ? {} : { password: this.password }),
-    // A session belongs to the key that it came with.
+    // A session token belongs to its secret key, so a new key replaces or clears it.
     ...(this.password === '' && this.sessionToken === '' ? {} : { sessionToken: this.sessionToken || null }),
     ...this.registry.secrets,
     ...(this.certificate.trim() === ''
@@ -93,7 +94,7 @@ export class ConnectionDraft {
         ? {}
         : { privateKey: this.privateKey }),
   }));
-  /** The token itself is given, not who may ask for one. */
+  /** Whether the user supplies an OAuth token directly instead of client credentials for a token endpoint. */
   readonly isFixedToken = $derived(this.mechanism === 'OAUTHBEARER' && this.tokenUrl.trim() === '');
   readonly #hasLogin = $derived.by(() => {
     if (!usesSasl(this.protocol)) return true;
@@ -114,7 +115,7 @@ export class ConnectionDraft {
       (!this.asksForPlainText || this.withoutTls),
   );
 
-  /** `workspace` null: a new one. */
+  /** Pass a null `workspace` to create a new connection. */
   constructor(workspace: WorkspaceView | null, ask: WorkspaceActions['request']) {
     this.#ask = ask;
     this.#isNew = workspace === null;
@@ -141,7 +142,7 @@ export class ConnectionDraft {
     this.extensions = extensionText(token?.extensions ?? {});
   }
 
-  /** The safe way first; whoever wants to change something there says so. */
+  /** Sets the environment. Choosing production turns on read-only mode, so that changes need an explicit opt-in. */
   chooseEnvironment(next: Environment): void {
     if (next === this.environment) return;
     if (next === 'production') this.readOnly = true;
@@ -149,7 +150,7 @@ export class ConnectionDraft {
     this.environment = next;
   }
 
-  /** False: it is not the configuration of a client. */
+  /** Fills in the form from a client configuration. Returns false if the text is not one. */
   async takeText(text: string): Promise<boolean> {
     const config = readClientConfig(text);
     if (config === null) return false;
@@ -157,7 +158,7 @@ export class ConnectionDraft {
     return true;
   }
 
-  /** A configuration, and beside it the key stores and certificates that it names. */
+  /** Fills in the form from a client configuration file and the key stores and certificates chosen along with it. */
   async takeFiles(files: readonly File[]): Promise<void> {
     const read = new Map<string, Uint8Array>();
     for (const file of files) {
@@ -245,7 +246,9 @@ export class ConnectionDraft {
     }
   }
 
-  /** PEM texts out of a key store; empty where it has none. Rejects with the reason. */
+  /**
+   * Extracts the PEM contents of a key store. Missing parts are empty strings. Rejects if the store cannot be opened.
+   */
   async openStore(
     bytes: Uint8Array,
     { password, keyPassword }: Pick<StoreFile, 'password' | 'keyPassword'>,

@@ -1,4 +1,4 @@
-// A test of a connection as a dialog follows it: begun, then asked for the steps that were not seen yet.
+// Runs a connection test for a dialog: starts the test, then polls for new steps until the report arrives.
 
 import type { ConnectionReport, ConnectionStep } from '../../../main/contract/connection-views.ts';
 import type { Bridge, InputOf, Refusal } from '../../../main/contract/contract.ts';
@@ -10,7 +10,7 @@ export class ConnectionTesting {
   refusal = $state.raw<Refusal | null>(null);
   running = $state(false);
   readonly #ask: Bridge['request'];
-  /** A test that was overtaken, or whose dialog is gone, is not followed. */
+  /** Number of the current test. Polling stops when it changes, because a newer test started or the dialog closed. */
   #current = 0;
 
   constructor(ask: Bridge['request']) {

@@ -1,4 +1,4 @@
-// SASL extensions as one line: `logicalCluster=lkc-1, identityPoolId=pool-2`. Pure.
+// Parses and formats SASL extensions as one line: `logicalCluster=lkc-1, identityPoolId=pool-2`.
 
 export function extensionsOf(text: string): Record<string, string> {
   const pairs = text.split(/[,\n]/).flatMap((each) => {

@@ -1,4 +1,4 @@
-// The schema registry of a connection as it stands in the form.
+// The state of the schema registry fields in the connection form.
 
 import { leadsToSameRegistry, type RegistrySettings } from '../../../main/contract/registry-settings.ts';
 import type { ConnectionSecrets } from '../../../main/contract/connection-views.ts';
@@ -6,10 +6,10 @@ import type { WorkspaceView } from '../../../main/contract/workspace-views.ts';
 import type { RegistryConfig } from '../../../main/serde/client-config/read-registry.ts';
 import { splitUrlCredentials } from '../../../main/serde/client-config/read-registry.ts';
 
-/** A registry that other connections have by name. */
+/** A named registry that other connections use. */
 export type SharedRegistry = { readonly settings: RegistrySettings; readonly usedBy: readonly string[] };
 
-/** By name, with the connections that have it; without `except`, which is the one in the form. */
+/** Returns the named registries and the connections that use each, excluding the connection with the id `except`. */
 export function sharedRegistries(all: readonly WorkspaceView[], except: string | undefined): readonly SharedRegistry[] {
   const found = new Map<string, SharedRegistry>();
   for (const { id, name: title, settings } of all) {
@@ -26,7 +26,7 @@ export class RegistryDraft {
   readonly #saved: readonly (keyof ConnectionSecrets)[];
 
   name = $state('');
-  /** That of other connections, as it is; it is changed once this one has it, too. */
+  /** Another connection's registry that the user selected. It is used unchanged, and becomes editable after saving. */
   joined = $state.raw<SharedRegistry | null>(null);
   url = $state('');
   login = $state<RegistrySettings['login']>('none');
@@ -42,7 +42,7 @@ export class RegistryDraft {
   privateKey = $state('');
   readOnly = $state(false);
 
-  /** Undefined: there is none. */
+  /** The resulting settings, or undefined if no registry is configured. */
   readonly settings = $derived.by((): RegistrySettings | undefined => {
     if (this.joined !== null) return this.joined.settings;
     if (this.url.trim() === '') return undefined;
@@ -61,12 +61,12 @@ export class RegistryDraft {
         : {}),
     };
   });
-  /** What is left empty stays as it is kept. */
+  /** The secrets to update. An empty field keeps its saved value. */
   readonly secrets = $derived({
     ...(this.joined !== null || this.password === '' ? {} : { registryPassword: this.password }),
     ...(this.joined !== null || this.privateKey.trim() === '' ? {} : { registryKey: this.privateKey }),
   });
-  /** Secrets that need not be entered again: they are for the addresses that they were saved for. */
+  /** The saved secrets that still apply. They are valid only for the addresses that they were saved for. */
   readonly kept = $derived.by(() =>
     this.#before && this.settings && leadsToSameRegistry(this.#before, this.settings) ? this.#saved : [],
   );
@@ -86,7 +86,7 @@ export class RegistryDraft {
     if (before !== undefined) this.#fill(before);
   }
 
-  /** It had this name when the form opened: others may have it, too. */
+  /** Whether the registry still has the name that it had when the form opened, so other connections may share it. */
   get isShared(): boolean {
     return this.name !== '' && this.name === this.#before?.name;
   }
@@ -95,7 +95,7 @@ export class RegistryDraft {
     return this.login === 'bearer' || this.login === 'oauth';
   }
 
-  /** `shared` null: one of this connection's own. */
+  /** Selects a shared registry, or a private one if `shared` is null. */
   choose(shared: SharedRegistry | null): void {
     const isOurs = shared !== null && shared.settings.name === this.#before?.name;
     this.joined = isOurs ? null : shared;
@@ -103,14 +103,14 @@ export class RegistryDraft {
     if (isOurs && this.#before !== undefined) this.#fill(this.#before);
   }
 
-  /** A login within the address, as some configurations have it, goes into its own fields. */
+  /** Sets the address, moving any credentials embedded in the URL to the user and password fields. */
   takeAddress(text: string): void {
     const { url, user, password } = splitUrlCredentials(text);
     this.url = url;
     if (user !== '') Object.assign(this, { login: 'basic', user, password });
   }
 
-  /** All but the files of its certificates. */
+  /** Fills in the fields from an imported configuration, except for certificates that it stores in separate files. */
   take(config: RegistryConfig): void {
     const { url, login, user, password, tokenUrl, scope, logicalCluster, identityPool, certificates } = config;
     const cloud = { logicalCluster, identityPool };

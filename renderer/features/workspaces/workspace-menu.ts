@@ -1,4 +1,4 @@
-// What can be done with a workspace, as a menu; the same in the list, the details and the header.
+// Builds the action menu of a workspace.
 
 import Copy from '@lucide/svelte/icons/copy';
 import Download from '@lucide/svelte/icons/download';
