@@ -368,7 +368,7 @@ test('a scrolled live view keeps its rows in place while hundreds of messages ar
   expect(await seen.boundingBox()).toEqual(before);
 });
 
-test('a selected live row stays in view, and “To the newest” returns to the top', async ({ page, open }) => {
+test('a selected live row stays in view, and “Jump to newest” returns to the top', async ({ page, open }) => {
   // The filter keeps the row count low enough that the selected row is not evicted.
   await open('#/messages/orders?from=live&text=customer-11');
   const grid = page.getByRole('grid', { name: 'Messages of orders' });

@@ -242,7 +242,7 @@ export class MessageFeed {
     if (question === null) return false;
     const input = { ...readingOf(question, this.positions, this.#until), limit, waitMs };
     try {
-      // Cache only the first page of an unfiltered view, which is what users return to.
+      // Cache only the first page of an unfiltered view, since users return to that page.
       const isFirst = this.positions === this.started && isPage(question);
       const answer = await (isFirst
         ? this.#answers.ask('messages.read', input)

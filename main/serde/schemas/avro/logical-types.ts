@@ -1,4 +1,4 @@
-// Avro's logical types. As the specification requires, one that does not match its underlying type is ignored. Pure.
+// Avro's logical types. A logical type that does not match its underlying type is ignored. Pure.
 
 import { JsonNumber } from '../../json/json-tree.ts';
 import { dayNanoseconds } from '../date-times.ts';
