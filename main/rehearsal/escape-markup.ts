@@ -1,4 +1,4 @@
-// Text inside XML and HTML. Pure.
+// Escapes text for XML and HTML.
 
 const replacements: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -8,7 +8,7 @@ const replacements: Readonly<Record<string, string>> = {
   "'": '&#39;',
 };
 
-/** Numbers, too: what a run's file calls one may be anything. */
+/** Also accepts numbers, because a numeric field of an untrusted run file may contain anything. */
 export function escapeMarkup(text: string | number): string {
   return String(text).replace(/[&<>"']/g, (character) => replacements[character] ?? character);
 }

@@ -1,5 +1,5 @@
-// The frame of every report that is saved as one HTML file: colours, type, and a policy under which no script runs and
-// nothing is loaded. Pure.
+// The shared frame of HTML reports: colours, fonts and a content security policy that blocks scripts and external
+// resources.
 
 import { escapeMarkup } from './escape-markup.ts';
 
@@ -12,11 +12,11 @@ h1{font-size:22px;margin:0 0 4px}h2{font-size:15px;margin:32px 0 8px}.soft{color
 
 export type ReportPage = {
   readonly title: string;
-  /** `drill report`, after the title in a browser's tab. */
+  /** The kind of report, such as `drill report`, shown after the title in the browser tab. */
   readonly kind: string;
-  /** Of this report, after the common one. */
+  /** CSS that is appended to the shared styles. */
   readonly style: string;
-  /** Markup. */
+  /** HTML that is already escaped. */
   readonly body: string;
 };
 

@@ -3,7 +3,7 @@ import type { ClusterView } from '../../contract/views.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 import { parseRole, resolveRole, type RoleContext } from './roles.ts';
 
-test('roles mean brokers by what they are just now, and the seed chooses among equals', () => {
+test('resolves roles against the current view, and explains those that cannot be resolved', () => {
   const broker = (id: number) => ({ id, process: 'running' });
   const replicas = [1, 2, 3].map((brokerId) => ({ brokerId }));
   const view = {

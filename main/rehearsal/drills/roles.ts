@@ -1,5 +1,5 @@
-// Who a step means: by role, not only by id, so that a drill fits any cluster. Resolved against the cluster's view at
-// the moment when the step begins. Pure.
+// Roles identify a step's broker by function, such as "leader of orders-0", so that a drill fits any cluster. A role is
+// resolved against the cluster view when the step begins.
 
 import type { Random } from '../../runtime/runtime.ts';
 import type { ClusterView, PartitionView } from '../../contract/views.ts';
@@ -25,7 +25,7 @@ const kinds = {
   'in-sync follower': 'isrFollower',
 } as const;
 
-/** A role, or what is wrong with the text. Single words are names given with `as`. */
+/** Returns the role, or an error message. A single word is a name defined with `as`. */
 export function parseRole(text: string): Role | string {
   const words = text.trim();
   const ofPartition = partitionRole.exec(words);
@@ -76,12 +76,12 @@ export type RoleContext = {
   /** Brokers that were given a name with `as`. */
   readonly remembered: ReadonlyMap<string, number>;
   readonly random: Random;
-  /** The name in the cluster of a topic in the file. */
+  /** Maps a topic name in the file to its name in the cluster. */
   topicName(name: string): string;
   groupName(name: string): string;
 };
 
-/** The broker, or why there is none just now. */
+/** Returns the broker id, or the reason why no broker currently has the role. */
 export function resolveRole(role: Role, context: RoleContext): number | string {
   const { view, remembered } = context;
   switch (role.kind) {
@@ -140,7 +140,7 @@ function runningBrokers(view: ClusterView): number[] {
   return view.brokers.filter((broker) => broker.process === 'running').map((broker) => broker.id);
 }
 
-/** Which of several is meant is the seed's choice. */
+/** Picks one of several candidates with the seeded random generator. */
 function chooseFrom(ids: readonly number[], { random }: RoleContext): number | null {
   return ids.length === 0 ? null : (ids[random.below(ids.length)] ?? null);
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { RunClock } from './run-clock.ts';
 
-test('a run looks around while it waits, and stops waiting when looking says so', async () => {
+test('calls the poll callback while waiting, and stops waiting when it throws', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   let looks = 0;
   const clock = new RunClock(world.runtimeFor(1).clock, () => {
@@ -15,7 +15,7 @@ test('a run looks around while it waits, and stops waiting when looking says so'
   await expect(world.settle(clock.meanwhile(work))).rejects.toThrow('the run was stopped');
 });
 
-test('what does not come about in time is told from what does', async () => {
+test('until returns true when the condition is met and false on timeout', async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const clock = new RunClock(world.runtimeFor(1).clock, () => undefined);
   expect(await world.settle(clock.until(() => clock.elapsedMs >= 60, 1000))).toBe(true);

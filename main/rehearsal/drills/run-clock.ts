@@ -1,4 +1,4 @@
-// Time in a run. Whatever it waits for, it looks around meanwhile: samples go on, and an end by hand is noticed.
+// The clock of a run. Every wait calls a poll callback, so that sampling continues and an abort is noticed.
 
 import { pause } from '../../runtime/pause.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,7 +10,7 @@ export class RunClock {
   readonly #clock: Clock;
   readonly #look: () => void;
 
-  /** `look` may throw, which ends what waits. */
+  /** If the callback throws, the current wait fails with its error. */
   constructor(clock: Clock, look: () => void) {
     this.#clock = clock;
     this.#look = look;
@@ -21,7 +21,6 @@ export class RunClock {
     return this.#clock.monotonicMs();
   }
 
-  /** Since the run began. */
   get elapsedMs(): number {
     return this.nowMs - this.originMs;
   }
@@ -30,7 +29,7 @@ export class RunClock {
     await this.until(() => false, ms);
   }
 
-  /** Resolves when it is so, or `withinMs` are over: then to false. */
+  /** Resolves to true when the condition holds, or to false after `withinMs`. */
   async until(isSo: () => boolean, withinMs: number): Promise<boolean> {
     const deadlineMs = this.nowMs + withinMs;
     for (;;) {

@@ -1,5 +1,5 @@
-// The journal file of a run: one JSON value a line, so that it can be read with any tool and cut short by a crash
-// without harm. `highwater drill replay` and the Drills screen read it.
+// The file format of a saved run, read by `highwater drill replay` and the Drills screen. It has one JSON value per
+// line, so that ordinary tools can process it.
 
 import * as v from 'valibot';
 import type { DrillRunRecord } from '../../contract/drill-views.ts';
@@ -18,7 +18,7 @@ export function runToText(run: DrillRunRecord): string {
     ...steps.map((step) => ({ type: 'step', ...step })),
     ...samples.map((sample) => ({ type: 'sample', ...sample })),
     ...marks.map((mark) => ({ type: 'mark', ...mark })),
-    // Events stand in the deltas that brought them; their times count from the start of the run.
+    // Events are stored on their own lines, with times relative to the start of the run, so omit them from the deltas.
     ...deltas.map(({ atMs, delta }) => ({ type: 'delta', atMs, delta: { ...delta, events: undefined } })),
     ...events.map((event) => ({ type: 'event', event })),
     { type: 'verdict', verdict },
@@ -26,7 +26,7 @@ export function runToText(run: DrillRunRecord): string {
   return `${lines.map((line) => JSON.stringify(line)).join('\n')}\n`;
 }
 
-/** Throws ClusterError when the text is no run, naming the line. */
+/** Throws ClusterError if the text is not a valid run file. */
 export function runFromText(text: string, where: string): DrillRunRecord {
   const lists: Record<string, unknown[]> = { step: [], sample: [], mark: [], delta: [], event: [] };
   let head: Record<string, unknown> | null = null;
@@ -62,6 +62,6 @@ function parseLine(line: string, where: string, number: number): { type: string;
   }
 }
 
-/** No drill's name has a dot, so its runs can't be taken for these. */
+/** The run id of a probe trial. Drill names contain no dots, so it cannot collide with a drill's run id. */
 export const momentRunId = (probeId: string, index: number): string => `probe.${probeId}.${index}`;
 export const isMomentRun = (runId: string): boolean => runId.startsWith('probe.');

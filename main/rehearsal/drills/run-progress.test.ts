@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RunProgress } from './run-progress.ts';
 
-test('a step is told when it begins and when it has ended, and not again', () => {
+test('publishes a step when it begins and when it ends, but not afterwards', () => {
   const progress = new RunProgress();
   const index = progress.beginStep({ text: 'Kill the leader', kind: 'fault', startMs: 5 });
   expect(progress.takeNews().steps).toMatchObject([{ index: 0, outcome: 'running' }]);
@@ -10,7 +10,7 @@ test('a step is told when it begins and when it has ended, and not again', () =>
   expect(progress.takeNews().steps).toEqual([]);
 });
 
-test('a sentence that matters is not pushed out before it could be read', () => {
+test('keeps an important sentence visible for the reading time', () => {
   const progress = new RunProgress();
   progress.narrate({ sentence: 'Broker 1 leads orders-0.', weight: 3 }, 1000);
   progress.narrate({ sentence: 'Broker 2 is back.', weight: 1 }, 2000);

@@ -1,9 +1,9 @@
-// How far a run is: its steps, samples and the sentence that tells of it now. Whoever follows gets what is new.
+// The progress of a run: its steps, samples and current narration. Subscribers receive only the changes.
 
 import type { DrillProgress, DrillSample, DrillStepRecord, RunState } from '../../contract/drill-views.ts';
 import type { Told } from '../timeline/run-narrator.ts';
 
-/** What matters stays this long before something lighter may take its place: a sentence wants to be read. */
+/** A sentence stays for this long before a less important one may replace it. */
 const readingMs = 1500;
 
 export class RunProgress {
@@ -11,9 +11,9 @@ export class RunProgress {
   readonly #steps: DrillStepRecord[] = [];
   readonly #samples: DrillSample[] = [];
   #narration = '';
-  /** Of the sentence that stands there. */
+  /** The weight and time of the current narration. */
   #said = { weight: 0, atMs: -Infinity };
-  /** How many were told, and have not changed since. */
+  /** The number of steps and samples that were published and have not changed since. */
   #told = { steps: 0, samples: 0 };
 
   get steps(): readonly DrillStepRecord[] {
@@ -61,7 +61,7 @@ export class RunProgress {
     this.#told.steps = Math.min(this.#told.steps, index);
   }
 
-  /** What is new since the last call; a step that runs is told again when it has ended. */
+  /** Returns the changes since the last call. A running step is included until it has ended. */
   takeNews(): Pick<DrillProgress, 'state' | 'narration' | 'steps' | 'samples' | 'isOver'> {
     const { steps, samples } = this.#told;
     const running = this.#steps.findIndex((step) => step.outcome === 'running');

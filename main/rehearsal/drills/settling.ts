@@ -1,4 +1,4 @@
-// The end of a run: all faults end, every client finishes what it has begun, and the logs are read.
+// The last phase of a run: ends all faults, lets every client finish and reads the logs.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { readBack } from '../clients/read-back.ts';
@@ -18,10 +18,10 @@ export type SettlingOptions = {
 
 const drainMs = 30_000;
 const readBackMs = 30_000;
-/** Telemetry comes ten times a second: after this the last events are in. */
+/** Telemetry arrives ten times per second, so the last events have arrived after this delay. */
 export const lastEventsMs = 300;
 
-/** What the drill's topics hold in the end. Throws when a client can't finish or a log can't be read. */
+/** Returns the final logs of the drill's topics. Throws if a client cannot finish or a log cannot be read. */
 export async function settle(options: SettlingOptions): Promise<FinalLog[]> {
   const { plan, world, client, clients, clock } = options;
   clients.stopSending();
@@ -49,12 +49,12 @@ async function untilRead({ clients, clock }: SettlingOptions): Promise<void> {
   let quietSinceMs = clock.nowMs;
   await clock.until(() => {
     if (groups.some((group) => group.lag() > 0)) quietSinceMs = clock.nowMs;
-    // The last log ends come with telemetry.
+    // Wait for telemetry to deliver the final high watermarks.
     return clock.nowMs - quietSinceMs >= lastEventsMs;
   }, drainMs);
 }
 
-/** What is left of the inputs is copied, by a new process where none works any more. */
+/** Waits until all remaining input is copied, starting a new process where none is running. */
 async function untilCopied({ clients, clock }: SettlingOptions): Promise<void> {
   const copiers = [...clients.copiers.values()];
   for (const copier of copiers) copier.beginDrain();
@@ -63,12 +63,12 @@ async function untilCopied({ clients, clock }: SettlingOptions): Promise<void> {
 }
 
 async function restPrograms(clients: DrillClients): Promise<void> {
-  // One that never worked has nothing to finish.
+  // A program that never processed a record has nothing to finish.
   for (const program of clients.programs.values()) if (program.isWorking) await program.rest();
   await clients.stopPrograms();
 }
 
-/** The registry's own code is for drills that need it. */
+/** Imports the registry code lazily, since few drills need it. */
 async function readSchemas({ world, client, clients }: SettlingOptions): Promise<void> {
   const { registrars } = clients;
   if (registrars.size === 0) return;

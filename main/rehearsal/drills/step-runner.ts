@@ -1,4 +1,4 @@
-// Carries out the steps of a drill: finds out who is meant, acts, and waits for conditions.
+// Executes the steps of a drill: resolves roles, performs actions and waits for conditions.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -25,7 +25,7 @@ export type StepRunnerOptions = {
 
 export class StepRunner {
   readonly #options: StepRunnerOptions;
-  /** Brokers that a step has given a name. */
+  /** Broker ids by the names defined with `as`. */
   readonly #remembered = new Map<string, number>();
   #turn: Turn;
 
@@ -34,7 +34,7 @@ export class StepRunner {
     this.#turn = turnOf(options.world.view(), options.clock.originMs);
   }
 
-  /** `as`: the name by which later steps know the broker that it was done to. */
+  /** `as` is the name by which later steps can refer to this step's broker. */
   async act(action: Action, as: string | null): Promise<Done> {
     const done = await this.#carryOut(action, as);
     if (as !== null && done.brokerId !== null) this.#remembered.set(as, done.brokerId);
@@ -55,7 +55,7 @@ export class StepRunner {
         const kind = kindOf(action);
         const resolve = (role: Role): number => {
           const brokerId = this.resolve(role);
-          // Known at once: what else the step means may be "the other follower".
+          // Register the name immediately, because the same step may also refer to "the other follower".
           if (as !== null && !this.#remembered.has(as)) this.#remembered.set(as, brokerId);
           return brokerId;
         };
@@ -77,7 +77,7 @@ export class StepRunner {
     return { detail: `brokers ${ids.join(', ')}`, brokerId: null };
   }
 
-  /** Resolves with what was seen; throws when it did not come in time. */
+  /** Resolves with a description of the observed state. Throws on timeout. */
   async #wait({ wait, withinMs }: TimedWait): Promise<string> {
     const baseline = baselineOf(wait, this.#clientFacts);
     let seen = '';
@@ -90,7 +90,7 @@ export class StepRunner {
     throw new Error(`timed out after ${withinMs / 1000} s; last seen: ${seen}`);
   }
 
-  /** Throws ClusterError when nobody has the role just now. */
+  /** Throws ClusterError if no broker currently has the role. */
   resolve(role: Role): number {
     const broker = resolveRole(role, this.#roles());
     if (typeof broker === 'number') return broker;
@@ -115,7 +115,7 @@ export class StepRunner {
     registrar: (name: string) => this.#options.clients.registrars.get(name) ?? null,
   };
 
-  /** How things stand, for whoever checks conditions. */
+  /** Returns the current state, against which conditions are checked. */
   facts(baseline: Facts['baseline'] = noBaseline): Facts {
     const { clock, recording } = this.#options;
     const roles = this.#roles();

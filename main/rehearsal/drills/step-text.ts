@@ -6,7 +6,7 @@ import type { Action, Peer, TimedWait, Wait } from './drill-plan.ts';
 import { momentText } from '../timeline/probe-words.ts';
 import { roleText } from './roles.ts';
 
-/** No wait of a drill is longer than this unless it says so. */
+/** The timeout of a wait without `within`. */
 export const withinMsDefault = 30_000;
 
 export function stepText(action: Action): string {

@@ -1,4 +1,4 @@
-// What an incident was and how whoever was on call did, as text for a terminal and for reports. Pure.
+// Renders an incident's cause and the on-call response as text for terminals and reports.
 
 import { areClientsHealthy, causes, choiceText, repairs, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from '../timeline/format.ts';

@@ -1,5 +1,5 @@
-// The person on call: what they noticed, took for the cause and had repaired, each with its time. Nobody is told whether
-// it was right before the incident is closed.
+// Records what the person on call noticed, diagnosed and repaired, with timestamps. Whether a diagnosis is correct is
+// not revealed until the incident is closed.
 
 import { errorMessage } from '../../core/error-message.ts';
 import {
@@ -19,14 +19,14 @@ import { ClusterError } from '../../cluster/cluster-error.ts';
 export type OnCallOptions = {
   readonly level: OnCallView['level'];
   readonly places: IncidentTargets;
-  /** Since the start of the run. */
+  /** Returns the time since the start of the run. */
   nowMs(): number;
-  /** Into the person's lane of the timeline. */
+  /** Adds a note to the on-call lane of the timeline. */
   tell(text: string): void;
   repair(repair: RepairKind, place: string): Promise<void>;
 };
 
-/** Beyond it somebody plays with the buttons. */
+/** Further diagnoses and repairs are ignored. */
 const entriesMax = 100;
 
 export class OnCall {
@@ -61,7 +61,7 @@ export class OnCall {
     };
   }
 
-  /** Something is wrong, whatever it is. Said again: the first time counts. */
+  /** Records that the user noticed a problem. Only the first call counts. */
   notice(): void {
     this.#requireOpen();
     if (this.#noticedAtMs !== null) return;
@@ -69,7 +69,7 @@ export class OnCall {
     this.#options.tell('noticed that something is wrong');
   }
 
-  /** The last one counts. */
+  /** Records a diagnosis. The last one counts. */
   diagnose(cause: CauseKind, place: string): void {
     this.#requirePlace(causes[cause].at, place);
     this.notice();
@@ -78,7 +78,7 @@ export class OnCall {
     this.#options.tell(`says: ${choiceText(causes[cause], [place])}`);
   }
 
-  /** Resolves when it is done; whether it helped, the clients tell. */
+  /** Resolves when the repair is done, whether or not it helped. */
   async repair(repair: RepairKind, place: string): Promise<void> {
     this.#requirePlace(repairChoices[repair].at, place);
     this.notice();

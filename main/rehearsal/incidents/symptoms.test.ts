@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Symptoms } from './symptoms.ts';
 
-/** Ten looks a second; `!` is a look at which clients suffered. */
+/** Feeds one sample per character, 100 ms apart. `!` means that the clients were affected. */
 function looks(text: string): Symptoms {
   const symptoms = new Symptoms();
   [...text].forEach((sign, index) => symptoms.note(index * 100, sign !== '!'));
@@ -10,19 +10,19 @@ function looks(text: string): Symptoms {
 
 const quiet = '.'.repeat(30);
 
-test('clients suffered from the first long wait to the end of the last one', () => {
+test('reports the time from the start of the first symptom to the end of the last', () => {
   const symptoms = looks(`..........!!!!!!!...!!!!!!!!!!${quiet}`);
   expect(symptoms.feltSince(500)).toBe(1000);
   expect(symptoms.wellAgain(500)).toBe(2900);
 });
 
-test('a moment’s wait on a busy machine is no symptom', () => {
+test('ignores brief stalls', () => {
   const symptoms = looks(`.....!!....!${quiet}`);
   expect(symptoms.feltSince(0)).toBeNull();
   expect(symptoms.wellAgain(0)).toBeNull();
 });
 
-test('quiet for a second is not yet well again', () => {
+test('does not count one healthy second as a recovery', () => {
   expect(looks('!!!!!!!!!!..........').wellAgain(0)).toBeNull();
   expect(looks('!!!!!!!!!!').isSteady).toBe(false);
 });

@@ -1,9 +1,8 @@
-// When the clients of an incident suffered, from how they were at each look; and when each sign could first be read.
-// Pure.
+// Tracks the periods in which an incident's clients were affected, from periodic health samples.
 
-/** A busy machine makes clients wait for a moment, too: shorter is no symptom. */
+/** Shorter stalls are not symptoms, since a busy machine causes them too. */
 const leastMs = 400;
-/** Quiet for less is not yet over. */
+/** The clients must stay healthy for this long to count as recovered. */
 const steadyMs = 2500;
 
 type Span = { readonly fromMs: number; toMs: number };
@@ -21,18 +20,18 @@ export class Symptoms {
     this.#lastMs = nowMs;
   }
 
-  /** When it was first felt after this moment; null: never. */
+  /** Returns the start of the first symptom that lasted until `sinceMs` or later, or null. */
   feltSince(sinceMs: number): number | null {
     return this.#felt(sinceMs)[0]?.fromMs ?? null;
   }
 
-  /** From when on the clients have been well for good; null: they never suffered, or still do. */
+  /** Returns the end of the last symptom, or null if the clients were never affected or have not recovered. */
   wellAgain(sinceMs: number): number | null {
     const last = this.#felt(sinceMs).at(-1);
     return last === undefined || !this.isSteady ? null : last.toMs;
   }
 
-  /** Well, and not only for a moment. */
+  /** Whether the clients have been healthy for at least `steadyMs`. */
   get isSteady(): boolean {
     return this.#isWell && this.#lastMs - (this.#spans.at(-1)?.toMs ?? -Infinity) >= steadyMs;
   }

@@ -7,7 +7,7 @@ const event = (entry: JournalEntry): JournalEvent => {
   return { id: 'supervisor:1', source: 'supervisor', sequence: 1, wallMs: 0, monotonicMs: 0, cause: null, entry };
 };
 
-/** A cluster of three as its supervisor knows it; the verbs change it and are written into its journal. */
+/** A fake three-broker cluster whose control methods update its view and journal. */
 function cluster() {
   const processes = new Map<number, BrokerView['process']>([1, 2, 3].map((id) => [id, 'running']));
   const events: JournalEvent[] = [];
@@ -40,7 +40,7 @@ function cluster() {
 
 const cut = (brokerId: number): Fault => ({ kind: 'cut', brokerId, peer: 'clients', direction: 'both' });
 
-test('what an incident does is hidden until it is over; what the person does is not', async () => {
+test("hides an incident's faults until it is lifted, but shows the user's own", async () => {
   const { control, view, veil } = cluster();
   await veil.over(control).addFault(cut(1));
   await control.addFault(cut(2));
@@ -52,7 +52,7 @@ test('what an incident does is hidden until it is over; what the person does is 
   expect(veil.lift()).toBe(false);
 });
 
-test('a broker that hangs is a process that runs and gives no figures', async () => {
+test('shows a frozen broker as running without metrics', async () => {
   const { control, view, veil } = cluster();
   await veil.over(control).pause(3);
   const told = veil.view(view());
@@ -62,7 +62,7 @@ test('a broker that hangs is a process that runs and gives no figures', async ()
   expect(told.brokers[0]).toMatchObject({ process: 'running', cpuShare: 0.1 });
 });
 
-test('a killed broker has crashed, for all that its machine shows', async () => {
+test('shows a killed broker as crashed', async () => {
   const { control, view, veil, events } = cluster();
   await veil.over(control).kill(2);
   events.push(event({ kind: 'process.exited', brokerId: 2, pid: 2, signal: 'SIGKILL', code: null, wanted: true }));
@@ -72,7 +72,7 @@ test('a killed broker has crashed, for all that its machine shows', async () => 
   expect(told.events.map(({ entry }) => entry)).toMatchObject([{ kind: 'process.exited', wanted: false }]);
 });
 
-test('a broker that was started again is one like others: what is done to it then is told', async () => {
+test('stops filtering a broker once it has been restarted', async () => {
   const { control, view, veil, processes } = cluster();
   await veil.over(control).kill(2);
   processes.set(2, 'running');
@@ -82,7 +82,7 @@ test('a broker that was started again is one like others: what is done to it the
   expect(veil.delta({ number: 2, events: view().events.slice(-1) }).events).toHaveLength(1);
 });
 
-test('a frozen client does not say so', () => {
+test('removes the marks of a frozen client', () => {
   const said = { atMs: 1, client: 'refunder', text: '', count: 1, untilMs: 1 };
   const marks = ownWords([
     { ...said, kind: 'error' },

@@ -1,6 +1,6 @@
-// Between the cluster and whoever looks at it while an incident runs: screens and commands are told what a real cluster
-// would show, and not what was done to it in secret. What the brokers say of themselves and of each other passes as it
-// is; what only the supervisor can know does not. Lifted when the incident is over.
+// Filters the cluster view during an incident, so that screens and commands show only what an operator of a real
+// cluster would see. Everything that brokers report passes unchanged. Injected faults and signals, which only the
+// supervisor knows about, are hidden until `lift` is called.
 
 import type { ClientMark } from '../../contract/drill-views.ts';
 import type { ActiveFault, BrokerView, ClusterDelta, ClusterView, Fault, JournalEvent } from '../../contract/views.ts';
@@ -9,13 +9,13 @@ import type { ClusterControl } from '../../cluster/supervisor/cluster-control.ts
 type Deed = 'paused' | 'killed' | 'stopped';
 type Process = { readonly id: number; readonly state: BrokerView['process'] };
 
-/** Each deed's own event; what a person does to the same broker afterwards has others, or is told. */
+/** The journal event that would reveal each hidden action. */
 const eventOf = { paused: 'process.paused', killed: 'process.killed', stopped: 'process.stopping' } as const;
 
 export class Veil {
-  /** As the supervisor has them. */
+  /** Returns the true process states from the supervisor. */
   readonly #processes: () => readonly Process[];
-  /** By identity: the journal and the list of faults hold the same objects. */
+  /** Compared by identity, since the journal and the fault list hold the same objects. */
   readonly #faults = new Set<Fault>();
   readonly #brokers = new Map<number, Deed>();
 
@@ -23,7 +23,7 @@ export class Veil {
     this.#processes = processes;
   }
 
-  /** The verbs; what is done by them stays secret until `lift`. */
+  /** Wraps `control` so that the faults made through it stay hidden until `lift`. */
   over(control: ClusterControl): ClusterControl {
     return {
       start: (id) => control.start(id),
@@ -48,7 +48,7 @@ export class Veil {
     return brokerId;
   }
 
-  /** False when there was nothing to hide. */
+  /** Stops hiding. Returns false if nothing was hidden. */
   lift(): boolean {
     const hid = !this.#isNothing;
     this.#faults.clear();
@@ -76,19 +76,19 @@ export class Veil {
       ...(brokers === undefined ? {} : { brokers: brokers.map((broker) => this.broker(broker)) }),
       ...(events === undefined ? {} : { events: events.flatMap((event) => this.#event(event)) }),
     };
-    // Started or thawed by whoever is on call: from here on it is a broker like others.
+    // Stop filtering a broker once it has been started or resumed.
     for (const { entry } of events ?? []) {
       if (entry.kind === 'process.started' || entry.kind === 'process.resumed') this.#brokers.delete(entry.brokerId);
     }
     return told;
   }
 
-  /** Those that a person knows of: its own. */
+  /** Removes the incident's faults, leaving those that the user injected. */
   faults(faults: readonly ActiveFault[]): readonly ActiveFault[] {
     return faults.filter(({ fault }) => !this.#faults.has(fault));
   }
 
-  /** A machine shows whether a process is there and how it ended, not who did what to it; one that hangs gives no figures. */
+  /** Shows a secretly frozen broker as running without metrics, and a secretly killed or stopped one as crashed. */
   broker<Shown extends Pick<BrokerView, 'id' | 'process'>>(broker: Shown): Shown {
     const deed = this.#brokers.get(broker.id);
     if (deed === 'paused' && broker.process === 'paused') return { ...broker, process: 'running', ...noFigures };
@@ -98,7 +98,7 @@ export class Veil {
     return broker;
   }
 
-  /** Whether all processes are there, as far as a machine shows it. */
+  /** Reports `ready` instead of `degraded` if all brokers appear to be running. */
   state(state: ClusterView['state']): ClusterView['state'] {
     if (state !== 'degraded') return state;
     const isThere = ({ id, state: process }: Process) => this.broker({ id, process }).process === 'running';
@@ -139,7 +139,7 @@ const noFigures = {
   messagesInPerSecond: 0,
 };
 
-/** What clients can say of themselves: who is frozen does not log it. */
+/** Removes the marks that a real client could not log, such as being frozen. */
 export function ownWords(marks: readonly ClientMark[]): readonly ClientMark[] {
   return marks.filter(({ kind }) => kind !== 'frozen');
 }

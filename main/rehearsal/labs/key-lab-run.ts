@@ -1,5 +1,6 @@
-// One run of the key-skew lab on a real cluster: a topic and a group of its own, a stream of keys, consumers of limited
-// speed; cures while it goes on; figures twice a second; everything removed in the end. Knows the cluster by the wire only.
+// One run of the key-skew lab on a real cluster, using only the Kafka protocol. It creates a topic and a group, sends a
+// key stream to rate-limited consumers, applies the user's fixes, samples twice per second and finally removes
+// everything.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { KeyLabChange, KeyLabRunView, KeyLabSample, KeyLabSetup, Layout } from '../../contract/lab-views.ts';
@@ -28,9 +29,9 @@ const groupId = topic;
 const sampleMs = 500;
 const ratesMs = 2000;
 const readyMs = 20_000;
-/** A run that nobody ends. */
+/** A run ends automatically after this time. */
 const runMsMax = 600_000;
-/** Seen to be calm before it ends by itself. */
+/** A run ends this long after its lag has drained. */
 const calmMs = 4000;
 const sessionTimeoutMs = 6000;
 
@@ -42,7 +43,7 @@ export class KeyLabRun {
   readonly #beganMs: number;
   readonly #acknowledged = new Map<number, number>();
   readonly #logEnds = new Map<number, number>();
-  /** Records worked through, by member and by partition. */
+  /** The number of processed records per member. */
   readonly #worked = new Map<string, number>();
   readonly #positions = new Map<number, number>();
   readonly #arriving = new Rates(ratesMs);
@@ -52,7 +53,7 @@ export class KeyLabRun {
   #state: KeyLabRunView['state'] = 'preparing';
   #samples: readonly KeyLabSample[] = [];
   #changes: readonly KeyLabChange[] = [];
-  /** As last measured: what is seen when the clients are gone. */
+  /** The last measurement, which stays visible after the clients have stopped. */
   #measured: Pick<KeyLabRunView, 'partitions' | 'members'> = { partitions: [], members: [] };
   #failed = 0;
   #maxLag = 0;
@@ -91,12 +92,12 @@ export class KeyLabRun {
     });
   }
 
-  /** From the beginning. */
+  /** Returns the view with all samples since the start. */
   view(): KeyLabRunView {
     return this.#view(this.#samples);
   }
 
-  /** Resolves when it is over and nothing is left of it; what went wrong is in the view. */
+  /** Resolves after the run has ended and cleaned up. Errors are reported in the view. */
   async run(): Promise<void> {
     try {
       await this.#prepare();
@@ -121,7 +122,7 @@ export class KeyLabRun {
     if (this.#state === 'running' || this.#state === 'preparing') this.#state = 'ending';
   }
 
-  /** Applies a cure; throws ClusterError for one that Kafka can't do. */
+  /** Applies a new layout. Throws ClusterError if it has fewer partitions, which Kafka does not support. */
   async change(layout: Layout): Promise<void> {
     if (this.#state !== 'running') throw new ClusterError('NOT_RUNNING', 'the lab is not running', 'start it first');
     if (layout.partitions < this.#layout.partitions) {
@@ -193,7 +194,7 @@ export class KeyLabRun {
     const lag = this.#lagOf(() => true);
     this.#maxLag = Math.max(this.#maxLag, lag);
     this.#changes = [...this.#changes, { atMs: this.#elapsedMs, layout, lag, drainedMs: null }];
-    // The application is deployed anew: it has other keys, or knows the new partitions.
+    // Restart the producer, like a redeployment, so that it uses the new keys and partitions.
     await this.#producer?.stop();
     await this.#startProducer();
   }
@@ -215,14 +216,12 @@ export class KeyLabRun {
     this.#client.close();
   }
 
-  // ── figures ──
-
   get #elapsedMs(): number {
     return Math.round(this.#options.runtime.clock.monotonicMs() - this.#beganMs);
   }
 
   async #sample(): Promise<void> {
-    // The lab counts and judges nothing: what clients were told is not kept.
+    // The lab computes no verdict, so discard the client history.
     this.#history.length = 0;
     for (const { partition, nextOffset, owner } of this.#group.readings()) {
       const more = nextOffset - (this.#positions.get(partition) ?? 0);
@@ -240,7 +239,7 @@ export class KeyLabRun {
     );
     const sample: KeyLabSample = { atMs, lag, lagByMember };
     this.#samples = [...this.#samples, sample];
-    // Leaders move; without an answer the last ones stay.
+    // Refresh the leaders. If that fails, keep the last known ones.
     await this.#client.refresh([topic]).catch(() => undefined);
     this.#measure();
     this.#tell([sample]);
@@ -257,7 +256,7 @@ export class KeyLabRun {
     return Math.max(0, (this.#logEnds.get(partition) ?? 0) - nextOffset);
   }
 
-  /** Drained: the lag is below one second of records, and was above it when the fix was applied. */
+  /** Marks the last fix as drained once the lag falls from above one second's worth of records to below it. */
   #noteDrained(atMs: number, lag: number): void {
     const { perSecond } = this.#options.setup;
     const last = this.#changes.at(-1);

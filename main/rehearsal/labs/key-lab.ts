@@ -1,4 +1,4 @@
-// The key-skew lab for the screens: one run at a time, and the last one's figures.
+// Implements the key-skew lab's endpoints. Allows one run at a time and keeps the figures of the last.
 
 import type { EndpointHandlers } from '../../contract/host.ts';
 import type { KeyLabRunView } from '../../contract/lab-views.ts';
@@ -10,7 +10,7 @@ type LabEndpoint = Extract<keyof EndpointHandlers, `labs.${string}Keys` | 'labs.
 export class KeyLab {
   readonly #options: Omit<KeyLabRunOptions, 'setup'>;
   #run: KeyLabRun | null = null;
-  /** Null when none runs. */
+  /** Null while no run is active. */
   #done: Promise<void> | null = null;
 
   constructor(options: Omit<KeyLabRunOptions, 'setup'>) {
@@ -38,7 +38,7 @@ export class KeyLab {
     };
   }
 
-  /** Ends what runs; resolves when nothing is left of it. */
+  /** Ends the current run and resolves after its cleanup. */
   async stop(): Promise<void> {
     this.#run?.end();
     await this.#done;

@@ -1,4 +1,4 @@
-// What a lab changes in the cluster over the wire, beyond what drills do: more partitions, and everything gone in the end.
+// Admin requests that labs need in addition to those of drills: adding partitions and cleaning up.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { requireOk } from '../../cluster/cluster-error.ts';
@@ -23,7 +23,9 @@ export async function removeTopic(client: ClusterClient, name: string): Promise<
   requireGone(answer.responses[0]?.errorCode, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
-/** Members that were not heard when they left go with their session: until then it is tried again. */
+/**
+ * Retries while the group is not empty, since members whose leave request was lost remain until their session expires.
+ */
 export async function removeGroup(
   client: ClusterClient,
   clock: Clock,
@@ -43,7 +45,7 @@ export async function removeGroup(
   }
 }
 
-/** What was never there is gone, too. */
+/** Treats the `absent` error code as success. */
 function requireGone(errorCode: number | undefined, absent: number): void {
   if (errorCode !== absent) requireOk(errorCode);
 }

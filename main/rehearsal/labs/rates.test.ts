@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Rates } from './rates.ts';
 
-test('a rate is what a counter grew by within the window', () => {
+test("computes the rate from a counter's growth within the window", () => {
   const rates = new Rates(2000);
   expect(rates.perSecond('a')).toBe(0);
   rates.add(0, new Map([['a', 0]]));

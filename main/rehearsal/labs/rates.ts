@@ -1,4 +1,4 @@
-// How much a few counters grew over the last seconds. Pure.
+// Computes per-second rates of counters over a sliding window.
 
 type Reading = { readonly atMs: number; readonly counts: ReadonlyMap<string | number, number> };
 

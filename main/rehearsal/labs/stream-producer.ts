@@ -1,5 +1,5 @@
-// Sends a stream of keys at a steady rate, with the settings of a Java producer that sets none, and tells where each
-// record went.
+// Sends a key stream at a steady rate with the Java producer's default settings, and reports the partition and offset
+// of each record.
 
 import type { KeyLabSetup, Layout } from '../../contract/lab-views.ts';
 import { sentKeys } from './models/key-load.ts';
@@ -16,7 +16,7 @@ export type StreamProducerOptions = {
   readonly topic: string;
   readonly setup: KeyLabSetup;
   readonly layout: Layout;
-  /** Null: it was given up. */
+  /** `offset` is null if the record failed. */
   settled(partition: number, offset: number | null): void;
 };
 
@@ -48,7 +48,7 @@ export class StreamProducer {
     this.#tick();
   }
 
-  /** What was sent is settled after this. */
+  /** Resolves when every sent record is acknowledged or has failed. */
   async stop(): Promise<void> {
     this.#timer?.cancel();
     this.#timer = null;
@@ -59,7 +59,7 @@ export class StreamProducer {
     const { runtime, topic, setup, settled } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     this.#timer = runtime.clock.at(nowMs + tickMs, () => this.#tick());
-    // A process that stood still for a while does not catch up in one burst.
+    // After a stall, catch up on at most one second of records.
     this.#owed += (setup.perSecond * Math.min(nowMs - this.#lastTickMs, 1000)) / 1000;
     this.#lastTickMs = nowMs;
     for (; this.#owed >= 1; this.#owed -= 1) {

@@ -1,4 +1,4 @@
-// Latencies of a measurement, up to a limit.
+// Collects a bounded number of latencies and computes their percentiles.
 
 const latenciesMax = 200_000;
 

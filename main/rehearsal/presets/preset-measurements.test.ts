@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { turnsOf } from './preset-measurements.ts';
 import { medianOf } from './preset-trial.ts';
 
-test('in every round another preset begins, and each has its turn', () => {
+test('rotates the order of the presets in every round', () => {
   const presets = ['a', 'b', 'c'];
   expect([1, 2, 3, 4].map((round) => turnsOf(presets, round).join(''))).toEqual(['abc', 'bca', 'cab', 'abc']);
 });
 
-test('one disturbed round does not move the figure', () => {
+test('the median ignores one disturbed round', () => {
   expect(medianOf([190_000, 56_000, 180_000])).toBe(180_000);
   expect(medianOf([10, 20])).toBe(15);
 });

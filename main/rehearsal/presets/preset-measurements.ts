@@ -1,4 +1,4 @@
-// Measures presets at a person's request, in rounds in which they take turns, and keeps the newest result of each.
+// Measures producer presets on request, interleaved in rounds, and keeps the latest result of each.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type { MeasurementView, PresetView, TrialPhase, TrialResult } from '../../contract/producer-views.ts';
@@ -31,7 +31,7 @@ type ProducerHandlers = Pick<
 >;
 
 const defaultSeconds = 3;
-/** A phase of so many seconds is cut into as many parts. */
+/** The measuring time of each phase is divided among this many rounds. */
 const rounds = 3;
 const roundMsMin = 300;
 
@@ -62,7 +62,7 @@ export class PresetMeasurements {
     };
   }
 
-  /** Ends what is being measured after its current phase; its broker is started again first. */
+  /** Cancels the measurement after its current phase. A killed broker is restarted first. */
   stop(): void {
     this.#waiting = [];
     this.#abort?.abort();
@@ -114,7 +114,7 @@ export class PresetMeasurements {
           ...how,
         });
       });
-      /** Each in its turn, until somebody cancels. */
+      /** Runs `act` for each trial in order, unless the measurement is cancelled. */
       const inTurn = async (order: readonly PresetTrial[], act: (trial: PresetTrial) => Promise<void>) => {
         this.#waiting = order.map(({ preset }) => preset);
         for (const trial of order) {
@@ -159,7 +159,7 @@ export class PresetMeasurements {
   }
 }
 
-/** Another one begins each round: whoever comes after a heavy neighbour does so once, not always. */
+/** Rotates the order for each round, so that no preset is always measured first or last. */
 export function turnsOf<T>(all: readonly T[], round: number): readonly T[] {
   const from = (round - 1) % Math.max(1, all.length);
   return [...all.slice(from), ...all.slice(0, from)];

@@ -1,5 +1,5 @@
-// Measures a producer preset on a running cluster: in rounds as fast as it goes and at a steady rate for latency, then, if
-// asked for, with the busiest leader killed and everything read back and counted. Nothing is estimated.
+// Measures a producer preset on a running cluster: throughput at full speed and latency at a steady rate. Optionally,
+// it also kills the busiest leader and then reads back and counts every record.
 
 import type { TrialPhase, TrialResult, TrialRound } from '../../contract/producer-views.ts';
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -24,20 +24,20 @@ export type TrialOptions = TrialLoadOptions & {
 };
 
 const warmUpMs = 700;
-/** Each round has a producer of its own, whose connections must be open first. */
+/** Unmeasured time in which each round's new producer opens its connections. */
 const connectedMs = 150;
 const latencyRatePerSecond = 1000;
 const killRatePerSecond = 10_000;
-/** How long the killed broker stays away. */
+/** How long the killed broker stays down. */
 const downMs = 3000;
 const recordsMax = 4_000_000;
 const adminTimeoutMs = 10_000;
 const settleTimeoutMs = 60_000;
 
-/** Counters that grow over all rounds. */
+/** Counters that are summed over all rounds. */
 const summed = ['acknowledged', 'batches', 'requests', 'uncompressedBytes', 'compressedBytes'] as const;
 
-/** One preset on a topic of its own. It is measured in rounds, so that several presets can take turns. */
+/** Measures one preset on its own topic. The work is split into rounds, so that presets can be interleaved. */
 export class PresetTrial {
   readonly #options: TrialOptions;
   readonly #topic: string;
@@ -55,7 +55,7 @@ export class PresetTrial {
     return this.#options.preset;
   }
 
-  /** Makes the topic and sends without measuring: the first records pay for compiling code and opening connections. */
+  /** Creates the topic and sends unmeasured records, which absorb the cost of JIT compilation and connection setup. */
   async warmUp(): Promise<void> {
     this.#options.onPhase('warm-up');
     const { client, runtime, replicationFactor } = this.#options;
@@ -78,7 +78,7 @@ export class PresetTrial {
     if (!this.#options.signal.aborted) this.#kill = kill;
   }
 
-  /** Of the rounds so far; null before the first has ended. */
+  /** Returns the result of the rounds so far, or null before the first has ended. */
   result(): TrialResult | null {
     if (this.#rounds.length === 0) return null;
     const { preset, recordBytes, replicationFactor } = this.#options;
@@ -104,7 +104,7 @@ export class PresetTrial {
     };
   }
 
-  /** Takes the topic away again. */
+  /** Deletes the trial's topic. */
   close(): Promise<void> {
     return deleteTrialTopic(this.#options.client, this.#topic);
   }
@@ -138,7 +138,7 @@ export function medianOf(values: readonly number[]): number {
   return ((sorted[(sorted.length - 1) >> 1] ?? 0) + (sorted[sorted.length >> 1] ?? 0)) / 2;
 }
 
-/** On a topic of its own, so that every record in it is of this run. */
+/** Kills a leader under load. Uses a fresh topic, so that all its records belong to this run. */
 async function measureKill(options: TrialOptions): Promise<NonNullable<TrialResult['kill']>> {
   options.onPhase('kill');
   const { client, control, runtime, replicationFactor } = options;
@@ -171,14 +171,14 @@ async function measureKill(options: TrialOptions): Promise<NonNullable<TrialResu
 function busiestLeader(client: ClusterClient, topic: string): number {
   const counts = new Map<number, number>();
   for (const { leader } of client.topic(topic)?.partitions ?? []) counts.set(leader, (counts.get(leader) ?? 0) + 1);
-  // The active controller stays: its loss is another experiment.
+  // Avoid the active controller, since a controller failover would distort the result.
   const ranked = [...counts].sort((a, b) => b[1] - a[1]);
   const victim = ranked.find(([id]) => id !== client.controllerId) ?? ranked[0];
   if (victim === undefined) throw new ClusterError('NO_LEADER', `${topic} has no leader to kill`);
   return victim[0];
 }
 
-/** The killed broker came back without leaders: the cluster is left as it was found. */
+/** Restores the preferred leaders, because the killed broker leads no partitions after its restart. */
 async function electPreferred(client: ClusterClient): Promise<void> {
   const body = { electionType: 0, topicPartitions: null, timeoutMs: adminTimeoutMs };
   await client.sendToAny(electLeadersApi, body, adminTimeoutMs).catch(() => undefined);

@@ -1,5 +1,5 @@
-// The records of a measurement: made orders of a given size, sent by one producer as fast as it takes them or at a steady rate.
-// Notes latencies, silences and, with a ledger, the fate of each record.
+// The load of a measurement: one producer sends synthetic orders of a given size, at full speed or at a steady rate.
+// Records latencies, gaps between acknowledgements and, with a ledger, the outcome of each record.
 
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
 import { pause } from '../../runtime/pause.ts';
@@ -17,7 +17,7 @@ export type TrialLoadOptions = {
   readonly signal: AbortSignal;
 };
 
-/** What is noted of each record; null: nothing. */
+/** Optional recorders for each record's latency and outcome. */
 export type Notes = { readonly latencies?: LatencySample; readonly ledger?: RecordLedger };
 
 const tickMs = 5;
@@ -35,9 +35,9 @@ export class TrialLoad {
   readonly #ledger: RecordLedger | null;
   readonly #filler: string;
   #sent = 0;
-  /** By partition. */
+  /** The time of each partition's last acknowledgement. */
   readonly #lastAckMs: number[] = [];
-  /** Times in which a partition acknowledged nothing. */
+  /** Periods in which a partition acknowledged nothing. */
   readonly #gaps: { readonly fromMs: number; readonly ms: number }[] = [];
 
   private constructor(options: TrialLoadOptions, topic: string, notes: Notes) {
@@ -51,14 +51,14 @@ export class TrialLoad {
     this.producer = new ClientProducer({ runtime, bootstrap, clientId: `trial-${preset.name}`, settings });
   }
 
-  /** Resolves when its producer knows the topic. */
+  /** Resolves when the producer has the topic's metadata. */
   static async start(options: TrialLoadOptions, topic: string, notes: Notes = {}): Promise<TrialLoad> {
     const load = new TrialLoad(options, topic, notes);
     await load.producer.start([topic]);
     return load;
   }
 
-  /** Sends as fast as the producer takes records; returns how long it took until all were answered. */
+  /** Sends as fast as the producer accepts records, and returns the time until all have completed. */
   async sendAtFullSpeed(forMs: number): Promise<number> {
     const { runtime, signal } = this.#options;
     const { clock } = runtime;
@@ -73,7 +73,7 @@ export class TrialLoad {
     return clock.monotonicMs() - beganMs;
   }
 
-  /** Sends at a steady rate until a time; what the producer has no room for is not made up later. */
+  /** Sends at a steady rate until `untilMs`. Records that do not fit in the producer's buffer are skipped. */
   async sendAtRate(perSecond: number, untilMs: number): Promise<void> {
     const { runtime, signal } = this.#options;
     const { clock } = runtime;
@@ -95,7 +95,7 @@ export class TrialLoad {
     return this.#gaps.reduce((most, gap) => (gap.fromMs + gap.ms >= fromMs ? Math.max(most, gap.ms) : most), 0);
   }
 
-  /** One record without a key. False when the producer has no room. */
+  /** Sends one record without a key. Returns false if the producer's buffer is full. */
   #send(): boolean {
     const { clock } = this.#options.runtime;
     if (this.#ledger?.isFull === true) return true;
@@ -128,7 +128,7 @@ export class TrialLoad {
   }
 }
 
-/** The rest of an order in JSON, so that a value has `recordBytes` and compresses as such data does. */
+/** Returns the remainder of a JSON order, padded so that the value has `recordBytes` and compresses realistically. */
 function orderFiller(recordBytes: number): string {
   const head = ',"customer":"customer-417","items":[{"sku":"HW-1042","quantity":2,"cents":1299}],"note":"';
   const missing = recordBytes - numberAt - numberDigits - 1 - head.length - 2;
@@ -136,7 +136,7 @@ function orderFiller(recordBytes: number): string {
   return `${head}${words.repeat(Math.ceil(Math.max(0, missing) / words.length)).slice(0, Math.max(0, missing))}"}`;
 }
 
-/** Which record of a load it is; −1: none. */
+/** Returns the record number stored in a value, or −1 for a null value. */
 export function numberOf(value: Buffer | null): number {
   return value === null ? -1 : Number(value.toString('latin1', numberAt, numberAt + numberDigits));
 }

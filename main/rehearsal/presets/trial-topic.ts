@@ -1,4 +1,4 @@
-// The topic of a measurement: made for it, with leaders, and taken away again.
+// Creates and deletes the topic of a measurement.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -50,7 +50,7 @@ export async function createTrialTopic(
   throw new ClusterError('NO_LEADER', `${name} got no leaders`);
 }
 
-/** Also of a trial that was cut short; a topic that is not there is fine. */
+/** Ignores errors, so it is safe to call for an interrupted trial or a missing topic. */
 export async function deleteTrialTopic(client: ClusterClient, name: string): Promise<void> {
   await client
     .sendToAny(deleteTopicsApi, { topics: [{ name }], timeoutMs: adminTimeoutMs }, adminTimeoutMs)

@@ -1,4 +1,4 @@
-// Causes in words, each with what mends it in the client library that the program uses. Pure.
+// Explains each cause that a probe can find, with a fix for the program's client library.
 
 import type { Finding } from '../../contract/probe-views.ts';
 
@@ -142,7 +142,7 @@ function libraryOf(clients: readonly string[]): Library {
   return names.includes('kafka-python') ? 'kafka-python' : 'other';
 }
 
-/** `killed after …` as the beginning of a sentence. */
+/** Turns a moment's description, such as `killed after …`, into the start of a sentence. */
 function sentence(when: string): string {
   return when.startsWith('killed') ? `The program was ${when}` : when.charAt(0).toUpperCase() + when.slice(1);
 }

@@ -35,7 +35,7 @@ const lost = (moment: Moment, change: Partial<Evidence>) =>
 const twice = (moment: Moment, change: Partial<Evidence>) =>
   causeOf({ moment, stoodStill: false, lost: [], twice: [fate(5, 2)] }, evidence(change));
 
-test('the habit is read from most records: one commit that is a moment early does not decide', () => {
+test('habitOf decides by the majority of records, so one early commit does not change the result', () => {
   const records = [fed(0), fed(1), fed(2)];
   const copies = new Map([
     ['r0', [copy(10)]],
@@ -50,25 +50,25 @@ test('the habit is read from most records: one commit that is a moment early doe
   expect(habitOf(records, copies, [commit(12, 1, true)], 'orders')).toBe('in transactions');
 });
 
-test('a record that was committed when its program died is lost by committing first', () => {
+test('attributes the loss of a record committed before the kill to commits-first', () => {
   expect(lost(killed, { commits: [commit(99, 6), commit(400, 9)] })).toBe('commits-first');
 });
 
-test('one that nobody had committed, in a partition without commits, was skipped at the next start', () => {
+test('attributes a loss in a partition without earlier commits to starts-at-end', () => {
   expect(lost(killed, { commits: [commit(400, 9)] })).toBe('starts-at-end');
 });
 
-test('what the evidence does not show is not claimed', () => {
+test('reports unknown-loss when the commits do not explain a loss', () => {
   expect(lost(killed, { commits: [] })).toBe('unknown-loss');
   expect(lost(killed, { commits: [commit(50, 3), commit(400, 9)] })).toBe('unknown-loss');
 });
 
-test('a program that lives on and commits a record whose write failed goes on after errors', () => {
+test('attributes a commit after a failed write to goes-on-after-errors', () => {
   const failing: Moment = { disturbance: 'refuse', api: 'Produce', when: 'before' };
   expect(lost(failing, { commits: [commit(12_000, 6)] })).toBe('goes-on-after-errors');
 });
 
-test('a result that stands there twice after a lost answer tells whether its producer is idempotent', () => {
+test('attributes duplicates to not-idempotent after a lost response, and to two-writes after a kill', () => {
   const answerLost: Moment = { disturbance: 'drop', api: 'Produce', when: 'after' };
   expect(twice(answerLost, { copies: new Map([['r5', [copy(1, -1), copy(2, -1)]]]) })).toBe('not-idempotent');
   expect(twice(killed, { copies: new Map([['r5', [copy(1), copy(2)]]]) })).toBe('two-writes');

@@ -1,5 +1,5 @@
-// Why a program broke its promise at a moment: from when it committed and when it wrote, as the brokers saw it. What the
-// evidence does not show is not claimed. Pure.
+// Determines why a program violated its delivery guarantee, from the times of its commits and writes as the brokers saw
+// them. A loss that the evidence does not explain is reported as unknown.
 
 import type { Finding, Moment, MomentResult, RecordFate } from '../../contract/probe-views.ts';
 import type { Commit } from '../program/conversation.ts';
@@ -8,7 +8,7 @@ import { momentText } from '../timeline/probe-words.ts';
 import type { FedRecord } from '../program/record-feed.ts';
 import type { Copy } from '../program/results.ts';
 
-/** How the program orders its two writes while nothing disturbs it. */
+/** The order in which the undisturbed program writes results and commits offsets. */
 export type Habit = 'commits first' | 'writes first' | 'in transactions' | 'never commits';
 
 export type Evidence = {
@@ -16,11 +16,11 @@ export type Evidence = {
   readonly from: string;
   readonly commits: readonly Commit[];
   readonly copies: ReadonlyMap<string, readonly Copy[]>;
-  /** Wall clock: until when the program lived, or when the request was caught. */
+  /** The wall-clock time at which the program was killed, or otherwise at which the request was caught. */
   readonly lastMs: number;
 };
 
-/** Copies have whole milliseconds. */
+/** Record timestamps have a resolution of one millisecond. */
 const clockGrainMs = 1;
 
 export function habitOf(
@@ -42,7 +42,7 @@ export function habitOf(
   return first > after ? 'commits first' : 'writes first';
 }
 
-/** The first one that says that the record is done. */
+/** Returns the first commit beyond the given offset, or null. */
 export function coveringCommit(
   commits: readonly Commit[],
   topic: string,
@@ -87,7 +87,7 @@ function hasDied({ disturbance }: Moment): boolean {
   return disturbance === 'kill';
 }
 
-/** One for each cause; what costs most moments first. */
+/** Returns one finding per cause, starting with the one that affects the most moments. */
 export function findingsOf(moments: readonly MomentResult[], clients: readonly string[]): readonly Finding[] {
   const byCause = new Map<CauseName, number[]>();
   moments.forEach(({ outcome, cause }, index) => {

@@ -72,7 +72,7 @@ const report: ProbeReport = {
   ],
 };
 
-test('the clearest case is a drill file that is read as it was meant', () => {
+test('saves the first finding as a valid drill file that repeats its moment', () => {
   const drill = planDrill(foundDrill(report, plan, 2) ?? '', 'found.yaml');
   expect(drill.programs).toEqual([plan]);
   expect(drill.steps.map(({ action }) => action)).toEqual([
@@ -87,7 +87,7 @@ test('the clearest case is a drill file that is read as it was meant', () => {
   expect(foundDrill({ ...report, findings: [] }, plan, 2)).toBeNull();
 });
 
-test('reports name the finding, the change, what was lost and what was not tried', () => {
+test('text and HTML reports include the finding, the fix, the losses and the untried moments', () => {
   const text = reportText(report);
   const html = probeHtml(report);
   for (const each of [text, html]) {

@@ -1,4 +1,4 @@
-// The case that broke a program as a drill file: the regression test for the program. Pure.
+// Converts a moment that broke a program into a drill file, which serves as the program's regression test.
 
 import { stringify } from 'yaml';
 import type { DeliveryGuarantee, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
@@ -11,13 +11,13 @@ export const promisedBounds: Readonly<Record<DeliveryGuarantee, Readonly<Record<
   'at-most-once': { recordsTwice: 0, standstills: 0 },
 };
 
-/** The clearest case of the first finding; null: nothing was found. */
+/** Returns the drill for the first moment of the first finding, or null if there are no findings. */
 export function foundDrill(report: ProbeReport, plan: ProgramPlan, partitions: number): string | null {
   const first = report.findings[0]?.moments[0];
   return first === undefined ? null : momentDrill(report, plan, partitions, first);
 }
 
-/** One moment of the report; null: there is none at that place. */
+/** Returns the drill for the moment at `index`, or null if there is none. */
 export function momentDrill(report: ProbeReport, plan: ProgramPlan, partitions: number, index: number): string | null {
   const found = report.moments[index];
   if (found === undefined) return null;

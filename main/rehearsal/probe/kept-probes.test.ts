@@ -6,7 +6,7 @@ import { KeptProbes } from './kept-probes.ts';
 import { momentRunId } from '../drills/run-file.ts';
 import { programPlan } from '../program/program-plan.ts';
 
-test('the last ten are kept with their runs; files of others stay', () => {
+test('keeps the last ten probes with their runs, and leaves foreign files alone', () => {
   const { disk } = new SimulatedWorld({ seed: 1 }).runtimeFor(1);
   disk.makeDirectory('/probes');
   disk.writeFileAtomic('/probes/notes.txt', Buffer.from('mine'));
@@ -15,7 +15,7 @@ test('the last ten are kept with their runs; files of others stay', () => {
   const report = { command: ['node'], moments: [], notTried: [], failure: null } as unknown as ProbeReport;
   const runOf = (runId: string) =>
     ({ runId, steps: [], samples: [], marks: [], deltas: [], events: [] }) as unknown as DrillRunRecord;
-  // A crash ended this one before it had a report.
+  // This probe crashed before it wrote a report.
   kept.keepRun(runOf(momentRunId('a0', 0)));
   for (let number = 10; number < 22; number++) {
     kept.keepRun(runOf(momentRunId(`b${number}`, 0)));
@@ -28,7 +28,7 @@ test('the last ten are kept with their runs; files of others stay', () => {
   expect(disk.exists('/probes/notes.txt')).toBe(true);
 });
 
-test('a report that a full disk does not take can be read until the next probe ends', () => {
+test('keeps a report in memory until the next probe ends when the disk is full', () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { disk } = world.runtimeFor(1);
   const kept = new KeptProbes(disk, '/probes');

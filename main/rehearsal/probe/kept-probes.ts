@@ -1,4 +1,4 @@
-// The probes that a cluster's directory keeps: a report each, and each moment as a run that can be replayed.
+// Stores recent probes in a cluster's directory: one report each, and a replayable run for each moment.
 
 import * as v from 'valibot';
 import { ClusterError } from '../../cluster/cluster-error.ts';
@@ -17,14 +17,14 @@ export type KeptProbe = {
 
 const format = 'highwater-probe/1';
 const ending = '.hwprobe.json';
-/** The oldest goes first, with its runs. */
+/** Older probes are deleted together with their runs. */
 const keptMax = 10;
 const fileSchema = v.looseObject({ format: v.literal(format) });
 
 export class KeptProbes {
   readonly #disk: Disk;
   readonly #directory: string;
-  /** The last one, where the disk did not take it: its report is there until the next probe ends. */
+  /** The last probe, if it could not be written. It stays readable until the next probe ends. */
   #unwritten: { readonly probeId: string; readonly probe: KeptProbe } | null = null;
 
   constructor(disk: Disk, directory: string) {
@@ -32,7 +32,7 @@ export class KeptProbes {
     this.#directory = directory;
   }
 
-  /** Where the disk does not take it, this moment has no replay, and the probe goes on. */
+  /** Ignores disk errors: the moment then has no replay, and the probe continues. */
   keepRun(run: DrillRunRecord): void {
     this.#write(`${this.#directory}/${run.runId}${runFileEnding}`, runToText(run));
   }
@@ -46,7 +46,7 @@ export class KeptProbes {
     this.#removeRunsBut(new Set(ids.slice(0, keptMax)));
   }
 
-  /** Newest first. A file that is none of ours is left out, and not touched. */
+  /** Newest first. Foreign or unreadable files are skipped and left untouched. */
   list(): readonly ProbeSummary[] {
     const unwritten = this.#unwritten === null ? [] : [this.#unwritten.probeId];
     return [...unwritten, ...this.#ids()].flatMap((probeId) => {
@@ -68,7 +68,7 @@ export class KeptProbes {
     return parsed.output as unknown as KeptProbe;
   }
 
-  /** False: the disk is full, or fails. */
+  /** Returns false on a disk error. */
   #write(path: string, text: string): boolean {
     try {
       this.#disk.makeDirectory(this.#directory);
@@ -80,7 +80,7 @@ export class KeptProbes {
     }
   }
 
-  /** Ids are times: the newest is the highest. */
+  /** Returns the ids, newest first. They are timestamps, so they sort chronologically. */
   #ids(): readonly string[] {
     if (!this.#disk.isDirectory(this.#directory)) return [];
     const names = this.#disk.list(this.#directory).filter((name) => name.endsWith(ending));
@@ -90,7 +90,7 @@ export class KeptProbes {
       .reverse();
   }
 
-  /** Also those of a probe that a crash ended before it had a report. */
+  /** Deletes the runs of all other probes, including those that crashed before writing a report. */
   #removeRunsBut(kept: ReadonlySet<string>): void {
     for (const name of this.#disk.list(this.#directory)) {
       const probeId = /^probe\.([a-z0-9]+)\.\d+\./.exec(name)?.[1];

@@ -1,4 +1,4 @@
-// One moment of a probe as a run that can be replayed: the cluster, the program's processes, how far it came with its records.
+// Records each moment of a probe as a replayable run: the cluster, the program's processes and its progress.
 
 import type {
   ClientMark,
@@ -24,7 +24,7 @@ export type MomentRecorderOptions = {
   readonly world: Pick<DrillWorld, 'runtime' | 'follow' | 'view'>;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** Gets every run, in order. */
+  /** Receives each run, in order. */
   readonly keep: (run: Omit<DrillRunRecord, 'runId'>) => void;
 };
 
@@ -39,7 +39,7 @@ type Recording = {
 
 const sampleMs = 100;
 const marksMax = 2000;
-/** Records that wait for longer than this show as a gap. */
+/** Records that wait at least this long are shown as a gap. */
 const gapFromMs = 500;
 
 export class MomentRecorder implements ProbeObserver {
@@ -80,7 +80,7 @@ export class MomentRecorder implements ProbeObserver {
     samples.push({ atMs, producers: {}, groups: { [name]: group } });
   }
 
-  /** What the program printed, and what became of its processes. */
+  /** Records a line of the program's output or a lifecycle event of one of its processes. */
   tell(client: string, text: string, kind: 'output' | 'life'): void {
     const recording = this.#recording;
     if (recording === null || recording.marks.length >= marksMax) return;
@@ -198,7 +198,7 @@ function stepsOf(result: MomentResult, struckAtMs: number | null, elapsedMs: num
   return [strike, recovery];
 }
 
-/** Times in which records lay there and no result came. */
+/** Returns the periods in which the program had a backlog but produced no results. */
 function gapsOf({ name, from }: ProgramPlan, samples: readonly DrillSample[]): Gap[] {
   const gaps: Gap[] = [];
   let sinceMs: number | null = null;

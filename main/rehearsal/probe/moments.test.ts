@@ -10,7 +10,7 @@ const step = (api: string, phase: ConversationStep['phase'] = 'work'): Conversat
   count: 1,
 });
 
-test('the program’s death around its commits and writes comes first, each moment once', () => {
+test('ranks kills around commits and writes first, and lists each moment once', () => {
   const steps = [
     step('Metadata', 'start'),
     step('JoinGroup', 'start'),
@@ -31,6 +31,6 @@ test('the program’s death around its commits and writes comes first, each mome
   expect(texts.join()).not.toContain('Metadata');
   expect(texts.filter((text) => text.includes('writes fail'))).toHaveLength(1);
   expect(texts.join()).toContain('frozen past its session');
-  // Where nothing can be frozen, a moment that nobody tried must not count as one that was survived.
+  // On a platform that cannot freeze processes, these moments must be omitted rather than counted as survived.
   expect(momentsOf(steps, false).map(momentText).join()).not.toContain('frozen');
 });

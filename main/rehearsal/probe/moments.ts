@@ -1,18 +1,18 @@
-// Which moments are worth trying, the likeliest to hurt first: each kind of step once, with each thing that may happen
-// there. Pure.
+// Lists the moments to try, most likely to cause harm first. A moment is a disturbance before or after one kind of
+// request.
 
 import type { ConversationStep, Disturbance, Moment } from '../../contract/probe-views.ts';
 
-/** Steps that decide what becomes of a record; a program's weakness shows at these first. */
+/** Requests that decide a record's outcome, where a program's weaknesses show first. */
 const decisive = ['OffsetCommit', 'Produce', 'EndTxn', 'TxnOffsetCommit'];
-/** Kept up by the client library all the time, and asked again without a trace. */
+/** Routine requests that client libraries send continuously and retry transparently. */
 const upkeep = ['Fetch', 'Heartbeat', 'ConsumerGroupHeartbeat', 'Metadata', 'FindCoordinator'];
-/** Only asked for what the broker can do, or to log in: nothing depends on it. */
+/** Requests for versions, authentication and telemetry, which do not affect records. */
 const ignored = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate', 'GetTelemetrySubscriptions', 'PushTelemetry'];
 
 type Rank = { readonly disturbance: Disturbance; readonly when: Moment['when']; readonly rank: number };
 
-/** For the steps with which every record is handled. */
+/** The disturbances to try at decisive requests. Lower ranks are tried first. */
 const atWork: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 0 },
   { disturbance: 'kill', when: 'before', rank: 1 },
@@ -26,7 +26,7 @@ const atWork: readonly Rank[] = [
   { disturbance: 'late', when: 'before', rank: 14 },
 ];
 
-/** Of the least likely, those that differ at all. */
+/** Routine requests get only the disturbances that have distinct effects. */
 const atUpkeep: readonly Rank[] = [
   { disturbance: 'kill', when: 'after', rank: 7 },
   { disturbance: 'drop', when: 'after', rank: 12 },
@@ -38,7 +38,7 @@ const atStart: readonly Rank[] = [
   { disturbance: 'drop', when: 'before', rank: 16 },
 ];
 
-/** `canFreeze`: the system can freeze a program. */
+/** `canFreeze` is whether the platform can freeze a process. */
 export function momentsOf(steps: readonly ConversationStep[], canFreeze: boolean): readonly Moment[] {
   const ranked = steps
     .filter(({ api }) => !ignored.includes(api))
@@ -49,7 +49,7 @@ export function momentsOf(steps: readonly ConversationStep[], canFreeze: boolean
       return (
         ranks
           .filter(({ disturbance }) => disturbance !== 'freeze' || canFreeze)
-          // Only what is written can be refused.
+          // Only writes can be refused.
           .filter(({ disturbance }) => disturbance !== 'refuse' || api === 'Produce')
           .map(({ disturbance, when, rank }) => ({
             moment: { disturbance, api, when },

@@ -1,4 +1,5 @@
-// Probes for the screen: one at a time, on a cluster made for it, followed while it runs and kept afterwards.
+// Implements the probe endpoints: runs one probe at a time on a temporary cluster, publishes its progress and saves the
+// result.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { compileValue } from '../../cluster/messages/filter-expression.ts';
@@ -19,7 +20,7 @@ import { probeHtml } from './report-html.ts';
 
 export type ProbeHostOptions = {
   readonly runtime: Pick<Runtime, 'clock' | 'disk'>;
-  /** Where reports and runs are kept. */
+  /** The directory of saved reports and runs. */
   readonly directory: string;
   readonly openCluster: OpenFreshCluster;
   push(view: ProbeView): void;
@@ -28,7 +29,7 @@ export type ProbeHostOptions = {
 type ProbeEndpoint = Extract<keyof EndpointHandlers, `probe.${string}`>;
 type Start = InputOf<'probe.start'>;
 
-/** Lines of the program's output. */
+/** The number of recent output lines that the view keeps. */
 const outputMax = 12;
 const pushMs = 100;
 
@@ -59,7 +60,7 @@ export class ProbeHost {
     };
   }
 
-  /** Ends what runs; resolves when its cluster is gone. */
+  /** Aborts the current probe and resolves when its cluster has been removed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#run?.abort();
@@ -95,7 +96,10 @@ export class ProbeHost {
     return { probeId };
   }
 
-  /** Throws ClusterError for what would only fail later, and less clearly. */
+  /**
+   * Validates the input up front, and throws ClusterError for mistakes that would otherwise fail later and less
+   * clearly.
+   */
   #planOf({ command, from, to, match, check, directory, env, record, ready }: Start): ProgramPlan {
     const { disk } = this.#options.runtime;
     if (from === to) throw new ClusterError('SAME_TOPIC', 'the program must write to another topic than it reads');
@@ -147,7 +151,7 @@ export class ProbeHost {
     }
   }
 
-  /** A program may print thousands of lines a second: screens are told of them together. */
+  /** Updates the view. Pushes are throttled, because a program may print thousands of lines per second. */
   #tell(news: Partial<ProbeView>): void {
     if (this.#view === null) return;
     this.#view = { ...this.#view, ...news };

@@ -1,4 +1,4 @@
-// A probe: listens to the program undisturbed, then disturbs it at one moment after another, and judges every record.
+// Runs a probe: observes the undisturbed program, then disturbs it at one moment after another and checks every record.
 
 import { errorMessage } from '../../core/error-message.ts';
 import type {
@@ -22,9 +22,9 @@ export type ProbeRunOptions = {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
   readonly promise: DeliveryGuarantee;
-  /** No moment is begun after this time. */
+  /** No new moment starts after this much time. */
   readonly forMs: number;
-  /** Only moments whose description has these words; null: all. */
+  /** Tries only the moments whose description contains this text, or all if null. */
   readonly only: string | null;
   readonly onProgress?: (progress: ProbeProgress) => void;
   readonly onResult?: (result: MomentResult) => void;
@@ -32,16 +32,16 @@ export type ProbeRunOptions = {
   readonly observer?: ProbeObserver;
 };
 
-/** Looks on while moments are tried. */
+/** Receives callbacks while moments are tried. */
 export type ProbeObserver = {
   trying(): void;
-  /** Many times a second, with the program at work. */
+  /** Called many times per second while the program runs. */
   look(subject: Subject): void;
-  /** `struckMs`: wall clock; null: the request did not come. */
+  /** `struckMs` is the wall-clock time at which the request was caught, or null if it never arrived. */
   tried(result: MomentResult, struckMs: number | null): void;
 };
 
-/** Undisturbed, so that commits on a timer are seen, too. */
+/** How long to observe the undisturbed program, so that timer-based commits are seen too. */
 const listenMs = 2500;
 const listenMsMax = 6500;
 const examplesMax = 20;
@@ -55,9 +55,9 @@ export class ProbeRun {
   readonly #results: MomentResult[] = [];
   #isAborted = false;
   #habit: Habit = 'never commits';
-  /** Of the undisturbed run. */
+  /** The requests of the undisturbed program. */
   #conversation: readonly ConversationStep[] = [];
-  /** All that could be tried on this program. */
+  /** All moments that apply to this program, before filtering by `only`. */
   #heard: readonly Moment[] = [];
 
   constructor(options: ProbeRunOptions) {
@@ -75,12 +75,12 @@ export class ProbeRun {
     });
   }
 
-  /** What was found until then counts. */
+  /** Stops the probe. The results so far are still reported. */
   abort(): void {
     this.#isAborted = true;
   }
 
-  /** Never throws: what went wrong is in the report. */
+  /** Never throws: failures are included in the report. */
   async run(): Promise<ProbeReport> {
     const { clock } = this.#options.world.runtime;
     const startedWallMs = clock.wallMs();
@@ -199,7 +199,7 @@ export class ProbeRun {
   }
 }
 
-/** Client libraries that don't name themselves to the broker are told by what runs them. */
+/** Guesses the client library from the command if it did not identify itself to the broker. */
 function clientsOf(named: readonly string[], command: readonly string[]): readonly string[] {
   if (named.length > 0) return named;
   const words = command.join(' ');
@@ -209,7 +209,7 @@ function clientsOf(named: readonly string[], command: readonly string[]): readon
 
 const wordsMax = 240;
 
-/** Of a line of a log, which may be JSON. */
+/** Returns the truncated message of a log line, which may be JSON. */
 function wordsOf(line: string): string {
   let words = line;
   try {
@@ -217,7 +217,7 @@ function wordsOf(line: string): string {
     const message = entry?.message ?? entry?.msg;
     if (typeof message === 'string') words = message;
   } catch {
-    // A line of text.
+    // The line is plain text.
   }
   return words.length > wordsMax ? `${words.slice(0, wordsMax)}…` : words;
 }

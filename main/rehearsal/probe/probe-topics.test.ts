@@ -12,7 +12,10 @@ import { programPlan } from '../program/program-plan.ts';
 
 const address = { host: '127.0.0.1', port: 9092 };
 
-/** Topic `orders` is there, with two partitions. `answer`: what the leader says of the end of the second. */
+/**
+ * Prepares a probe against a broker whose topic `orders` has two partitions. `answer` scripts ListOffsets for the
+ * second.
+ */
 async function probed(answer: (atMs: number) => { readonly errorCode: number; readonly offset: number }) {
   const world = new SimulatedWorld({ seed: 1 });
   const { clock, network } = world.runtimeFor(1);
@@ -55,14 +58,14 @@ async function probed(answer: (atMs: number) => { readonly errorCode: number; re
   return world.settle(makeProbeTopics({ runtime, bootstrap: [address], view }, plan, 2));
 }
 
-test('a partition whose end its leader does not tell counts as used', async () => {
+test("rejects a topic if a partition's end offset cannot be read", async () => {
   const answer = { errorCode: ErrorCode.KAFKA_STORAGE_ERROR, offset: -1 };
   await expect(probed(() => answer)).rejects.toThrow(
     'orders-1 may have records: its leader answers KAFKA_STORAGE_ERROR',
   );
 });
 
-test('a leader that was elected just now is asked again', async () => {
+test('retries while a newly elected leader cannot report its end offset', async () => {
   const startMs = new SimulatedWorld({ seed: 1 }).nowMs;
   const answer = (atMs: number, offset: number) =>
     atMs < startMs + 1000

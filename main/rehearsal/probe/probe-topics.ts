@@ -1,4 +1,4 @@
-// The topics between which a program is probed, on a cluster that was made for it.
+// Prepares the input and output topics of a probe.
 
 import { ClusterError } from '../../cluster/cluster-error.ts';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
@@ -14,16 +14,16 @@ import type { ProgramPlan } from '../program/program-plan.ts';
 import { probeClientId } from '../program/record-feed.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
 
-/** ListOffsets' word for the end of a log. */
+/** The ListOffsets timestamp that requests the end of a log. */
 const latest = -1;
-/** A leader that was elected just now does not know at once how far its log is committed. */
+/** How long to retry, since a newly elected leader does not know its high watermark immediately. */
 const patienceMs = 5000;
 
 export const probeCluster: ClusterNeeds = { brokers: 3, profile: 'laptop', configs: {}, schemaRegistry: false };
 
 /**
- * Topics that are there already are taken as they are, when nobody has written to them: what others wrote would be taken for
- * the program's. Throws ClusterError.
+ * Creates the topics that are missing. Existing topics must be empty, because other records would be mistaken for the
+ * program's. Throws ClusterError otherwise.
  */
 export async function makeProbeTopics(
   { runtime, bootstrap, view }: Pick<DrillWorld, 'runtime' | 'bootstrap' | 'view'>,
@@ -33,11 +33,11 @@ export async function makeProbeTopics(
   const names = [from, ...(to === null ? [] : [to])];
   const random = seededRandom(program);
   const client = new ClusterClient({ runtime: { ...runtime, random }, bootstrap, clientId: probeClientId });
-  // When a result was written is the broker's to say.
+  // Use the broker's timestamps, so that write times do not depend on the program.
   const configs = { 'message.timestamp.type': 'LogAppendTime' };
   const replicationFactor = Math.min(3, view().brokers.length);
   try {
-    // Asked of the cluster itself: the view may not know yet what somebody has just written.
+    // Query the cluster directly, because the view may not yet show recent writes.
     await client.refresh(names);
     const known = client.topics().filter(({ name }) => names.includes(name));
     const places = known.flatMap(({ name: topic, partitions: all }) =>
@@ -54,7 +54,7 @@ export async function makeProbeTopics(
   }
 }
 
-/** A partition that can't be read may hold records. */
+/** Throws if a partition has records, or cannot be read and therefore might have some. */
 async function requireUnused(client: ClusterClient, clock: Clock, places: readonly TopicPartition[]): Promise<void> {
   let ends: readonly ListedOffset[] = [];
   const isRead = ({ errorCode }: ListedOffset): boolean => errorCode === ErrorCode.NONE;

@@ -1,5 +1,5 @@
-// A probe's report as one HTML file: the program's conversation with the cluster from top to bottom, each request marked
-// with what happened when it was disturbed there, and what to change. No script runs, nothing is loaded. Pure.
+// Renders a probe's report as a self-contained HTML file without scripts: the program's requests in order, the result
+// of disturbing each, and the recommended fixes.
 
 import type { ConversationStep, Finding, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { escapeMarkup as text } from '../escape-markup.ts';
@@ -37,7 +37,7 @@ function findingHtml({ title, why, advice, moments }: Finding, report: ProbeRepo
   return `<div class="finding"><b>${text(title)}</b><p>${text(why)}</p><p><b>To change:</b> ${text(advice)}</p>${ids?.length ? `<p class="soft">${text(ids.join(' · '))}</p>` : ''}</div>`;
 }
 
-/** Time runs downwards: the program at the left line, the cluster at the right one. */
+/** Renders a sequence diagram, with the program on the left and the cluster on the right. */
 function talkHtml({ conversation, moments }: ProbeReport): string {
   const rows = (phase: ConversationStep['phase']): string =>
     conversation

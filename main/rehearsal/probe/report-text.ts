@@ -1,4 +1,4 @@
-// A probe's report for the terminal. Pure.
+// Renders a probe's report as terminal text.
 
 import type { ConversationStep, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from '../timeline/format.ts';

@@ -12,7 +12,7 @@ test.each<[string, Partial<Untried>, RegExp | null]>([
   ['too little time', { left: [moment] }, /--for/],
   ['a request that never came again', { results: [{ outcome: 'not reached' }] }, /none of the requests came again/],
   ['a program that only reads files', { heard: [] }, /sent no request/],
-])('%s', (_what, change, reason) => {
+])('untriedReason handles %s', (_what, change, reason) => {
   const told = untriedReason({ ...nothing, ...change });
   if (reason === null) expect(told).toBeNull();
   else expect(told).toMatch(reason);

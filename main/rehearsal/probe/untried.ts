@@ -1,4 +1,4 @@
-// A probe that disturbed the program at no moment says nothing about it, and must not count as passed. Pure.
+// A probe that never disturbed the program proves nothing and must not count as passed.
 
 import type { Moment, MomentResult } from '../../contract/probe-views.ts';
 import { momentText } from '../timeline/probe-words.ts';
@@ -8,11 +8,11 @@ export type Untried = {
   readonly left: readonly Moment[];
   readonly only: string | null;
   readonly isAborted: boolean;
-  /** All that the program could have been disturbed at. */
+  /** All moments that apply to the program. */
   readonly heard: readonly Moment[];
 };
 
-/** Why the program was not disturbed at all; null: it was. */
+/** Returns why the program was never disturbed, or null if it was. */
 export function untriedReason({ results, left, only, isAborted, heard }: Untried): string | null {
   if (results.some(({ outcome }) => outcome !== 'not reached')) return null;
   if (isAborted) return 'it was stopped before the program was disturbed';

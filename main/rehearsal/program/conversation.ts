@@ -1,11 +1,11 @@
-// What the program says to the brokers: its requests by kind, and what it commits and when.
+// Records the program's requests to the brokers, including the offsets and times of its commits.
 
 import type { ConversationStep } from '../../contract/probe-views.ts';
 import type { MessageField, RequestsPush, RequestView } from '../../contract/request-views.ts';
 import type { RequestSource } from '../drill-world.ts';
 
 export type Commit = {
-  /** Wall clock: when the broker had the request. */
+  /** The wall-clock time at which the broker received the request. */
   readonly atMs: number;
   readonly topic: string;
   readonly partition: number;
@@ -16,10 +16,10 @@ export type Commit = {
 const commits = ['OffsetCommit', 'TxnOffsetCommit'];
 
 export class Conversation {
-  /** By id, the newest state of each. */
+  /** The latest state of each request, by id. */
   readonly requests = new Map<number, RequestView>();
   readonly commits: Commit[] = [];
-  /** Furthest commits by partition. */
+  /** The highest committed offset of each partition. */
   readonly #furthest = new Map<string, number>();
   readonly #software = new Set<string>();
   readonly #source: RequestSource;
@@ -30,12 +30,12 @@ export class Conversation {
     this.#end = source.follow((push) => this.#note(push));
   }
 
-  /** `kafkajs 2.2.4`. */
+  /** The names and versions of the client libraries seen, such as `kafkajs 2.2.4`. */
   get clients(): readonly string[] {
     return [...this.#software];
   }
 
-  /** Records that were committed, of all partitions. */
+  /** The sum of the committed offsets of all partitions. */
   get committed(): number {
     return [...this.#furthest.values()].reduce((sum, offset) => sum + offset, 0);
   }
@@ -44,10 +44,13 @@ export class Conversation {
     this.#end();
   }
 
-  /** Each kind of request once, in the order of their first coming; what came before `workingMs` alone belongs to the start. */
+  /**
+   * Lists each API once, in order of first use. An API that was used only before `workingMs` belongs to the startup
+   * phase.
+   */
   steps(workingMs: number): readonly ConversationStep[] {
     const steps = new Map<string, ConversationStep>();
-    // Reports of several brokers come one after another, whatever came first.
+    // Sort by time, because reports from different brokers arrive in any order.
     const inOrder = [...this.requests.values()].sort((one, other) => one.wallMs - other.wallMs);
     for (const { api, subject, wallMs } of inOrder) {
       const known = steps.get(api);
@@ -62,7 +65,7 @@ export class Conversation {
     return [...steps.values()];
   }
 
-  /** Since the last request began, none being under way. */
+  /** Returns the time since the last request began, or 0 while one is in flight. */
   silentMs(nowMs: number): number {
     let lastMs = 0;
     for (const { state, wallMs } of this.requests.values())
@@ -70,7 +73,7 @@ export class Conversation {
     return nowMs - lastMs;
   }
 
-  /** Writes to the brokers have no answer yet. */
+  /** Whether a Produce request is in flight. */
   get isWriting(): boolean {
     return [...this.requests.values()].some(({ api, state }) => api === 'Produce' && state === 'under way');
   }

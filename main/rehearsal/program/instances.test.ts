@@ -4,7 +4,7 @@ import { SimulatedWorld } from '../../runtime/simulated/simulated-world.ts';
 import { Instances } from './instances.ts';
 import { programPlan } from './program-plan.ts';
 
-test('a restart that is under way when the run ends leaves no process behind', async () => {
+test('stop leaves no process running when a restart is in progress', async () => {
   const running = new Set<Program>();
   const start = (): Program => {
     let exited = (_: ProgramExit): void => undefined;

@@ -1,5 +1,5 @@
-// The processes of a person's program: started, killed, frozen, started again when they end by themselves, as whatever
-// runs services does.
+// Manages the processes of a user's program. Starts, kills and freezes them, and restarts those that exit, like a
+// service manager.
 
 import type { Program, ProgramExit, Programs } from '../../runtime/programs.ts';
 import type { Clock } from '../../runtime/runtime.ts';
@@ -10,9 +10,9 @@ export type InstancesOptions = {
   readonly programs: Programs;
   readonly plan: ProgramPlan;
   readonly bootstrap: string;
-  /** Lines that it prints, and what happens to it. */
+  /** Receives the program's output lines and lifecycle events. */
   readonly tell: (instance: string, text: string, kind: 'output' | 'life') => void;
-  /** Before one that ended by itself is started again. */
+  /** Called before restarting a process that exited on its own. */
   readonly beforeRestart: () => Promise<void>;
 };
 
@@ -22,13 +22,13 @@ type Instance = {
   readonly startedMs: number;
   readonly gone: Promise<void>;
   isGone: boolean;
-  /** Its end is not its own doing. */
+  /** Whether the process was killed deliberately. */
   isUnwanted: boolean;
 };
 
 const restartMs = 300;
 const linesKept = 12;
-/** One that ends sooner than this again and again does not get up any more. */
+/** A program that exits within this time `shortLivesMax` times in a row is not restarted again. */
 const shortLifeMs = 10_000;
 const shortLivesMax = 6;
 
@@ -37,14 +37,14 @@ export class Instances {
   readonly #all: Instance[] = [];
   #shortLives = 0;
   #isOver = false;
-  /** Times that an instance ended by itself. */
+  /** The number of times that a process exited on its own. */
   ended = 0;
   lastExit: ProgramExit | null = null;
-  /** Wall clock: when the last ones that were killed were gone. */
+  /** The wall-clock time at which the last `kill` completed. */
   killedMs = 0;
-  /** It printed what it prints when it is ready. */
+  /** Whether the program has printed its `ready` text. */
   saidReady = false;
-  /** The last ones that it printed. */
+  /** The most recent lines of output. */
   readonly lastLines: string[] = [];
 
   constructor(options: InstancesOptions) {
@@ -55,13 +55,13 @@ export class Instances {
     return this.#all.filter(({ isGone }) => !isGone).length;
   }
 
-  /** It ends as soon as it is started. */
+  /** Whether the program keeps exiting soon after it starts. */
   get isHopeless(): boolean {
     return this.#shortLives >= shortLivesMax;
   }
 
   start(): void {
-    // A restart may have been under way when the run was given up: nobody would end what it starts.
+    // A restart may race with `stop`, and nothing would end a process started now.
     if (this.#isOver) return;
     const { clock, programs, plan, bootstrap, tell } = this.#options;
     const name = `${plan.name}-${this.#all.length + 1}`;
@@ -95,7 +95,7 @@ export class Instances {
     });
   }
 
-  /** SIGKILL to all of them; resolves when they are gone. */
+  /** Sends SIGKILL to all processes and resolves when they have exited. */
   async kill(): Promise<void> {
     const there = this.#all.filter(({ isGone }) => !isGone);
     for (const instance of there) {
@@ -106,7 +106,7 @@ export class Instances {
     this.killedMs = this.#options.clock.wallMs();
   }
 
-  /** False: this platform can't. */
+  /** Returns false if the platform cannot freeze processes. */
   freeze(): boolean {
     return this.#signalAll('SIGSTOP');
   }
@@ -121,9 +121,9 @@ export class Instances {
   }
 
   async #restart(): Promise<void> {
-    // Without it the new one waits for the session of the old one, and works then.
+    // If this fails, the new process merely has to wait for the old session to expire.
     await this.#options.beforeRestart().catch(() => undefined);
-    // Somebody else may have started one meanwhile.
+    // Another caller may have started a process in the meantime.
     if (!this.#isOver && this.running === 0) this.start();
   }
 

@@ -18,14 +18,14 @@ const copies = (of: Readonly<Record<string, readonly number[]>>): Map<string, re
     ]),
   );
 
-test('a record without a result is lost, unless the cluster never confirmed it', () => {
+test('counts a record without a result as lost, unless it was never acknowledged', () => {
   const counts = countFates([fed(1), fed(2), fed(3, null)], copies({ r1: [10] }), new Map());
   expect(counts).toMatchObject({ records: 3, lost: [{ id: 'r2', copies: 0 }], twice: [], slowestMs: 10 });
   expect(keeps('at-least-once', counts)).toBe(false);
   expect(keeps('at-most-once', counts)).toBe(true);
 });
 
-test('an older record counts only when it was handled again meanwhile', () => {
+test('counts a record from before the trial only if it was processed again', () => {
   const before = new Map([
     ['r1', 2],
     ['r2', 1],
@@ -38,7 +38,7 @@ test('an older record counts only when it was handled again meanwhile', () => {
   expect(keeps('at-least-once', counts)).toBe(true);
 });
 
-test('results in another order than their records are counted by partition', () => {
+test('counts results that are out of order within a partition', () => {
   const counts = countFates([fed(1), fed(2), fed(3)], copies({ r1: [7], r2: [5], r3: [6] }), new Map());
   expect(counts.outOfOrder).toBe(2);
 });

@@ -1,4 +1,4 @@
-// What became of each record that was written while something was tried. Pure.
+// Determines the outcome of each record that was written during a trial.
 
 import type { DeliveryGuarantee, RecordFate } from '../../contract/probe-views.ts';
 import type { FedRecord } from './record-feed.ts';
@@ -12,7 +12,7 @@ export type Counts = {
   readonly slowestMs: number | null;
 };
 
-/** `before`: how many copies there were of records that are older, which may be handled again, too. */
+/** `before` holds the result counts of the records from before the trial, which may also be processed again. */
 export function countFates(
   fed: readonly FedRecord[],
   copies: ReadonlyMap<string, readonly Copy[]>,
@@ -28,7 +28,7 @@ export function countFates(
     const fate = fateOf(record, found);
     if (known === undefined) {
       records += 1;
-      // One that was not acknowledged may not be there at all.
+      // An unacknowledged input record may never have been written, so it does not count as lost.
       if (found.length === 0 && record.offset !== null) lost.push(fate);
       if (fate.handledMs !== null) slowestMs = Math.max(slowestMs ?? 0, fate.handledMs);
     }
@@ -43,7 +43,7 @@ function fateOf({ id, partition, offset, sentMs }: FedRecord, copies: readonly C
   return { id, partition, offset, copies: copies.length, handledMs };
 }
 
-/** Results that stand behind one of a later record of the same partition. */
+/** Counts the results that are stored after the result of a later record from the same partition. */
 function outOfOrder(
   fed: readonly FedRecord[],
   copies: ReadonlyMap<string, readonly Copy[]>,

@@ -20,9 +20,9 @@ const reading = (groupId: string, ...topics: readonly string[]): GroupView => ({
   })),
 });
 
-test('the sessions of groups that were at work before the program are not ended', () => {
+test('groupsOfProgram excludes groups that were active before the program, unless they read its input', () => {
   const groups = [reading('shop', 'payments'), reading('service', 'orders'), reading('service-2', 'steps')];
   expect(groupsOfProgram(groups, 'orders', new Set(['shop']))).toEqual(['service', 'service-2']);
-  // A dead member of an earlier probe was still there.
+  // The group still had a dead member from an earlier probe.
   expect(groupsOfProgram(groups, 'orders', new Set(['shop', 'service']))).toEqual(['service', 'service-2']);
 });

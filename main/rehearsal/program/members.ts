@@ -1,5 +1,5 @@
-// Ends the sessions of a program's dead or frozen members, as the coordinator does once session.timeout.ms has passed: a
-// probe has no 45 s to wait each time.
+// Removes a program's dead or frozen members from their groups, as the coordinator would after session.timeout.ms. This
+// saves a probe from waiting 45 s at every moment.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { GroupCoordinator } from '../../cluster/groups/group-coordinator.ts';
@@ -9,10 +9,13 @@ import { consumerGroupHeartbeatApi } from '../../wire/protocol/messages/consumer
 import { leaveGroupApi } from '../../wire/protocol/messages/leave-group.ts';
 import type { Clock } from '../../runtime/runtime.ts';
 
-/** The member epoch of who leaves (KIP-848). */
+/** The member epoch that means "leave the group" (KIP-848). */
 const leaving = -1;
 
-/** A program may have several groups. Those that had members before it began are others', unless they read its input. */
+/**
+ * Returns the program's groups. A group that had members before the program started is excluded, unless it reads the
+ * program's input.
+ */
 export function groupsOfProgram(
   groups: readonly GroupView[],
   input: string,

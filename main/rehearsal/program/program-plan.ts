@@ -1,30 +1,30 @@
-// A person's program as a probe or a drill runs it.
+// Describes how a probe or a drill runs a user's program.
 
 export type ProgramPlan = {
   readonly name: string;
-  /** `{bootstrap}` in it is the cluster's address, also given as HIGHWATER_BOOTSTRAP. */
+  /** `{bootstrap}` is replaced by the cluster's address, which is also set as HIGHWATER_BOOTSTRAP. */
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly directory: string | null;
-  /** The topic that it reads, and into which numbered records are written. */
+  /** The input topic, to which numbered records are written. */
   readonly from: string;
-  /** Where its results are; null: only `check` knows. */
+  /** The output topic, or null if results are available only through `check`. */
   readonly to: string | null;
-  /** An expression for the id of the record that a result belongs to; null: the result's key. */
+  /** An expression that extracts the input record's id from a result, or null to use the key. */
   readonly match: string | null;
   /** A command that prints the id of every result, for effects outside Kafka. */
   readonly check: readonly string[] | null;
-  /** The value of the records that it is given; `{id}` and `{number}` are filled in. */
+  /** The template for record values, in which `{id}` and `{number}` are replaced. */
   readonly record: string;
-  /** It is ready once it prints a line with these words; null: once it has handled records. */
+  /** The program is ready once it prints this text. If null, it is ready once it has processed records. */
   readonly ready: string | null;
-  /** Whether it is started again when it ends by itself. */
+  /** Whether the program is restarted when it exits on its own. */
   readonly restarts: boolean;
 };
 
 export const recordDefault = '{"id":"{id}","number":{number}}';
 
-/** As a person writes it: what is left out is absent. */
+/** A program's settings as the user gives them, with the optional ones omitted. */
 export type ProgramInput = Pick<ProgramPlan, 'command' | 'from'> &
   Partial<{ readonly [Setting in keyof ProgramPlan]: NonNullable<ProgramPlan[Setting]> | undefined }>;
 

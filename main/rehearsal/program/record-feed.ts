@@ -1,5 +1,5 @@
-// Writes numbered records to the topic that the program reads: a few at a time to each partition in turn, so that it
-// always has some at work and some that wait.
+// Writes numbered records to the program's input topic in small bursts, rotating through the partitions, so that the
+// program always has records both in progress and waiting.
 
 import type { Runtime, Timer } from '../../runtime/runtime.ts';
 import type { NodeEndpoint } from '../../wire/net/node-connections.ts';
@@ -11,9 +11,9 @@ export type FedRecord = {
   readonly id: string;
   readonly number: number;
   readonly partition: number;
-  /** Wall clock, as the results have it. */
+  /** Wall-clock time, comparable with the timestamps of results. */
   readonly sentMs: number;
-  /** Null: not acknowledged. */
+  /** Null until the record is acknowledged. */
   offset: number | null;
 };
 
@@ -22,30 +22,30 @@ export type RecordFeedOptions = {
   readonly bootstrap: readonly NodeEndpoint[];
   readonly topic: string;
   readonly record: string;
-  /** Records that have a result. */
+  /** Returns the number of records that have a result. */
   readonly handled: () => number;
 };
 
-/** Not a client that faults are meant for; see core/own-clients.ts. */
+/** This client id is exempt from faults. See core/own-clients.ts. */
 export const probeClientId = 'highwater-ui-probe';
 
 const everyMs = 120;
 const burst = 3;
-/** So many may wait, or what the program handles in a second; then it gets its records slower, but never none. */
+/** The feed slows down when the backlog exceeds both this and one second of the program's throughput. */
 const waitingMin = 6;
 const slowEveryMs = 1000;
 const ticksPerSecond = Math.round(1000 / everyMs);
-/** Without compression: not every client knows every codec. */
+/** Compression is off because not every client supports every codec. */
 const own = { requestTimeoutMs: 1500, deliveryTimeoutMs: 30_000, lingerMs: 0, compressionType: 'none' } as const;
 
 export class RecordFeed {
   readonly #options: RecordFeedOptions;
   readonly #producer: ClientProducer;
-  /** By id, in the order of writing. */
+  /** The records by id, in write order. */
   readonly records = new Map<string, FedRecord>();
   #timer: Timer | null = null;
   #turn = 0;
-  /** Results at the last few ticks. */
+  /** The result counts at the ticks of the last second. */
   readonly #handled: number[] = [];
 
   constructor(options: RecordFeedOptions) {
@@ -76,7 +76,7 @@ export class RecordFeed {
     next();
   }
 
-  /** Resolves when every record has its offset. */
+  /** Stops writing and resolves when every record is acknowledged or has failed. */
   async pause(): Promise<void> {
     this.#timer?.cancel();
     this.#timer = null;

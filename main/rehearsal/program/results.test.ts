@@ -6,8 +6,8 @@ import { createTopicsApi } from '../../wire/protocol/messages/create-topics.ts';
 import { prepareCompression } from '../../wire/records/compression/compression.ts';
 import { TopicResults } from './results.ts';
 
-test('a result is known by its id wherever that stands in a large value', async () => {
-  // Loading it takes real time, in which the virtual clock runs on.
+test("finds a result's id at the end of a large value", async () => {
+  // Load the codecs first, because the virtual clock would advance during the real time that this takes.
   await prepareCompression();
   const cluster = new SimulatedCluster(1, 3);
   await cluster.startAll();

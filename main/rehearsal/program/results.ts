@@ -1,5 +1,5 @@
-// What the program made of its records: from the topic that it writes, as a reader of committed records finds it, or
-// from a command that prints the ids of all effects.
+// Collects a program's results, either by reading its output topic with read_committed or by running a command that
+// prints the ids of all results.
 
 import type { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { compileValue, type FilterScope } from '../../cluster/messages/filter-expression.ts';
@@ -11,21 +11,21 @@ import type { Clock } from '../../runtime/runtime.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
 export type Copy = {
-  /** −1: an effect outside Kafka. */
+  /** −1 for a result outside Kafka. */
   readonly partition: number;
   readonly offset: number;
-  /** Wall clock: when the leader appended it, or when it was first seen. */
+  /** The wall-clock time at which the leader appended the result, or at which the check command first listed it. */
   readonly atMs: number;
   /** −1 without an idempotent producer. */
   readonly producerId: number;
 };
 
 export type Results = {
-  /** By the id of the input record, in the order of appearance. */
+  /** The results in order of appearance, by input record id. */
   readonly copies: ReadonlyMap<string, readonly Copy[]>;
-  /** Results that belong to no record that was written here. */
+  /** The number of results that match no input record. */
   readonly foreign: number;
-  /** Looks for new ones. */
+  /** Fetches new results. */
   poll(): Promise<void>;
 };
 
@@ -40,7 +40,7 @@ const readOptions = {
   text: '',
   expression: '',
   control: false,
-  /** The id may stand anywhere in a large value. */
+  /** Read whole values, because the id may be anywhere in them. */
   previewBytes: Infinity,
 } as const;
 
@@ -54,7 +54,7 @@ export class TopicResults implements Results {
   readonly #isKnown: IsKnown;
   #positions: readonly Position[] | null = null;
 
-  /** Throws FilterError when `match` is no expression. */
+  /** Throws FilterError if `match` is not a valid expression. */
   constructor(client: ClusterClient, clock: Clock, topic: string, match: string | null, isKnown: IsKnown) {
     this.#client = client;
     this.#reader = new MessageReader(client, clock);
@@ -100,7 +100,7 @@ export class TopicResults implements Results {
       const id = this.#idOf(recordScope(partition, record));
       return typeof id === 'string' || typeof id === 'number' ? String(id) : null;
     } catch {
-      // A record without the field that the expression asks for belongs to something else.
+      // A record without the requested field is not one of the program's results.
       return null;
     }
   }

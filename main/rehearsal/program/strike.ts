@@ -1,20 +1,20 @@
-// Brings about one moment: waits for the request on all brokers, and does there what is to be tried. Afterwards the program
-// runs and all brokers do.
+// Injects one disturbance: waits on all brokers for the chosen request, then kills, drops, delays or freezes.
+// Afterwards the program and all brokers are running.
 
 import type { Moment } from '../../contract/probe-views.ts';
 import type { ActiveFault } from '../../core/faults.ts';
 import type { Subject } from './subject.ts';
 
-/** A program that commits every 5 s, as many do, comes by within this time. */
+/** Long enough to catch a request from a program that commits every 5 s, as many do. */
 const reachMsMax = 12_000;
 const holdMsMax = 60_000;
 const lateMs = 3000;
-/** kafkajs gives a write up after 10 s. */
+/** Longer than the 10 s after which kafkajs abandons a write. */
 const refusedMs = 12_000;
 
 /**
- * When the request was caught (wall clock); null: the program never came to this step. `isAtStart`: it does so only when it
- * is started.
+ * Returns the wall-clock time at which the request was caught, or null if the program never sent it. `isAtStart` means
+ * that the request is sent only at startup.
  */
 export async function strike(subject: Subject, moment: Moment, isAtStart: boolean): Promise<number | null> {
   const caught = await catchMessage(subject, moment, isAtStart);
@@ -29,7 +29,7 @@ async function act(subject: Subject, { disturbance, when }: Moment, caught: Acti
   switch (disturbance) {
     case 'kill':
       await subject.instances.kill();
-      // What a dead sender had on its way would still be done.
+      // Drop a held request, because the broker would otherwise still process it after its sender's death.
       await (when === 'before' ? control.dropMessage(caught.id) : control.clearFault(caught.id));
       await subject.endSessions();
       return subject.instances.start();
@@ -63,7 +63,7 @@ async function lookFor(subject: Subject, ms: number): Promise<void> {
   while (clock.monotonicMs() < untilMs) await subject.look();
 }
 
-/** Every write from this one on is lost, as often as the program tries it again. */
+/** Drops this write and all further ones, including retries, for `refusedMs`. */
 async function refuse(subject: Subject, first: ActiveFault): Promise<void> {
   const { control, view, runtime } = subject.world;
   const { fault } = first;
@@ -90,7 +90,7 @@ async function refuse(subject: Subject, first: ActiveFault): Promise<void> {
   );
 }
 
-/** The next such message of a client, to whichever broker it goes. */
+/** Holds the next matching client request or response on any broker. Returns null on timeout. */
 async function catchMessage(subject: Subject, { api, when }: Moment, isAtStart: boolean): Promise<ActiveFault | null> {
   const { control, view, runtime } = subject.world;
   const message = when === 'before' ? 'request' : 'answer';
@@ -98,7 +98,7 @@ async function catchMessage(subject: Subject, { api, when }: Moment, isAtStart: 
     control.addFault({ kind: 'hold', brokerId, peer: 'clients', clientId: null, api, message, forMs: holdMsMax });
   const brokers = view().brokers.filter(({ process }) => process === 'running');
   if (isAtStart) {
-    // Killed while it has nothing to do, so that only the step itself is tried.
+    // Kill the program while it is idle, so that the trial tests only the startup request.
     await subject.rest();
     await subject.instances.kill();
     await subject.endSessions();

@@ -1,5 +1,5 @@
-// A person's program at work: its processes, the records that it is given, what it makes of them, what it says to the
-// brokers. Waits until everything is handled, or can't be any more.
+// Runs a user's program under observation: its processes, input records, results and requests. Provides waits that end
+// when all records are processed or the program has stalled.
 
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { seededRandom } from '../../runtime/simulated/seeded-random.ts';
@@ -19,20 +19,20 @@ export type SubjectOptions = {
   readonly world: ProbeWorld;
   readonly plan: ProgramPlan;
   readonly tell?: (instance: string, text: string, kind: 'output' | 'life') => void;
-  /** Called many times a second; throws when the run is to end. */
+  /** Called many times per second. Throw from it to end the run. */
   readonly onLook?: (subject: Subject) => void;
 };
 
 const pollMs = 25;
 const startMsMax = 60_000;
-/** Nothing new for so long after the last record: nothing comes any more. */
+/** The program counts as idle after this long without progress. */
 const quietMs = 350;
-/** Longer than the default session timeout of any client: a member that nobody misses is gone by then. */
+/** Longer than any client's default session timeout, so that a dead member has expired by then. */
 const patienceMs = 50_000;
-/** A client that works asks for something more often than this, also where there are no records. */
+/** A working client sends requests more often than this, even when there are no records. */
 const silenceMs = 15_000;
 
-/** The program can't be watched: it does not start, or its results are not found. */
+/** The program cannot be observed, because it does not start or its results cannot be found. */
 export class SubjectError extends Error {
   override readonly name = 'ClusterError';
   readonly code = 'PROGRAM_NOT_READY';
@@ -52,11 +52,11 @@ export class Subject {
   readonly instances: Instances;
   readonly #client: ClusterClient;
   readonly #onLook: (subject: Subject) => void;
-  /** They had members before the program began. */
+  /** Groups that had members before the program started. */
   #earlierGroups: ReadonlySet<string> = new Set();
-  /** Wall clock: when it had handled its first record. */
+  /** The wall-clock time at which the first result was seen. */
   workingMs = Infinity;
-  /** Times that it had to be started again to go on. */
+  /** The number of times that the program stalled and had to be restarted. */
   standstills = 0;
 
   constructor({ world, plan, tell = () => undefined, onLook = () => undefined }: SubjectOptions) {
@@ -91,7 +91,7 @@ export class Subject {
     });
   }
 
-  /** It has handled a record. */
+  /** Whether the program has processed at least one record. */
   get isWorking(): boolean {
     return this.workingMs !== Infinity;
   }
@@ -110,7 +110,7 @@ export class Subject {
         throw this.#notReady();
       }
       await this.look();
-      // Here, since the first look that finds a result may be the last one of this loop.
+      // Check after polling, because the poll that finds the first result may also end this loop.
       if (this.workingMs === Infinity && this.results.copies.size > 0) this.workingMs = this.#wallMs;
     }
     await this.rest();
@@ -123,16 +123,16 @@ export class Subject {
     this.#client.close();
   }
 
-  /** What became of all records that were written since it works. */
+  /** Returns the outcomes of all records written since the first result. */
   counts(): Counts {
     const fed = [...this.feed.records.values()].filter(({ sentMs }) => sentMs >= this.workingMs);
     return countFates(fed, this.results.copies, new Map());
   }
 
-  /** One look at the results, and a moment of patience. */
+  /** Polls for results once, then sleeps briefly. */
   async look(): Promise<void> {
     this.#onLook(this);
-    // A broker that is just dying answers the next time.
+    // A read may fail while a broker is going down, and the next poll retries it. A failing check command is fatal.
     await this.results.poll().catch((error: unknown) => {
       if (this.plan.check !== null) throw error;
     });
@@ -145,7 +145,7 @@ export class Subject {
     await endSessions(this.#client, this.world.runtime.clock, groups);
   }
 
-  /** Another process in place of those that are there. */
+  /** Replaces all running processes with a new one. */
   async restart(): Promise<void> {
     await this.instances.kill();
     await this.endSessions();
@@ -153,8 +153,8 @@ export class Subject {
   }
 
   /**
-   * Resolves when records of every partition that were written from now on are handled, and the rest had its time. False:
-   * the program stands still.
+   * Feeds new records until one from every partition is processed, then waits for the rest. Returns false if the
+   * program has stalled.
    */
   async recover(graceMs: number): Promise<boolean> {
     this.feed.flow();
@@ -165,7 +165,7 @@ export class Subject {
     return this.rest(graceMs);
   }
 
-  /** No new records; resolves when the written ones are handled and all is quiet. False: the program stands still. */
+  /** Stops the feed and waits until the program has caught up and is idle. Returns false if it has stalled. */
   async rest(graceMs = quietMs): Promise<boolean> {
     await this.feed.pause();
     const last = [...new Map([...this.feed.records.values()].map((each) => [each.partition, each])).values()];
@@ -184,7 +184,10 @@ export class Subject {
     }
   }
 
-  /** Waits while anything moves; false when nothing did for as long as anybody would wait, or one partition never does. */
+  /**
+   * Waits for a condition while the program makes progress. Returns false if it stalls, keeps exiting or exceeds the
+   * overall deadline.
+   */
   async #until(isMet: () => boolean): Promise<boolean> {
     let seen = -1;
     let movedMs = this.#nowMs;

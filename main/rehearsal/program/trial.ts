@@ -1,5 +1,5 @@
-// One moment tried on a program at work: disturbed, given time to come back, its records counted. A probe tries many, a step
-// of a drill one.
+// One trial on a running program: disturb it, let it recover and count its records. A probe runs many trials, and a
+// drill's `disturb` step runs one.
 
 import type { Moment } from '../../contract/probe-views.ts';
 import { countFates, type Counts } from './judge.ts';
@@ -7,20 +7,23 @@ import { strike } from './strike.ts';
 import type { Subject } from './subject.ts';
 
 export type Trial = {
-  /** Wall clock: when the request was caught; null: it did not come. */
+  /** The wall-clock time at which the request was caught, or null if it never arrived. */
   readonly struckMs: number | null;
-  /** Wall clock: until when it lived, where it was killed; it may do much while one of its requests is held. */
+  /**
+   * The wall-clock time of the kill, or otherwise of the catch. A program can do more work while one of its requests is
+   * held.
+   */
   readonly lastMs: number;
-  /** It handled nothing any more until it was started again. */
+  /** Whether the program stalled and had to be restarted. */
   readonly stoodStill: boolean;
-  /** Times that it ended by itself. */
+  /** The number of times that the program exited on its own. */
   readonly ended: number;
-  /** What it printed last before it stood still. */
+  /** The last line of output before a stall. */
   readonly lastWords: string | null;
   readonly counts: Counts;
 };
 
-/** A write that failed may be tried again after so long by the program's client. */
+/** How long to wait for the program's client to retry a failed write. */
 const retryMs = 8000;
 const deadMs = 1200;
 
@@ -35,7 +38,7 @@ export async function runTrial(subject: Subject, moment: Moment, isAtStart: bool
   const isBack = await subject.recover(struckMs === null ? 0 : graceMs);
   const lastWords = isBack ? null : (instances.lastLines.at(-1) ?? null);
   if (!isBack) subject.standstills += 1;
-  // One instance, as before.
+  // Return to a single working instance.
   if (!isBack || instances.running > 1) {
     await subject.restart();
     await subject.recover(deadMs);

@@ -6,7 +6,7 @@ const mark = (atMs: number, text: string, count = 1): ClientMark => {
   return { atMs, client: 'checkout', kind: 'failed', text, count, untilMs: atMs + count };
 };
 
-test('an error that goes on is told with its new count, in its old place', () => {
+test('updates the count of a repeated mark in place', () => {
   const known = [mark(10, 'gives up'), mark(20, 'joins')];
   const joined = joinMarks(known, [mark(10, 'gives up', 40), mark(30, 'gives up')]);
   expect(joined.map(({ atMs, count }) => [atMs, count])).toEqual([

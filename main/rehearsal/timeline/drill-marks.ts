@@ -1,4 +1,4 @@
-// Marks of clients as they are told: one that was counted on comes again, and takes its former place. Pure.
+// Merges client marks. A mark that is published again with a higher count replaces its earlier version.
 
 import type { ClientMark } from '../../contract/drill-views.ts';
 

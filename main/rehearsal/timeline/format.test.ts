@@ -13,17 +13,17 @@ import {
   plural,
 } from './format.ts';
 
-test('counts are grouped, and what is not reported is a dash', () => {
+test('formatCount groups digits and shows a dash for null', () => {
   expect(formatCount(1_204_331)).toBe('1,204,331');
   expect(formatCount(0)).toBe('0');
   expect(formatCount(null)).toBe('—');
 });
 
-test('an estimate says so, but nothing is exactly nothing', () => {
+test('formatEstimate marks every number except zero as approximate', () => {
   expect([1_204, 0, null].map(formatEstimate)).toEqual(['≈ 1,204', '0', '—']);
 });
 
-test('what was set has no rest where it has none', () => {
+test('formatPeriod uses the largest unit that divides the duration evenly', () => {
   expect([100, 30_000, 900_000, 3_600_000, 604_800_000, 61_000].map(formatPeriod)).toEqual([
     '100 ms',
     '30 s',
@@ -34,7 +34,7 @@ test('what was set has no rest where it has none', () => {
   ]);
 });
 
-test('bytes keep two or three figures', () => {
+test('formatBytes rounds to at most three significant digits', () => {
   expect([0, 999, 1_000, 58_300_000, 1_900_000, 999_700].map(formatBytes)).toEqual([
     '0 B',
     '999 B',
@@ -45,7 +45,7 @@ test('bytes keep two or three figures', () => {
   ]);
 });
 
-test('durations change their unit where the next one reads better', () => {
+test('formatDuration picks a unit that suits the magnitude', () => {
   expect([0, 0.4, 612, 999.6, 1_240, 64_000, 3_725_000, 604_740_000].map(formatDuration)).toEqual([
     '0 ms',
     '0.4 ms',
@@ -59,21 +59,21 @@ test('durations change their unit where the next one reads better', () => {
   expect(formatDuration(-5)).toBe('0 ms');
 });
 
-test('rates, shares and ages', () => {
+test('formats rates, percentages and ages', () => {
   expect([0, 3.25, 400.4, 123_400].map(formatRate)).toEqual(['0', '3.3', '400', '123 k']);
   expect(formatShort(1_240_000)).toBe('1.2 M');
   expect([0.0234, 0.5, 1.2].map(formatPercent)).toEqual(['2.3 %', '50 %', '120 %']);
   expect([200, 3_400, 125_000].map(formatAge)).toEqual(['now', '3 s ago', '2 m ago']);
 });
 
-test('rounding hides neither a little nor what is missing to the whole', () => {
+test('never rounds a small value to zero or an incomplete share to 100 %', () => {
   expect([0.003, 0.06, 9.97].map(formatRate)).toEqual(['< 0.1', '0.1', '10']);
   expect([0, 0.0002, 0.9997, 1].map(formatPercent)).toEqual(['0.0 %', '< 0.1 %', '99 %', '100 %']);
   expect(formatShort(999_700)).toBe('1.0 M');
   expect([7_200_000, 200 * 3_600_000].map(formatAge)).toEqual(['2 h ago', '8 d ago']);
 });
 
-test('lists and plurals read as sentences', () => {
+test('formats lists and plurals', () => {
   expect([[], [1], [1, 2], [1, 2, 3]].map(listed)).toEqual(['none', '1', '1 and 2', '1, 2 and 3']);
   expect([plural(1, 'partition'), plural(12_000, 'partition')]).toEqual(['1 partition', '12,000 partitions']);
 });

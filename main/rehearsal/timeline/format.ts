@@ -1,4 +1,4 @@
-// Numbers, sizes and times as people read them. `—` means "not reported", never zero.
+// Formats numbers, sizes and times for display. `—` means "not reported", never zero.
 
 export const unknown = '—';
 
@@ -8,12 +8,12 @@ export function formatCount(value: number | null): string {
   return value === null ? unknown : grouped.format(value);
 }
 
-/** `≈ 1,234`: a difference of offsets, in which compaction and markers leave holes. None is none. */
+/** Formats an offset difference as `≈ 1,234`, since compaction and markers leave gaps. Zero is exact. */
 export function formatEstimate(value: number | null): string {
   return value === null || value === 0 ? formatCount(value) : `≈ ${formatCount(value)}`;
 }
 
-/** Per second: whole numbers from 10 on, one decimal below. Little is not nothing. */
+/** Formats a per-second rate with one decimal below 10 and none above. A tiny rate is shown as `< 0.1`, not 0. */
 export function formatRate(value: number | null): string {
   if (value === null) return unknown;
   if (value === 0) return '0';
@@ -22,7 +22,7 @@ export function formatRate(value: number | null): string {
   return formatShort(value);
 }
 
-/** 1,234 stays; from 100,000 on `123 k`, `1.2 M`. */
+/** Abbreviates numbers from 100,000 up, as in `123 k` or `1.2 M`. */
 export function formatShort(value: number): string {
   if (value < 100_000) return grouped.format(value);
   if (value < 999_500) return `${Math.round(value / 1000)} k`;
@@ -31,7 +31,7 @@ export function formatShort(value: number): string {
 
 const byteUnits = ['B', 'KB', 'MB', 'GB', 'TB'];
 
-/** Decimal units with three figures, as Kafka's own tools count. */
+/** Uses decimal units (1 KB = 1,000 bytes) and at most three significant digits. */
 export function formatBytes(value: number | null): string {
   if (value === null) return unknown;
   let scaled = value;
@@ -48,7 +48,7 @@ export function formatByteRate(value: number | null): string {
   return value === null ? unknown : `${formatBytes(value)}/s`;
 }
 
-/** What is not all is never 100 %, and what is something never 0. */
+/** Never rounds an incomplete share up to 100 %, or a non-zero share down to 0. */
 export function formatPercent(share: number | null): string {
   if (share === null) return unknown;
   const percent = share * 100;
@@ -78,13 +78,16 @@ const periods = [
   [1_000, 's'],
 ] as const;
 
-/** What somebody set, in the largest unit that leaves no rest: 30 s · 15 min · 7 d; others as they are measured. */
+/**
+ * Formats a configured duration in the largest unit that divides it evenly, such as 30 s, 15 min or 7 d. Falls back to
+ * `formatDuration`.
+ */
 export function formatPeriod(ms: number): string {
   const unit = periods.find(([length]) => ms >= length && ms % length === 0 && (length > 1_000 || ms < 60_000));
   return unit === undefined ? formatDuration(ms) : `${formatCount(ms / unit[0])} ${unit[1]}`;
 }
 
-/** Whole seconds and up, for ages that tick. */
+/** Formats an age in whole units, for displays that update every second. */
 export function formatAge(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 1) return 'now';

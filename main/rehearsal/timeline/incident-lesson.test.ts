@@ -17,7 +17,7 @@ const report = (noticedAtMs: number | null, diagnosedAtMs: number | null, wellAt
   onCall: { noticedAtMs, diagnosedAtMs, diagnoses: [], repairs: [] },
 });
 
-test('the report says what took longest, and what would have shortened it', () => {
+test('lessonOf names the phase that took longest and the first visible sign', () => {
   expect(lessonOf(report(30_000, 40_000, 41_000))).toBe(
     'Most of the time, 20.0 s, went into noticing it. Visible sign: records fail.',
   );
@@ -30,7 +30,7 @@ test('the report says what took longest, and what would have shortened it', () =
   expect(lessonOf({ ...report(1, 1, 1), onCall: null })).toBeNull();
 });
 
-test('what was found and what was mended are two things', () => {
+test('outcomeText distinguishes finding the cause from fixing it', () => {
   expect(outcomeText(report(11_000, 12_000, 13_000))).toBe('Found and fixed');
   expect(outcomeText(report(11_000, 12_000, null))).toBe('Found, not fixed');
   expect(outcomeText(report(11_000, null, 13_000))).toBe('Fixed, cause not found');

@@ -1,9 +1,9 @@
-// What whoever was on call can take from an incident, in a sentence. Pure.
+// Summarizes the lesson of an incident for the person on call.
 
 import { areClientsHealthy, type IncidentReport } from '../../contract/incident-views.ts';
 import { formatDuration } from './format.ts';
 
-/** Where the time of whoever was on call went, and what would have saved it. Null: nobody was. */
+/** Returns a sentence on which phase of the response took longest, or null if no one was on call. */
 export function lessonOf(report: IncidentReport): string | null {
   const { brokeAtMs, wellAtMs, signals, onCall } = report;
   if (onCall === null || brokeAtMs === null) return null;

@@ -15,11 +15,11 @@ const elected: Extract<JournalEntry, { kind: 'partition.leaderElected' }> = {
   unclean: false,
 };
 
-test('an election names the leader, the one before, the epoch and the ISR', () => {
+test('describes an election with the new and previous leader, the epoch and the ISR', () => {
   expect(told(elected)).toBe('Broker 3 leads orders-3 after broker 2, leader epoch 6, ISR [1, 3].');
 });
 
-test('no leader and an unclean leader are bad news', () => {
+test('warns about a partition without a leader and about an unclean election', () => {
   expect(told({ ...elected, leader: -1, inSyncReplicas: [2] })).toBe(
     'orders-3 has no leader: no replica in its ISR [2] is alive.',
   );
@@ -41,20 +41,20 @@ test('a refused vote gives the reason', () => {
   ).toBe('Node 2 refuses node 3 in epoch 5: its log ends earlier.');
 });
 
-test('a change of voters names who came, who went and who votes now', () => {
+test('describes a voter change with the added, removed and current voters', () => {
   expect(told({ kind: 'quorum.votersChanged', voters: [1, 4], added: [4], removed: [3] })).toBe(
     'Node 2 read in the metadata log that node 4 is a voter and node 3 is no longer a voter (voters: 1, 4).',
   );
 });
 
-test('a process that was told to go is no crash', () => {
+test('distinguishes a requested exit from a crash', () => {
   const exit: JournalEntry = { kind: 'process.exited', brokerId: 1, pid: 9, signal: null, code: 0, wanted: true };
   expect(told(exit)).toBe('The process of broker 1 ended, as requested.');
   expect(told({ ...exit, wanted: false, code: 1 })).toBe('Broker 1 died: exit code 1.');
   expect(readingOf({ ...exit, wanted: false }).label).toBe('Crashed');
 });
 
-test('a kind that this page does not know still has a reading', () => {
+test('falls back to a generic label for an unknown event kind', () => {
   expect(readingOf({ kind: 'newer.kind' } as unknown as JournalEntry).label).toBe('Event');
   expect(told({ kind: 'newer.kind' } as unknown as JournalEntry)).toBe('Event');
 });

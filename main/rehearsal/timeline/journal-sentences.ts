@@ -1,4 +1,4 @@
-// One sentence for every kind of journal entry, and how the kinds are grouped and weighed on the screen.
+// A sentence for every kind of journal entry, and each kind's family, tone and importance on the screen.
 
 import { describeFault, describeHeld } from '../../core/fault-text.ts';
 import type { JournalEntry, JournalEvent, JournalKind } from '../../contract/views.ts';
@@ -34,14 +34,14 @@ export const familyNames: Readonly<Record<Family, string>> = {
   data: 'Topics and logs',
 };
 
-/** bad: something was lost or broke · warn: less safe than before · good: recovered · plain: the rest. */
+/** `bad`: something failed or was lost. `warn`: less safe than before. `good`: recovered. `plain`: anything else. */
 export type Tone = 'bad' | 'warn' | 'good' | 'plain';
 
 type Reading = {
   readonly family: Family;
   readonly label: string;
   readonly tone: Tone;
-  /** 0: detail, never narrated · 1: narrated when nothing else happened · 2: narrated. */
+  /** 0: never narrated. 1: narrated if nothing else happened. 2: always narrated. */
   readonly weight: 0 | 1 | 2;
 };
 
@@ -115,7 +115,7 @@ export function readingOf(entry: JournalEntry): Reading {
     return entry.wanted ? { ...reading, tone: 'plain', weight: 0 } : { ...reading, label: 'Crashed', weight: 2 };
   if (entry.kind === 'partition.leaderElected' && (entry.leader < 0 || entry.unclean))
     return { ...reading, label: entry.leader < 0 ? 'Leader lost' : 'Unclean election', tone: 'bad' };
-  // That its message went on or was dropped stands there already.
+  // The release or drop of the held message has its own event.
   if (entry.kind === 'fault.cleared' && entry.fault.kind === 'hold') return { ...reading, weight: 0 };
   return reading;
 }
@@ -124,7 +124,7 @@ export function familyOf(event: JournalEvent): Family {
   return readingOf(event.entry).family;
 }
 
-/** Past-tense clause without a full stop, to stand after "412 ms after". */
+/** Returns a past-tense clause without a full stop, to follow a phrase such as "412 ms after". */
 export function faultClause(entry: JournalEntry): string {
   if (entry.kind === 'process.killed') return `broker ${entry.brokerId} was killed`;
   if (entry.kind === 'process.paused') return `broker ${entry.brokerId} was frozen`;
@@ -139,7 +139,7 @@ export function sentenceOf(event: JournalEvent): string {
   return sentence(event.entry, nodeOf(event));
 }
 
-/** `Node 2` for what a broker says about itself. */
+/** Names the source of an event, such as `Node 2`. */
 function nodeOf(event: JournalEvent): string {
   return event.source.startsWith('broker-')
     ? `Node ${event.source.slice('broker-'.length)}`

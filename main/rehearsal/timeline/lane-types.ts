@@ -1,19 +1,19 @@
-// What a timeline draws: lanes of brokers, clients and transactions with spans and marks on the time of a run.
+// The data of a timeline: lanes for brokers, clients and transactions, with spans and marks on the run's time axis.
 
 import type { ClientMark, DrillSample, DrillStepRecord, Gap } from '../../contract/drill-views.ts';
 import type { JournalEvent } from '../../contract/views.ts';
 
-/** Leader epochs go round in six colours, each beside its number. */
+/** Leader epochs cycle through six colours and are always shown with their number. */
 export const epochTones = ['epoch-0', 'epoch-1', 'epoch-2', 'epoch-3', 'epoch-4', 'epoch-5'] as const;
 export type LaneTone = 'accent' | 'ok' | 'degraded' | 'lost' | 'frozen' | 'muted' | (typeof epochTones)[number];
 
 export type LaneSpan = {
   readonly fromMs: number;
-  /** null: it lasts. */
+  /** Null while the span is still open. */
   readonly toMs: number | null;
   readonly tone: LaneTone;
   readonly text: string;
-  /** Stands in the span where there is room. */
+  /** Shown inside the span if there is room. */
   readonly label?: string;
 };
 
@@ -41,8 +41,8 @@ export type LaneInput = {
   readonly events: readonly TimedEvent[];
   readonly brokers: readonly number[];
   readonly topics: readonly string[];
-  /** The active controller when the run began; null where nobody knows. */
+  /** The active controller at the start of the run, or null if unknown. */
   readonly controllerBefore: { readonly leader: number; readonly epoch: number } | null;
-  /** What the clients' own histories say; null while the run lasts. */
+  /** The gaps from the verdict, or null while the run is in progress. */
   readonly gaps: readonly Gap[] | null;
 };

@@ -31,7 +31,7 @@ const shown = (events: LaneInput['events']) =>
     ...spans.map((span) => [span.fromMs, span.toMs, span.label]),
   ]);
 
-test('between a leader that died and the next one there is a gap, of the partition and of the quorum', () => {
+test('leaves a gap between a dead leader and its successor, for partitions and the controller', () => {
   const killed = at(1000, 'supervisor', { kind: 'process.killed', brokerId: 1, pid: 7 });
   const back = at(5000, 'supervisor', { kind: 'process.started', brokerId: 1, pid: 8 });
   const controller = at(1700, 'broker-2', { kind: 'controller.active', epoch: 5 });
@@ -41,7 +41,7 @@ test('between a leader that died and the next one there is a gap, of the partiti
   ]);
 });
 
-test('one that was frozen for a moment goes on; one that was replaced meanwhile does not', () => {
+test("continues a leader's term after a freeze, unless it was replaced in the meantime", () => {
   const freeze = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.paused', brokerId: 1, pid: 7 });
   const thaw = (atMs: number) => at(atMs, 'supervisor', { kind: 'process.resumed', brokerId: 1, pid: 7 });
   const [, partition] = shown([
@@ -60,7 +60,7 @@ test('one that was frozen for a moment goes on; one that was replaced meanwhile 
   ]);
 });
 
-test('of many partitions only those are drawn whose leader changed', () => {
+test('with many partitions, draws only those whose leader changed', () => {
   const calm = [0, 1, 2, 3, 4].map((partition) => leads(100, 1, 0, partition));
   expect(shown([...calm, leads(900, 2, 1, 3)]).map(([label]) => label)).toEqual(['Controller', 'orders-3']);
 });

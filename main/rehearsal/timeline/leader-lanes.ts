@@ -1,14 +1,14 @@
-// Who led when: the metadata quorum, and each partition of a run. A span is one term of one broker; where nobody led,
-// the lane has a gap. Pure.
+// Leadership lanes for the metadata quorum and each partition of a run. A span is one broker's term, and a gap means
+// that there was no working leader.
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { epochTones, type Lane, type LaneInput, type LaneSpan, type LaneTone, type TimedEvent } from './lane-types.ts';
 
 type Term = { readonly fromMs: number; readonly leader: number; readonly epoch: number };
-/** A process that could do nothing. One that was frozen goes on as what it was; one that died does not. */
+/** A period in which a broker was frozen or dead. A frozen leader resumes its term, while a dead one does not. */
 type Absence = { readonly fromMs: number; readonly toMs: number | null; readonly isDead: boolean };
 
-/** With so few partitions each has its lane; of more only those whose leader changed, or was away. */
+/** Up to this many partitions all get a lane. With more, only those whose leader changed or was down do. */
 const calmPartitionsMax = 3;
 const partitionsMax = 8;
 
@@ -52,7 +52,7 @@ function partitionLanes({ events, topics }: LaneInput, absences: Absences): read
 
 type Absences = ReadonlyMap<number, readonly Absence[]>;
 
-/** Each term lasts until the next one begins, less the time in which its leader could do nothing. */
+/** Each term lasts until the next begins, excluding the periods in which its leader was frozen or dead. */
 function spansOf(terms: readonly Term[], absences: Absences, say: (leader: number) => string): readonly LaneSpan[] {
   const inOrder = [...terms].sort((one, other) => one.epoch - other.epoch || one.fromMs - other.fromMs);
   return inOrder.flatMap(({ fromMs, leader, epoch }, index) => {

@@ -1,4 +1,4 @@
-// The figures of a verdict in words, for the screens, the reports and the command line. Pure.
+// Labels and formats a verdict's figures for screens, reports and the command line.
 
 import type { ShortTimeout } from '../../contract/drill-views.ts';
 import { formatCount, formatPeriod, listed, plural } from './format.ts';
@@ -59,7 +59,7 @@ const labels: Readonly<Record<string, string>> = {
   repairMs: 'Failure to fix',
 };
 
-/** What readers and copying programs did to records that the logs hold. */
+/** Describes the harm that consumers and copiers can do to records that are intact in the log. */
 const harms: Readonly<Record<string, (count: number) => string>> = {
   skipped: (count) => `${formatCount(count)} never processed`,
   overtaken: (count) => `${formatCount(count)} read out of order`,
@@ -68,10 +68,13 @@ const harms: Readonly<Record<string, (count: number) => string>> = {
   copiesDuplicated: (count) => plural(count, 'extra copy', 'extra copies'),
   workedAgain: (count) => `${formatCount(count)} processed again`,
 };
-/** Every program that starts again repeats some work: that is worth a word only where the drill is about it. */
+/** Measures that are mentioned only if the drill expects a value for them. Every restart repeats some work. */
 const toldWhenAsked: ReadonlySet<string> = new Set(['workedAgain']);
 
-/** `mailer: 98 never processed`, for each client and harm; `asked`: the measures that the drill is about. */
+/**
+ * Returns a text such as `mailer: 98 never processed` for each client and harm. `asked` lists the drill's expected
+ * measures.
+ */
 export function harmTexts(
   measures: Readonly<Record<string, number | null>>,
   asked: readonly string[],
@@ -94,7 +97,7 @@ export type CopierFigures = {
   readonly fenced: number | null;
 };
 
-/** The programs that read one topic and write to another, each with its figures. */
+/** Extracts the figures of each copier from a verdict's measures. */
 export function copiersOf(measures: Readonly<Record<string, number | null>>): readonly CopierFigures[] {
   const clients = Object.keys(measures).flatMap((name) => /^copies\.(.+)$/.exec(name)?.[1] ?? []);
   const of = (measure: string, client: string): number | null => measures[`${measure}.${client}`] ?? null;
@@ -117,10 +120,10 @@ const timeoutEffects: Readonly<Record<string, string>> = {
   'group.consumer.session.timeout.ms': 'a dead consumer is removed from its group',
 };
 
-/** How long the same takes on a cluster with Kafka's defaults; null where the run had those. */
+/** Explains how long the same events take with Kafka's default timeouts. Returns null if none was shortened. */
 export function timeoutsText(timeouts: readonly ShortTimeout[] = []): string | null {
   if (timeouts.length === 0) return null;
-  // Both group protocols have their own setting for the same thing.
+  // Group by effect, since each group protocol has its own setting for the same timeout.
   const settings = new Map<string, readonly string[]>();
   for (const { setting, defaultMs } of timeouts) {
     const effect = `${timeoutEffects[setting] ?? setting} after ${formatPeriod(defaultMs)}`;
@@ -130,14 +133,14 @@ export function timeoutsText(timeouts: readonly ShortTimeout[] = []): string | n
   return `The timeouts of this run are short. With Kafka’s defaults ${listed(effects)}.`;
 }
 
-/** What a figure of a verdict means: `lost.checkout` → `Acknowledged and lost, checkout`. */
+/** Returns a measure's label. For example, `lost.checkout` becomes `Acknowledged and lost, checkout`. */
 export function measureLabel(name: string): string {
   const [measure = '', client] = name.split('.', 2);
   const label = labels[measure] ?? measure;
   return client === undefined ? label : `${label}, ${client}`;
 }
 
-/** How a figure is said: `412 ms`, `3 records`. */
+/** Formats a measure's value with its unit, such as `412 ms` or `35 %`. */
 export function measureText(name: string, value: number | null): string {
   if (value === null) return 'not seen';
   const [measure = ''] = name.split('.', 1);

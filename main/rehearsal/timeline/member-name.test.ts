@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { memberNames } from './member-name.ts';
 
-it('a client id names its member, and members that share one are told apart', () => {
+it('names members by client id, and adds the end of the member id where that is ambiguous', () => {
   const members = [
     { memberId: 'app-1-66262ece-d804', clientId: 'app-1' },
     { memberId: 'app-2-1b0cf2aa-11e7', clientId: 'app-2' },

@@ -1,8 +1,8 @@
-// How the members of a group are called. Pure.
+// Display names for the members of a group.
 
 type Member = { readonly memberId: string; readonly clientId: string };
 
-/** By their client id; those that share one are told apart by the end of their member id. */
+/** Maps member ids to client ids. Members that share a client id also get the end of their member id. */
 export function memberNames(members: readonly Member[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   for (const { clientId } of members) counts.set(clientId, (counts.get(clientId) ?? 0) + 1);

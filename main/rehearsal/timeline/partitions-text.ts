@@ -1,4 +1,4 @@
-// Partitions as people write them: `orders 0–3, 7 · payments 1`.
+// Formats partitions compactly, as in `orders 0–3, 7 · payments 1`.
 
 export type TopicPartitions = { readonly topic: string; readonly partitions: readonly number[] };
 
@@ -7,7 +7,7 @@ export function partitionsText(topics: readonly TopicPartitions[]): string {
   return held.map(({ topic, partitions }) => `${topic} ${partitionRanges(partitions)}`).join(' · ') || 'nothing';
 }
 
-/** 0–3, 7 */
+/** Formats partition numbers as ranges, such as `0–3, 7`. */
 export function partitionRanges(partitions: readonly number[]): string {
   const sorted = partitions.toSorted((a, b) => a - b);
   const parts: string[] = [];

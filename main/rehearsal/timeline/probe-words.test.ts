@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { verdictLine } from './probe-words.ts';
 
-test('a probe says of a program only what it tried', () => {
+test('verdictLine counts only the moments that were reached', () => {
   const verdict = (...outcomes: MomentResult['outcome'][]): string =>
     verdictLine({
       moments: outcomes.map((outcome) => ({ outcome })),

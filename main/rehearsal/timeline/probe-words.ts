@@ -1,9 +1,9 @@
-// What a probe tries and finds, in words, for the page and for reports. Pure.
+// Describes a probe's moments and results for the page and for reports.
 
 import type { Moment, MomentResult, ProbeReport } from '../../contract/probe-views.ts';
 import { formatCount, formatDuration } from './format.ts';
 
-/** What the program does with a request, as the words that follow "the program". */
+/** What a program does with each request, as present and past tense phrases. */
 const doings: Readonly<Record<string, readonly [string, string]>> = {
   OffsetCommit: ['commits its offsets', 'committed its offsets'],
   TxnOffsetCommit: ['adds its offsets to the transaction', 'added its offsets to the transaction'],
@@ -27,13 +27,13 @@ function doing(api: string, when: Moment['when']): string {
   return `${when} it ${when === 'before' ? present : past}`;
 }
 
-/** `Commits its offsets`. */
+/** Describes a request, such as `Commits its offsets`. */
 export function requestText(api: string): string {
   const [present] = doings[api] ?? [`sends ${api}`];
   return present.charAt(0).toUpperCase() + present.slice(1);
 }
 
-/** Beside the request itself: `answer lost`. */
+/** Returns a short label for a disturbance, to be shown beside its request. */
 export function shortText({ disturbance, when }: Moment): string {
   switch (disturbance) {
     case 'kill':
@@ -53,7 +53,10 @@ export function shortText({ disturbance, when }: Moment): string {
   }
 }
 
-/** `killed after it committed its offsets`. */
+/**
+ * Describes a moment, such as `killed after it committed its offsets`. `--only` matches this text, so it must stay
+ * stable.
+ */
 export function momentText({ disturbance, api, when }: Moment): string {
   const request = api === 'OffsetCommit' ? 'commit' : api;
   switch (disturbance) {
@@ -74,7 +77,7 @@ export function momentText({ disturbance, api, when }: Moment): string {
   }
 }
 
-/** What the moment cost. */
+/** Summarizes the harm that a moment caused. */
 export function costText({ outcome, lost, twice, stoodStill, slowestMs, outOfOrder, ended }: MomentResult): string {
   if (outcome === 'not reached') return 'did not come up';
   const costs = [
@@ -93,7 +96,7 @@ export function verdictLine({ moments, notTried, promise }: ProbeReport): string
   const broken = moments.filter(({ outcome }) => outcome === 'broken').length;
   const left =
     notTried.length === 0 ? '' : ` ${notTried.length} more ${notTried.length === 1 ? 'was' : 'were'} not tried.`;
-  // Of a program that was not disturbed nothing is known.
+  // A program that was never disturbed gets no verdict.
   if (tried === 0) return `No moment came up.${left}`;
   const all = tried === 1 ? 'the one moment that came up' : `all ${tried} moments`;
   const verdict = broken === 0 ? `Kept ${promise} at ${all}.` : `${broken} of ${tried} moments break ${promise}.`;

@@ -23,7 +23,7 @@ function told(...entries: readonly (readonly [number, JournalEntry])[]): Journal
   });
 }
 
-test('a member that dies owns nothing from its death on, not from the end of its session', () => {
+test("counts a dead member's partitions as unassigned from its death, not from its session timeout", () => {
   const removed = { kind: 'group.memberRemoved', groupId: 'a', memberId: 'one', reason: 'session timeout' } as const;
   const events = told(
     [0, rebalancing('a')],
@@ -42,7 +42,7 @@ test('a member that dies owns nothing from its death on, not from the end of its
   expect(turn?.picture.unowned).toEqual([{ fromMs: 1000, toMs: 11_380, count: 1 }]);
 });
 
-test('rounds count as one, from the first owner to the last, and all groups have one axis', () => {
+test('merges consecutive rounds into one rebalance, and puts all groups on the same axis', () => {
   const events = told(
     [0, rebalancing('a')],
     [10, hold('a', 'one', 'assigned', [0, 1])],
@@ -50,20 +50,20 @@ test('rounds count as one, from the first owner to the last, and all groups have
     [0, rebalancing('b')],
     [10, hold('b', 'one', 'assigned', [0, 1])],
     [20, stable('b')],
-    // Eager: everything is given up first.
+    // The eager group first revokes all partitions.
     [1000, rebalancing('a')],
     [1010, hold('a', 'one', 'rejoined', [])],
     [1110, hold('a', 'one', 'assigned', [0])],
     [1110, hold('a', 'two', 'assigned', [1])],
     [1120, stable('a')],
-    // Another protocol gives up one only, and hands it out in a second round.
+    // The other group revokes only one partition, and assigns it in a second round.
     [1000, rebalancing('b')],
     [1050, hold('b', 'one', 'assigned', [0])],
     [1060, stable('b')],
     [1070, rebalancing('b')],
     [1090, hold('b', 'two', 'assigned', [1])],
     [1100, stable('b')],
-    // The run is over, and everybody goes.
+    // Members leave after the run has ended.
     [2100, rebalancing('b')],
     [2110, hold('b', 'one', 'assigned', [])],
   );

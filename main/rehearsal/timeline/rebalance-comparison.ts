@@ -1,4 +1,4 @@
-// The rebalances that one event led to in several groups, on one axis: a group may need several rounds for it. Pure.
+// Compares, on one time axis, the rebalances that one event caused in several groups. A group may need several rounds.
 
 import { pictureOf, type RebalancePicture } from './rebalance-picture.ts';
 import {
@@ -15,21 +15,26 @@ import type { JournalEvent } from '../../contract/views.ts';
 export type GroupTurn = {
   readonly groupId: string;
   readonly rounds: number;
-  /** All rounds as one. */
+  /** All rounds merged into one rebalance. */
   readonly rebalance: Rebalance;
   readonly picture: RebalancePicture;
-  /** Partitions that have another owner than before. */
+  /** The number of partitions that changed owner. */
   readonly moved: number;
-  /** Partitions that were unassigned for a while, the longest of these times, and all of them together. */
+  /**
+   * The number of partitions that were temporarily unassigned. The next fields are the longest and the total such time.
+   */
   readonly unowned: number;
   readonly longestMs: number;
   readonly totalMs: number;
 };
 
-/** Members tell what they gave up a moment before the coordinator notes the rebalance. */
+/** Also accept rebalances that began this long before the event's recorded time. */
 const leadMs = 50;
 
-/** Wall times: of the event, and of the end, after which members may have gone home. Groups that kept still are left out. */
+/**
+ * Considers the rebalances between the wall-clock times `sinceMs` and `endMs`. Groups that did not rebalance are
+ * omitted.
+ */
 export function compareRebalances(
   groupIds: readonly string[],
   events: readonly JournalEvent[],
@@ -62,12 +67,15 @@ export function compareRebalances(
   return turns.map((turn) => ({ ...turn, picture: { ...turn.picture, fromMs, toMs } }));
 }
 
-/** What the first step on a run's groups led to in each of them, from the death of a crashed member on. */
+/**
+ * Returns each group's rebalances after the run's first load step. A crashed member's partitions count as unassigned
+ * from the crash.
+ */
 export function rebalancesOfRun(run: DrillRunRecord): readonly GroupTurn[] {
   const [first] = run.events;
   const step = run.steps.find(({ kind }) => kind === 'load');
   if (first === undefined || step === undefined) return [];
-  // Rebalances are on the coordinators' wall clock; a run's times count from its start.
+  // Rebalances use the coordinators' wall clock, while a run's times are relative to its start.
   const startMs = first.wallMs - first.atMs;
   const groups = run.verdict?.groups.map(({ group, groupId = group }) => groupId) ?? [];
   const endMs = run.steps.at(-1)?.endMs ?? run.elapsedMs;
@@ -94,7 +102,7 @@ function asOne(rounds: readonly Rebalance[]): Rebalance | null {
   };
 }
 
-/** A partition that moved twice went from its first owner to its last. */
+/** Merges the moves of each partition into one, from its first owner to its last. */
 function joinedMoves(moves: readonly PartitionMove[]): readonly PartitionMove[] {
   const byPartition = new Map<string, PartitionMove>();
   for (const move of moves) {

@@ -1,4 +1,4 @@
-// How partitions change hands, in words.
+// Names and descriptions of the rebalance protocols.
 
 import type { RebalanceKind } from './rebalances.ts';
 

@@ -1,21 +1,21 @@
-// One rebalance as lanes of members over time: what each held, and what was nobody's meanwhile. Pure.
+// Lays out one rebalance as member lanes over time, with the partitions that each held and those that were unassigned.
 
 import type { Holding, MemberLane, PartitionMove, Rebalance } from './rebalances.ts';
 
 type Edges = { readonly fromMs: number; readonly toMs: number };
 
 export type RebalancePicture = Edges & {
-  /** Those that held something, came or went in this time. */
+  /** The members that held partitions, joined or left during this period. */
   readonly lanes: readonly MemberLane[];
-  /** How many partitions were unassigned, and when; zero is left out. */
+  /** The periods with unassigned partitions, and their number in each. */
   readonly unowned: readonly { readonly fromMs: number; readonly toMs: number; readonly count: number }[];
 };
 
-/** A picture is at least so wide, with so much of it before and after. */
+/** The minimum time span of a picture, and the fraction of the span that is added on each side. */
 const spanMsMin = 200;
 const margin = 0.12;
 
-/** `nowMs` ends what goes on. */
+/** `nowMs` is used as the end of anything that is still in progress. */
 export function pictureOf(rebalance: Rebalance, lanes: readonly MemberLane[], nowMs: number): RebalancePicture {
   const lost = rebalance.moves.flatMap(({ lostMs }) => (lostMs === null ? [] : [lostMs]));
   const gained = rebalance.moves.flatMap(({ gainedMs }) => (gainedMs === null ? [] : [gainedMs]));
@@ -54,9 +54,9 @@ function unownedIn(moves: readonly PartitionMove[], endMs: number): RebalancePic
 }
 
 export type PictureAxis = {
-  /** 0–100: where a moment lies between the picture's edges. */
+  /** Returns the position of a time between the picture's edges, from 0 to 100. */
   percentOf(atMs: number): number;
-  /** Round times since the trigger, in ms; those before it are negative. */
+  /** Tick times in ms, relative to the trigger. Earlier ticks are negative. */
   readonly ticks: readonly number[];
 };
 

@@ -50,7 +50,7 @@ const stable = (generation: number, members: number, protocol: string): JournalE
   protocol,
 });
 
-it('a rebalance runs from its first trigger until the group is stable, with who was removed', () => {
+it('a rebalance lasts from its first trigger until the group is stable, and lists the removed members', () => {
   const events = journal(
     [100, { kind: 'group.memberRemoved', groupId, memberId: 'm1', reason: 'session timed out' }],
     [100, rebalancing(4, 'a member left')],
@@ -71,7 +71,7 @@ it('a rebalance runs from its first trigger until the group is stable, with who 
   ]);
 });
 
-it('an eager group gives everything up: each partition was nobody’s, also one that came back', () => {
+it('an eager rebalance leaves every partition unassigned, including one that returns to its owner', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],
@@ -93,7 +93,7 @@ it('an eager group gives everything up: each partition was nobody’s, also one 
   expect([longestUnownedMs(second ?? { moves: [] }), movedCount(second ?? { moves: [] })]).toEqual([20, 1]);
 });
 
-it('a cooperative group keeps what stays: only what moves is nobody’s, over two rounds', () => {
+it('a cooperative rebalance leaves only the moving partition unassigned, over two rounds', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],
@@ -117,14 +117,14 @@ it('a cooperative group keeps what stays: only what moves is nobody’s, over tw
   ]);
   expect(rebalances[0]?.moves).toEqual([{ partition: 'orders-1', from: 'a', to: 'b', lostMs: 150, gainedMs: 190 }]);
   expect(rebalances[1]?.moves).toEqual([]);
-  // The picture of the second round begins where the first one took the partition away.
+  // The picture of the second round starts before the revocation in the first round.
   const picture = rebalances[0] === undefined ? null : pictureOf(rebalances[0], lanes, 1000);
   expect(picture?.fromMs).toBeLessThan(150);
   expect(picture?.unowned).toEqual([{ fromMs: 150, toMs: 190, count: 1 }]);
   expect(picture?.lanes.map(({ memberId }) => memberId)).toEqual(['a', 'b']);
 });
 
-it('KIP-848 moves single partitions; what a member must give up is its own until it has', () => {
+it('under KIP-848, a member owns a partition until it has revoked it', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(2)],
@@ -143,7 +143,7 @@ it('KIP-848 moves single partitions; what a member must give up is its own until
   });
 });
 
-it('partitions of a group that lost its last member are nobody’s, and the rebalance is over', () => {
+it('the rebalance ends with unassigned partitions when the last member leaves', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],
@@ -161,7 +161,7 @@ it('partitions of a group that lost its last member are nobody’s, and the reba
   });
 });
 
-it('a static member that comes back under a new id loses nothing', () => {
+it('a static member that rejoins under a new member id keeps its partitions', () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(0)],
@@ -192,7 +192,7 @@ it('a static member that comes back under a new id loses nothing', () => {
   );
 });
 
-it('members of a share group read side by side: nothing moves', () => {
+it("a share group's rebalance moves no partitions", () => {
   const events = journal(
     [0, joined('a')],
     [0, rebalancing(2)],

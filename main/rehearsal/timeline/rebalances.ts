@@ -1,17 +1,17 @@
-// The rebalances of a group as its coordinators' journal tells them: who came and went, which partitions moved from
-// whom to whom, and how long each was unassigned. Pure. Times are the coordinator's: a consumer stops reading a little
-// before it says so, and one that died counts as an owner until its session ends, unless the caller knows when it died.
+// Reconstructs a group's rebalances from the journal: which members joined and left, which partitions moved, and how
+// long each was unassigned. Times are the coordinator's. A consumer stops reading slightly before it reports a
+// revocation, and a dead one counts as an owner until its session expires, unless the caller knows when it died.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { memberNames } from './member-name.ts';
 
-/** How partitions change hands; null: nothing was seen that would tell. */
+/** The rebalance protocol, or null if the events do not reveal it. */
 export type RebalanceKind = 'eager' | 'cooperative' | 'KIP-848' | 'share' | 'streams' | null;
 
 export type PartitionMove = {
   /** `topic-partition`. */
   readonly partition: string;
-  /** Member ids; null: nobody had it, or nobody has it now. */
+  /** The previous and the new owner's member id. Null means unassigned. */
   readonly from: string | null;
   readonly to: string | null;
   readonly lostMs: number | null;
@@ -19,29 +19,31 @@ export type PartitionMove = {
 };
 
 export type Rebalance = {
-  /** Id of the event that began it. */
+  /** The id of the event that triggered the rebalance. */
   readonly id: string;
   readonly wallMs: number;
   readonly reason: string;
   /** The generation of a classic group, the group epoch of the newer protocols. */
   readonly generation: number;
   readonly kind: RebalanceKind;
-  /** Members once stable; null while it goes on. */
+  /** The member count once the group is stable, or null while the rebalance is in progress. */
   readonly members: number | null;
   readonly assignor: string | null;
   readonly tookMs: number | null;
   readonly joined: readonly string[];
   readonly removed: readonly { readonly memberId: string; readonly reason: string }[];
-  /** Gained in it; those that came back to the member that had given them up too. */
+  /** The partitions assigned in this rebalance, including those that returned to their previous owner. */
   readonly moves: readonly PartitionMove[];
-  /** Given up in it and gained later: a cooperative group's first round. */
+  /**
+   * The number of partitions revoked in this rebalance and assigned in a later one, as in a cooperative first round.
+   */
   readonly released: number;
 };
 
-/** What a member held for a while. */
+/** The partitions that a member held during one period. */
 export type Holding = {
   readonly fromMs: number;
-  /** null: still. */
+  /** Null while the member still holds them. */
   readonly toMs: number | null;
   readonly epoch: number;
   readonly partitions: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
@@ -59,11 +61,11 @@ export type MemberLane = {
 export type GroupHistory = {
   /** Newest first. */
   readonly rebalances: readonly Rebalance[];
-  /** By name. */
+  /** Sorted by name. */
   readonly lanes: readonly MemberLane[];
 };
 
-/** Longest that a partition was nobody's; null when none was seen without an owner. */
+/** Returns the longest time that a partition was unassigned, or null if none was. */
 export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | null {
   const gaps = moves.flatMap(({ lostMs, gainedMs }) =>
     lostMs === null || gainedMs === null ? [] : [gainedMs - lostMs],
@@ -71,15 +73,15 @@ export function longestUnownedMs({ moves }: Pick<Rebalance, 'moves'>): number | 
   return gaps.length === 0 ? null : Math.max(0, ...gaps);
 }
 
-/** Those that have another owner than before. */
+/** Counts the partitions that changed owner. */
 export function movedCount({ moves }: Pick<Rebalance, 'moves'>): number {
   return moves.filter(({ from, to }) => from !== to).length;
 }
 
-/** When members died without a word, on the wall clock, by client id. Only whoever killed them knows. */
+/** The wall-clock times at which members crashed, by client id. The coordinator cannot know these. */
 export type Deaths = ReadonlyMap<string, number>;
 
-/** `protocolType` as the group's view has it. */
+/** `protocolType` comes from the group's view. */
 export function historyOf(
   groupId: string,
   protocolType: string,
@@ -116,7 +118,7 @@ class HistoryFold {
   readonly #held = new Map<string, ReadonlySet<string>>();
   readonly #owners = new Map<string, string>();
   readonly #lost = new Map<string, Lost>();
-  /** The one that goes on; before its trigger what leads to it gathers in `#next`. */
+  /** The rebalance in progress. Events that precede its trigger are collected in `#next`. */
   #open: OpenRebalance | null = null;
   #next: OpenRebalance = newRebalance();
 
@@ -128,7 +130,7 @@ class HistoryFold {
   add({ id, wallMs, entry }: JournalEvent): void {
     switch (entry.kind) {
       case 'group.rebalancing': {
-        // A second trigger before it is stable belongs to the same rebalance.
+        // A second trigger before the group is stable belongs to the same rebalance.
         if (this.#open !== null) break;
         const { reason, generation } = entry;
         this.#open = Object.assign(this.#next, { id, wallMs, reason, generation });
@@ -172,7 +174,7 @@ class HistoryFold {
   }
 
   #settle(id: string, wallMs: number, entry: Extract<JournalEntry, { kind: 'group.stable' | 'group.empty' }>): void {
-    // Its beginning fell out of the journal: how long it took is not known.
+    // If the trigger is no longer in the journal, the duration is unknown.
     const begun = this.#open ?? Object.assign(this.#next, { id, wallMs });
     if (this.#open === null) {
       this.#rebalances.push(begun);
@@ -195,7 +197,7 @@ class HistoryFold {
       this.#current.joined.push(memberId);
       return;
     }
-    // A static member under a new id: nobody lost anything.
+    // A static member rejoined under a new member id and keeps its partitions.
     const held = this.#held.get(replaces) ?? new Set<string>();
     this.#held.delete(replaces);
     this.#held.set(memberId, held);
@@ -228,7 +230,7 @@ class HistoryFold {
     const had = this.#held.get(memberId)?.size ?? 0;
     const { kind } = this.#current;
     if (told === 'reconciled') this.#current.kind = this.#serverKind();
-    // One member that kept something is enough: an eager consumer never does.
+    // One member that keeps a partition proves the protocol cooperative, because an eager consumer never does.
     else if (told === 'rejoined' && had > 0 && kind !== 'cooperative') {
       this.#current.kind = now.size > 0 ? 'cooperative' : 'eager';
     }
@@ -240,11 +242,11 @@ class HistoryFold {
     return 'KIP-848';
   }
 
-  /** From now on the member holds these and nothing else. */
+  /** Sets the member's partitions and records the resulting moves. */
   #give(atMs: number, memberId: string, now: ReadonlySet<string>): void {
     const before = this.#held.get(memberId) ?? new Set<string>();
     this.#held.set(memberId, now);
-    // Members of a share group read the same partitions side by side: nothing moves.
+    // Members of a share group read the same partitions concurrently, so nothing moves.
     if (this.#protocolType === 'share') return;
     for (const partition of before) {
       if (now.has(partition) || this.#owners.get(partition) !== memberId) continue;

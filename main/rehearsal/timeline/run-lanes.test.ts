@@ -13,17 +13,17 @@ const spansOf = (...samples: readonly DrillSample[]) =>
     .find(({ id }) => id === 'checkout')
     ?.spans.map(({ fromMs, toMs }) => [fromMs, toMs]);
 
-test('a producer could not write while its records waited, and while each was refused at once', () => {
+test("a producer's lane shows a gap while its records wait or are rejected", () => {
   expect(spansOf(sample(100, 10, 0), sample(600, 10, 0, 400), sample(700, 30, 0))).toEqual([[200, 700]]);
-  // At a low rate there are moments without a record.
+  // At a low rate, some samples contain no new record.
   const refused = [sample(100, 10, 0), sample(200, 10, 5), sample(300, 10, 5), sample(400, 10, 9)];
   expect(spansOf(...refused, sample(500, 12, 9))).toEqual([[100, 500]]);
   expect(spansOf(...refused)).toEqual([[100, null]]);
-  // It was stopped.
+  // The producer was stopped.
   expect(spansOf(...refused, sample(500, 10, 9), sample(600, 10, 9))).toEqual([[100, 400]]);
 });
 
-test('members are in the order of their numbers', () => {
+test('sorts member lanes numerically', () => {
   const joined = ['billing-10', 'billing-2', 'billing-1'].map((client): ClientMark => {
     return { atMs: 0, untilMs: 0, client, kind: 'joined', text: 'joined', count: 1 };
   });

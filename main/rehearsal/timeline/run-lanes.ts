@@ -1,4 +1,4 @@
-// A drill run on one time axis: lanes of steps, leaders, brokers, clients and transactions. Pure.
+// Lays out a drill run on one time axis, with lanes for steps, leaders, brokers, clients and transactions.
 
 import { type ClientMark, type DrillRunRecord, type DrillStepRecord, isWaiting } from '../../contract/drill-views.ts';
 import type { ClusterView } from '../../contract/views.ts';
@@ -8,12 +8,12 @@ import type { Lane, LaneInput, LaneMark, LaneSpan, LaneTone, TimedEvent } from '
 import { leaderLanes } from './leader-lanes.ts';
 import { transactionLanes } from './transaction-lanes.ts';
 
-/** A client without an answer for longer than this shows a gap. */
+/** A producer shows a gap once a record has been pending for this long. */
 const gapFromMs = 250;
-/** A group that reads nothing of what is there for longer than this shows one, too. */
+/** A group shows a gap once it has read nothing for this long despite a backlog. */
 const unreadFromMs = 500;
 
-/** `billing-2` before `billing-10`. */
+/** Sorts `billing-2` before `billing-10`. */
 const byNumber = new Intl.Collator('en', { numeric: true }).compare;
 
 export function lanesOf(input: LaneInput): readonly Lane[] {
@@ -151,7 +151,7 @@ function producerLane(name: string, input: LaneInput): Lane {
   let before = { atMs: 0, acknowledged: 0, failed: 0 };
   for (const { atMs, producers } of input.samples) {
     const { acknowledged = 0, failed = 0, unansweredMs = 0 } = producers[name] ?? {};
-    // Refused at once, a record waits for nothing, and is not written either.
+    // Records that are rejected immediately never wait, but still count as a gap.
     const isRefused = failed > before.failed && acknowledged === before.acknowledged;
     if (unansweredMs >= gapFromMs || isRefused) {
       open ??= { fromMs: isRefused ? before.atMs : atMs - unansweredMs, untilMs: atMs };
@@ -162,14 +162,14 @@ function producerLane(name: string, input: LaneInput): Lane {
     }
     before = { atMs, acknowledged, failed };
   }
-  // A producer that was stopped meanwhile waits for nothing any more.
+  // Close the gap if the producer was stopped before it recovered.
   if (open !== null && open.untilMs < before.atMs)
     spans.push({ fromMs: open.fromMs, toMs: open.untilMs, tone: 'lost', text: `${name} could not write` });
   else if (open !== null) spans.push({ fromMs: open.fromMs, toMs: null, tone: 'lost', text: `${name} can not write` });
   return { ...clientLane(name, input), spans };
 }
 
-/** What lay there and was not read: partition by partition when the run is over, of the group as a whole before. */
+/** Shows when a group left a backlog unread: per partition once the run is over, and for the whole group until then. */
 function groupLane(name: string, { gaps, samples }: LaneInput): Lane {
   const unread = gaps?.filter(({ client, kind }) => client === name && kind === 'reads');
   const spans = unread?.map(({ partition, fromMs, toMs }): LaneSpan => ({

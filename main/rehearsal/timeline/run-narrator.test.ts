@@ -30,7 +30,7 @@ const elected = (topic: string): JournalEntry => ({
   unclean: false,
 });
 
-test('a new leader is told with what led to it, as the journal’s causes say', () => {
+test('narrates a new leader with its cause from the journal', () => {
   expect(
     narrated([
       [1000, { kind: 'process.killed', brokerId: 1, pid: 7 }],
@@ -42,7 +42,7 @@ test('a new leader is told with what led to it, as the journal’s causes say', 
   );
 });
 
-test('other people’s topics and groups are not what the drill is about', () => {
+test('ignores topics and groups that do not belong to the drill', () => {
   const stable = (groupId: string): JournalEntry => ({
     kind: 'group.stable',
     groupId,
@@ -59,7 +59,7 @@ test('other people’s topics and groups are not what the drill is about', () =>
   ).toEqual([null, null, 'Group drill-billing is stable again with 2 members.']);
 });
 
-test('a coordinator’s words for its log are told without ids and without what nobody gave', () => {
+test("plainReason removes UUIDs and empty details from a coordinator's reason", () => {
   const id = '4cf1833e-fb15-436a-bb66-f58655e44507';
   expect(
     plainReason(`Adding new member billing-1-${id} with group instance id null; client reason: not provided`),
@@ -69,7 +69,7 @@ test('a coordinator’s words for its log are told without ids and without what 
   );
 });
 
-test('a process is fenced by its successor, not by the first one of a run', () => {
+test('narrates fencing only for a transactional id that was already used in this run', () => {
   const identity = { transactionalId: 'drill-exact', producerId: 4, producerEpoch: 1 };
   const fenced: JournalEntry = { kind: 'transaction.fenced', ...identity, fencedEpoch: 0 };
   expect(

@@ -1,5 +1,5 @@
-// Tells a run as it goes: what happened to the drill's own partitions and groups, to brokers and the quorum, and why,
-// from the causes in the journal. What other people's topics go through is left out. Pure.
+// Narrates a run from its journal events and their causes. Covers the brokers, the quorum and the drill's own
+// partitions and groups, and ignores other topics.
 
 import type { JournalEntry, JournalEvent } from '../../contract/views.ts';
 import { formatDuration, plural } from './format.ts';
@@ -7,13 +7,13 @@ import { faultClause } from './journal-sentences.ts';
 
 export type Told = {
   readonly sentence: string;
-  /** 3: what the drill is about · 2: worth knowing · 1: on the way. */
+  /** 3: central to the drill. 2: worth knowing. 1: incidental. */
   readonly weight: 1 | 2 | 3;
 };
 
-/** On a cluster that others use, too. */
+/** The prefix of a drill's topics and groups on a shared cluster. */
 const drillPrefix = 'drill-';
-/** Later than this after a fault something else is the reason. */
+/** Events that come later than this after a fault are not attributed to it. */
 const faultMsMax = 30_000;
 const faults: readonly JournalEntry['kind'][] = [
   'process.killed',
@@ -22,24 +22,24 @@ const faults: readonly JournalEntry['kind'][] = [
   'process.stopping',
   'fault.added',
 ];
-/** What the controller decides follows from one of these, as its event's cause says. */
+/** The events that the controller's decisions name as their cause. */
 type Reason = Extract<JournalEntry, { kind: 'broker.fenced' | 'broker.controlledShutdown' }>;
 
 export class RunNarrator {
   readonly #topics: readonly string[];
   readonly #groupPrefix: string;
   readonly #reasons = new Map<string, Reason>();
-  /** Transactional ids that were at work in this run. */
+  /** Transactional ids that were used in this run. */
   readonly #transactional = new Set<string>();
   #fault: JournalEvent | null = null;
 
-  /** `topics`: those of the drill. Where they have a prefix, its groups have it, too. */
+  /** `topics` are the drill's topics. If they have the drill prefix, its groups do too. */
   constructor(topics: readonly string[]) {
     this.#topics = topics;
     this.#groupPrefix = topics.every((topic) => topic.startsWith(drillPrefix)) ? drillPrefix : '';
   }
 
-  /** Each event once, in the order of the journal; null where there is nothing to tell. */
+  /** Call once per event, in journal order. Returns null if the event is not worth narrating. */
   tell(event: JournalEvent): Told | null {
     const { entry, id } = event;
     if (entry.kind === 'broker.fenced' || entry.kind === 'broker.controlledShutdown') this.#reasons.set(id, entry);
@@ -116,7 +116,7 @@ export class RunNarrator {
       case 'group.memberRemoved':
         return told(`Group ${entry.groupId} lost ${withoutIds(entry.memberId)}: ${plainReason(entry.reason)}`, 2);
       case 'transaction.fenced':
-        // The first process of a run has nobody to replace: the former one of its id ended with an earlier run.
+        // The first process of a run fences only a predecessor from an earlier run, which is not worth narrating.
         if (!this.#transactional.has(entry.transactionalId)) return null;
         return told(
           `${entry.transactionalId} has a new process with epoch ${entry.producerEpoch}: the previous one is fenced`,
@@ -134,7 +134,7 @@ export class RunNarrator {
     }
   }
 
-  /** With what the controller had to go by, and how long it all took since the fault. */
+  /** Appends the event's cause and the time since the last fault to the sentence. */
   #because(event: JournalEvent, sentence: string, weight: Told['weight']): Told {
     const reason = event.cause === null ? undefined : this.#reasons.get(event.cause);
     const why = reason === undefined ? '' : `: ${reasonText(reason)}`;
@@ -181,7 +181,7 @@ const told = (sentence: string, weight: Told['weight']): Told => ({
   weight,
 });
 
-/** Kafka's words for its log, less what says that there is nothing to say. */
+/** Removes UUIDs and empty details such as "client reason: not provided" from Kafka's log text. */
 export function plainReason(reason: string): string {
   return withoutIds(reason)
     .replace(/ with group instance id null/g, '')
@@ -189,5 +189,5 @@ export function plainReason(reason: string): string {
     .replace(/: not provided/g, '');
 }
 
-/** A member's id is its client's name and a UUID, which tells a reader nothing. */
+/** Removes the UUID from member ids, leaving the client name. */
 const withoutIds = (text: string): string => text.replace(/-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, '');

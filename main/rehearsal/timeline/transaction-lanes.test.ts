@@ -25,15 +25,15 @@ const ended = {
   untold: 0,
 } as const;
 
-it('a lane shows each transaction from its first partition to its last marker, and who was fenced', () => {
+it('shows each transaction from its first partition to its last marker, and marks fencing', () => {
   const lanes = transactionLanes({
     topics: ['drill-ledger'],
     events: timed(
-      // Its process of an earlier run.
+      // This fences a process from an earlier run.
       [50, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 1 }],
       [100, { kind: 'transaction.began', ...identity, partitions }],
       [150, { kind: 'transaction.completed', ...ended, decision: 'commit', by: 'client', startedWallMs: 50_100 }],
-      // Not told from its beginning: its end knows it.
+      // This transaction has no begin event, so its start time comes from its end event.
       [900, { kind: 'transaction.prepared', ...ended }],
       [920, { kind: 'transaction.completed', ...ended }],
       [930, { kind: 'transaction.fenced', ...identity, fencedEpoch: 0, producerEpoch: 2 }],
@@ -52,7 +52,7 @@ it('a lane shows each transaction from its first partition to its last marker, a
   ]);
 });
 
-it('what is open is there, though the journal did not tell of its beginning', () => {
+it('withOpen adds open transactions that have no begin event in the journal', () => {
   const told = transactionLanes({
     topics: null,
     events: timed(

@@ -1,4 +1,4 @@
-// A lane for each transactional id of a run: from its first partition to the last marker, and who was fenced. Pure.
+// Builds a lane per transactional id, with a span for each transaction and a mark for each fencing.
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { isTransactionEntry, transactionSentence, type TransactionEntry } from './transaction-sentences.ts';
@@ -8,11 +8,11 @@ type Timed = { readonly atMs: number; readonly wallMs: number; readonly entry: T
 type Open = { fromMs: number; preparedMs: number | null; text: string };
 
 type TransactionLaneInput = Pick<LaneInput, 'events'> & {
-  /** Null: whatever they touch. */
+  /** Null includes transactions on any topic. */
   readonly topics: readonly string[] | null;
 };
 
-/** Those that touch one of the topics; by name. */
+/** Returns the lanes of the transactional ids that touch one of the topics, sorted by id. */
 export function transactionLanes({ events, topics }: TransactionLaneInput): readonly Lane[] {
   const byId = new Map<string, Timed[]>();
   const concerned = new Set<string>();
@@ -30,8 +30,8 @@ export function transactionLanes({ events, topics }: TransactionLaneInput): read
 export type OpenTransaction = { readonly transactionalId: string; readonly fromMs: number };
 
 /**
- * With those that are open now, as their coordinators say: the journal does not tell where the transactions of a busy id
- * begin, and one that never ends is the one that matters.
+ * Adds the transactions that coordinators report as open. The journal omits begin events for busy ids, which would hide
+ * a transaction that never ends.
  */
 export function withOpen(lanes: readonly Lane[], open: readonly OpenTransaction[]): readonly Lane[] {
   const byId = new Map(lanes.map((lane) => [lane.id, lane]));
@@ -65,7 +65,7 @@ function laneOf(id: string, events: readonly Timed[]): Lane {
         marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;
       case 'transaction.prepared':
-        // One that was too common to be told from its beginning has it in its end.
+        // If the journal omitted the begin event, take the start time from this event.
         open ??= { fromMs: atMs - Math.max(0, wallMs - entry.startedWallMs), preparedMs: null, text };
         open.preparedMs = atMs;
         marks.push({ atMs, shape: 'tick', tone: entry.decision === 'commit' ? 'ok' : 'degraded', text });
@@ -77,7 +77,7 @@ function laneOf(id: string, events: readonly Timed[]): Lane {
         break;
       }
       case 'transaction.fenced':
-        // Before any transaction it is a process that begins: the former one of its id ended long ago.
+        // Fencing before any transaction is just a process starting up, so it gets a neutral mark.
         if (spans.length > 0 || open !== null) marks.push({ atMs, shape: 'cross', tone: 'lost', text });
         else marks.push({ atMs, shape: 'tick', tone: 'muted', text });
         break;
@@ -87,7 +87,7 @@ function laneOf(id: string, events: readonly Timed[]): Lane {
   return { id: laneIdOf(id), label: shortId(id), kind: 'transaction', spans, marks };
 }
 
-/** Drills put their own prefix before it. */
+/** Returns a lane label without the drill prefix. */
 function shortId(id: string): string {
   return `txn ${id.replace(/^drill-/, '')}`;
 }

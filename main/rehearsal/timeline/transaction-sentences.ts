@@ -1,4 +1,4 @@
-// What happened to a transaction, in a sentence.
+// Describes transaction events in sentences.
 
 import type { JournalEntry } from '../../contract/views.ts';
 import { formatCount } from './format.ts';

@@ -27,13 +27,13 @@ const election = (changes: Partial<ElectionRecord> = {}): ElectionRecord => ({
   ...changes,
 });
 
-it('an outage runs from the first error over metadata and the new leader to the next acknowledgement', () => {
+it('an outage lasts from the first error, through finding the new leader, to the next acknowledgement', () => {
   const marks = [
     mark(1050, 'error', 'NETWORK_EXCEPTION from orders-0', 4),
     mark(1100, 'refresh', 'still broker 1', 7),
     mark(1950, 'leader', 'broker 2 leads'),
     mark(2000, 'recovered'),
-    // Not a client of its own trouble: nothing follows from a note alone.
+    // A note alone does not start an outage.
     { ...mark(2500, 'note'), partition: 'orders-1' },
   ];
   const [outage, ...others] = outagesOf(marks, [election({ of: 'orders-1' }), election()]);
@@ -53,7 +53,7 @@ it('an outage runs from the first error over metadata and the new leader to the 
   ]);
 });
 
-it('refusals for lack of in-sync replicas are a phase of their own, with and without another leader', () => {
+it('NOT_ENOUGH_REPLICAS errors form their own phase, with or without a leader change', () => {
   const refusal = { ...mark(2000, 'error', 'NOT_ENOUGH_REPLICAS for orders-0', 40), untilMs: 9000 };
   const [afterDeath] = outagesOf(
     [mark(1050, 'error'), mark(1950, 'leader'), refusal, mark(9100, 'recovered')],
@@ -66,7 +66,7 @@ it('refusals for lack of in-sync replicas are a phase of their own, with and wit
     { name: 'refused', fromMs: 2000, toMs: 9000 },
     { name: 'writing', fromMs: 9000, toMs: 9100 },
   ]);
-  // The leader is still the same: the client has none to find.
+  // The leader is unchanged, so there is no discovery phase.
   const [alone] = outagesOf([mark(1500, 'error'), refusal], []);
   expect(alone === undefined ? [] : phasesOf(alone, 9000)).toEqual([
     { name: 'unanswered', fromMs: 1500, toMs: 2000 },
@@ -74,7 +74,7 @@ it('refusals for lack of in-sync replicas are a phase of their own, with and wit
   ]);
 });
 
-it('an error without an election has none to jump to; one that nothing followed lasts to the end', () => {
+it('an outage without an election or a recovery lasts until the end of the run', () => {
   const outages = outagesOf(
     [mark(500, 'error')],
     [election({ decidedAtMs: 90_000, faultAtMs: 89_000, of: 'orders-9' })],
@@ -85,7 +85,7 @@ it('an error without an election has none to jump to; one that nothing followed 
   ]);
 });
 
-it('the moment lies in the outage that began last before it', () => {
+it('outageAt returns the outage that contains the given time', () => {
   const marks = [mark(100, 'error'), mark(200, 'recovered'), mark(400, 'error'), mark(600, 'recovered')];
   const outages = outagesOf(marks, []);
   expect([50, 150, 300, 500].map((atMs) => outageAt(outages, atMs)?.errorAtMs ?? null)).toEqual([null, 100, null, 400]);

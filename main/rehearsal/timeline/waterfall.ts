@@ -1,5 +1,5 @@
-// How clients came through: from the first error on a partition over the metadata they asked for to the leader they
-// found and the first record acknowledged again, beside the election that they waited for. Pure.
+// Reconstructs client outages, from the first error on a partition through metadata refreshes and leader discovery to
+// the next acknowledgement. Each is linked to the election that the client waited for.
 
 import type { ClientMark, ElectionRecord } from '../../contract/drill-views.ts';
 
@@ -8,19 +8,19 @@ export type Outage = {
   /** `topic-partition`. */
   readonly partition: string;
   readonly errorAtMs: number;
-  /** What the first error said. */
+  /** The text of the first error. */
   readonly error: string;
-  /** Errors and metadata answers on the way. */
+  /** The number of errors during the outage. `refreshes` counts the metadata responses. */
   readonly errors: number;
   readonly refreshes: number;
-  /** Metadata named another leader; null: never, or the old one came back. */
+  /** When metadata named a new leader, or null if it never did. */
   readonly leaderAtMs: number | null;
   readonly leaderText: string;
-  /** From the first to the last refusal for lack of in-sync replicas; null: there was none. */
+  /** The period from the first to the last NOT_ENOUGH_REPLICAS error, or null if there was none. */
   readonly refused: { readonly fromMs: number; readonly toMs: number } | null;
-  /** null: nothing was acknowledged on it any more. */
+  /** Null if the partition never acknowledged another record. */
   readonly recoveredAtMs: number | null;
-  /** The one that it waited for; null where the leader did not change. */
+  /** The election that the client waited for, or null if the leader did not change. */
   readonly election: ElectionRecord | null;
 };
 
@@ -39,7 +39,7 @@ export const phaseWords: Readonly<Record<Phase['name'], string>> = {
   writing: 'until acknowledged',
 };
 
-/** Errors before an election belong to it when they are no older than this. */
+/** An election can explain an outage only if it happened at most this long before the first error. */
 const electionWithinMs = 60_000;
 
 export function outagesOf(marks: readonly ClientMark[], elections: readonly ElectionRecord[]): readonly Outage[] {
@@ -88,7 +88,7 @@ function outageOf(marks: readonly ClientMark[], elections: readonly ElectionReco
   };
 }
 
-/** The last one of the partition before it was well again. */
+/** Returns the partition's last election before the recovery. */
 function electionOf(
   partition: string,
   errorAtMs: number,
@@ -101,13 +101,13 @@ function electionOf(
         of === partition &&
         decidedAtMs <= (recoveredAtMs ?? Infinity) &&
         decidedAtMs >= errorAtMs - electionWithinMs &&
-        // What was decided before the fault that made the error does not explain it.
+        // The fault that caused the election must be recent too.
         (faultAtMs ?? decidedAtMs) >= errorAtMs - electionWithinMs,
     ) ?? null
   );
 }
 
-/** From the fault, where one led to it, to the first acknowledgement; phases of no length are left out. */
+/** Splits an outage into phases, from the fault (if known) to the first acknowledgement. Omits empty phases. */
 export function phasesOf(outage: Outage, endMs: number): readonly Phase[] {
   const { errorAtMs, election, leaderAtMs, refused, recoveredAtMs } = outage;
   const end = recoveredAtMs ?? endMs;
@@ -119,23 +119,23 @@ export function phasesOf(outage: Outage, endMs: number): readonly Phase[] {
   const phases: Phase[] = [
     { name: 'unnoticed', fromMs: begin, toMs: errorAtMs },
     { name: 'deciding', fromMs: errorAtMs, toMs: decided },
-    // Without another leader there is nothing to learn.
+    // Without a new leader, there is no discovery phase.
     { name: election === null && leaderAtMs === null ? 'unanswered' : 'learning', fromMs: decided, toMs: refusedFrom },
-    // Who is refused by the new leader has found it, whatever was said of metadata.
+    // A rejection by the new leader proves that the client has found it, regardless of the metadata events.
     { name: 'refused', fromMs: refusedFrom, toMs: refusedTo },
     { name: 'writing', fromMs: refusedTo, toMs: end },
   ];
   return phases.filter(({ fromMs, toMs }) => toMs > fromMs);
 }
 
-/** The outage that the moment lies in, the youngest first. */
+/** Returns the most recent outage that contains `atMs`, or null. */
 export function outageAt(outages: readonly Outage[], atMs: number): Outage | null {
   return (
     outages.findLast(({ errorAtMs, recoveredAtMs }) => errorAtMs <= atMs && atMs <= (recoveredAtMs ?? Infinity)) ?? null
   );
 }
 
-/** From the first phase's beginning to the last one's end. */
+/** Returns the total duration of the phases. */
 export function phasesMs(phases: readonly Phase[]): number {
   return (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0);
 }

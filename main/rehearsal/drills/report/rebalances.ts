@@ -1,4 +1,4 @@
-// A report's rebalances: for each group of the drill, lanes of members as the Groups screen draws them. Pure.
+// The report's rebalance section: member lanes for each group, as on the Groups screen.
 
 import type { DrillRunRecord } from '../../../contract/drill-views.ts';
 import { formatDuration, plural } from '../../timeline/format.ts';
@@ -21,15 +21,15 @@ h3{font-size:13px;margin:20px 0 2px}.rebalance{position:relative;font-size:12px;
 .rebalance .nobody{border:1px dashed var(--bad);border-radius:3px;color:var(--bad);background:var(--bad-soft)}
 .rebalance .came{border-left:2px solid var(--ok);color:var(--ok)}.rebalance .out{border-left:2px solid var(--bad);color:var(--bad)}`;
 
-/** Drawn at most, of each group; what is cut off is said. */
+/** Limits on the rebalances per group and the lanes per rebalance. The report notes any truncation. */
 const rebalancesMax = 12;
 const lanesMax = 40;
 
-/** Empty where no group of the drill had a rebalance. */
+/** Returns an empty string if no group rebalanced. */
 export function rebalancesHtml(run: DrillRunRecord): string {
   const origin = run.events[0];
   if (origin === undefined) return '';
-  // Rebalances are on the coordinators' wall clock; the report's times count from the start of the run.
+  // Rebalances use the coordinators' wall clock, while report times are relative to the start of the run.
   const startMs = origin.wallMs - origin.atMs;
   const groups = (run.verdict?.groups ?? []).map(({ group, groupId = group }) => {
     const protocolType = protocolTypeOf(run, groupId);
@@ -44,13 +44,13 @@ export function rebalancesHtml(run: DrillRunRecord): string {
   return groups.every((each) => each === '') ? '' : `<h2>Rebalances</h2>${groups.join('')}`;
 }
 
-/** As the run's last view of the group has it. */
+/** Returns the protocol type from the group's last recorded view. */
 function protocolTypeOf({ snapshot, deltas }: DrillRunRecord, groupId: string): string {
   const views = [...snapshot.groups, ...deltas.flatMap(({ delta }) => delta.groups ?? [])];
   return views.findLast((group) => group.groupId === groupId)?.protocolType ?? 'consumer';
 }
 
-/** From the heading's second half on. */
+/** Renders one rebalance. The caller opens the `<h3>` heading, which this completes. */
 function rebalanceHtml(rebalance: Rebalance, lanes: readonly MemberLane[], startMs: number, endMs: number): string {
   const picture = pictureOf(rebalance, lanes, endMs);
   const axis = axisOf(picture, rebalance.wallMs);

@@ -1,4 +1,4 @@
-// A verdict, and the story of a run, as text for a terminal. Pure.
+// Renders a verdict and the course of a run as terminal text.
 
 import type { DrillRunRecord, DrillVerdict, ElectionRecord } from '../../../contract/drill-views.ts';
 import { plural } from '../../timeline/format.ts';
@@ -61,7 +61,7 @@ function electionText(each: ElectionRecord): string {
   return `${what}: ${who}, epoch ${each.epoch}${each.isUnclean ? ', UNCLEAN' : ''}; ${ms(each.totalMs)} after the fault (${parts.join(', ')})`;
 }
 
-/** The run told in order of time: steps, what the cluster did, what clients were told. */
+/** Lists a run's steps, cluster events and client events in chronological order, followed by the verdict. */
 export function storyText(run: DrillRunRecord): string {
   const lines: { atMs: number; text: string }[] = [];
   for (const { startMs, text, outcome, detail } of run.steps) {

@@ -1,4 +1,4 @@
-// What became of each producer's records and of each group's lag. Pure.
+// Computes the verdict for each producer's records and each group's lag.
 
 import type { Gap, GroupVerdict, LostRecord, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { PacedProducer } from '../../clients/paced-producer.ts';
@@ -7,7 +7,7 @@ import type { Evidence } from './evidence.ts';
 import { longest } from './gaps.ts';
 import type { Copies } from './ledger.ts';
 
-/** A group is "drained" when its lag is back to this share of its highest. */
+/** A group counts as drained when its lag has fallen to this fraction of its peak. */
 const drainedShare = 0.02;
 
 export function judgeProducer(
@@ -50,7 +50,7 @@ export function judgeProducer(
   };
 }
 
-/** Records that stand, for the first time, behind one that the producer sent later. */
+/** Counts the records whose first copy is stored after a record that the producer sent later. */
 function reorderedOf(producer: string, logs: readonly FinalLog[]): number {
   let count = 0;
   for (const { records } of logs) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
 import { electionsOf, isrFacts } from './elections.ts';
 
-test('an election’s time is split at what the journal and the clients say', () => {
+test("splits an election's duration into phases using journal events and client acknowledgements", () => {
   const at = (monotonicMs: number, source: JournalEvent['source'], entry: JournalEntry): JournalEvent => {
     return { id: `${source}:${monotonicMs}`, source, sequence: 1, wallMs: 0, monotonicMs, cause: null, entry };
   };
@@ -39,10 +39,10 @@ test('an election’s time is split at what the journal and the clients say', ()
     { of: 'payments-0', epoch: 4, detectionMs: 900, metadataMs: 20, discoveryMs: 200, totalMs: 1125, faultAtMs: 1000 },
   ]);
   expect(isrFacts(input, new Map([['payments', 3]]))).toEqual({ shrinks: 1, recoveryMs: 2095, offlineMs: 0 });
-  // The old leader had still answered a request when it refused the next.
+  // The old leader acknowledged one request before it rejected the next.
   const handedOver = { ...input, strays: [{ client, partition: 'payments-0', untilMs: 2130 }] };
   expect(electionsOf(handedOver)).toMatchObject([{ discoveryMs: 1375, totalMs: 2300 }]);
-  // The new leader was found at once, and refused writes until enough replicas were in sync.
+  // The client found the new leader quickly, but it rejected writes until enough replicas were in sync.
   const refused = {
     ...input,
     acknowledgements: [{ client, partition: 'payments-0', atMs: 40_000 }],

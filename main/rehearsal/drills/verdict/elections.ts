@@ -1,5 +1,5 @@
-// The elections of a run and where their time went: noticing, voting, spreading the decision, clients finding the new
-// leader. From the journal and from the clients' own acknowledgements. Pure.
+// Finds the elections of a run and splits their duration into detection, voting, metadata propagation and client
+// discovery. Uses the journal and the clients' acknowledgements.
 
 import type { DrillStepRecord, ElectionRecord } from '../../../contract/drill-views.ts';
 import type { JournalEntry, JournalEvent } from '../../../core/journal.ts';
@@ -7,27 +7,27 @@ import { schemasTopic } from '../../../core/internal-topics.ts';
 import type { Evidence } from './evidence.ts';
 
 type Acknowledgement = { readonly client: string; readonly partition: string; readonly atMs: number };
-/** A client was told by a former leader that it leads no more. */
+/** A client received NOT_LEADER_OR_FOLLOWER from a former leader. */
 type Stray = { readonly client: string; readonly partition: string; readonly untilMs: number };
-/** Writes that a leader refused again and again, for lack of in-sync replicas. */
+/** A period in which a leader rejected writes with NOT_ENOUGH_REPLICAS. */
 type Refusal = { readonly partition: string; readonly fromMs: number; readonly toMs: number };
 
 type Entry<Kind extends JournalEntry['kind']> = Extract<JournalEntry, { kind: Kind }>;
 type Timed<Kind extends JournalEntry['kind']> = { readonly atMs: number; readonly entry: Entry<Kind> };
 
 export type ElectionInput = {
-  /** `atMs` of everything counts from the run's start. */
+  /** The start of the run, to which all `atMs` values are relative. */
   readonly originMs: number;
   readonly events: readonly JournalEvent[];
   readonly steps: readonly DrillStepRecord[];
   readonly topics: ReadonlySet<string>;
-  /** In order of time. */
+  /** In chronological order. */
   readonly acknowledgements: readonly Acknowledgement[];
   readonly refusals: readonly Refusal[];
   readonly strays: readonly Stray[];
 };
 
-/** Of the topics that the drill writes to. */
+/** Collects the election evidence for the drill's topics. */
 export function electionInput({ plan, prefix, originMs, events, steps, clients }: Evidence): ElectionInput {
   const acknowledgements: Acknowledgement[] = [];
   for (const [client, { plan: producer, sendings }] of clients.producers) {
@@ -53,12 +53,12 @@ export function electionInput({ plan, prefix, originMs, events, steps, clients }
   return { originMs, events, steps, topics, acknowledgements, refusals, strays };
 }
 
-/** Elections of the drill's partitions and of the active controller, in order of decision. */
+/** Returns the elections of the drill's partitions and of the active controller, ordered by decision time. */
 export function electionsOf(input: ElectionInput): ElectionRecord[] {
   const faults = input.steps
     .filter((step) => (step.kind === 'fault' || step.kind === 'repair') && step.outcome === 'done')
     .map((step) => step.startMs);
-  // A rolling restart is one step and many shutdowns.
+  // A rolling restart is a single step, so also count each shutdown as a fault.
   for (const { entry, monotonicMs } of input.events) {
     if (entry.kind === 'process.stopping' || entry.kind === 'process.killed') faults.push(monotonicMs - input.originMs);
   }
@@ -129,7 +129,7 @@ function partitionElections(input: ElectionInput, faults: readonly number[]): El
       const acts = leading.find((each) => isSame(each.entry, entry) && each.entry.leaderEpoch === entry.leaderEpoch);
       const actsAtMs = Math.max(acts?.atMs ?? atMs, atMs);
       const nextAtMs = led.find((each) => isSame(each.entry, entry) && each.atMs > atMs)?.atMs ?? Infinity;
-      // What a client was answered before it heard that the old leader leads no more, the old one had answered.
+      // An acknowledgement that precedes the client's last NOT_LEADER_OR_FOLLOWER came from the old leader.
       const isOfOldLeader = ({ client, atMs: answeredMs }: Acknowledgement): boolean =>
         input.strays.some(
           (each) =>
@@ -164,7 +164,10 @@ function partitionElections(input: ElectionInput, faults: readonly number[]): El
 
 export type IsrFacts = { readonly shrinks: number; readonly recoveryMs: number | null; readonly offlineMs: number };
 
-/** How often replicas left the ISR, how long it took until all were back, how long a partition had no leader. */
+/**
+ * Returns the number of ISR shrinks, the longest time until an ISR was full again, and the longest time without a
+ * leader.
+ */
 export function isrFacts(input: ElectionInput, fullSize: ReadonlyMap<string, number>): IsrFacts {
   const missingSince = new Map<string, number>();
   const offlineSince = new Map<string, number>();

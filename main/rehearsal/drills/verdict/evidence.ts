@@ -1,4 +1,4 @@
-// What a verdict is made from: all that a run has recorded, and what the logs hold in the end.
+// The input of a verdict: everything that a run recorded, and the final logs.
 
 import type { DrillRunRecord, DrillSample, DrillStepRecord } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';

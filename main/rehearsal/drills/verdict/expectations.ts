@@ -1,4 +1,4 @@
-// What a drill's file expected, and what a person answered, against the figures. Pure.
+// Checks a drill's expectations and the user's predictions against the measured figures.
 
 import type { AnsweredQuestion, ExpectationResult } from '../../../contract/drill-views.ts';
 import { areClientsHealthy, type IncidentReport } from '../../../contract/incident-views.ts';
@@ -20,7 +20,7 @@ export function checkBound(measure: string, bound: Bound, measures: Figures): Ex
   return { measure, expected: texts.join(', ') || 'anything', actual, passed };
 }
 
-/** Whatever a file expects besides: who is on call finds the cause, and the clients are well again. */
+/** The expectations that every incident has: the person on call finds the cause, and the clients recover. */
 export function incidentExpectations(report: IncidentReport, measures: Figures): readonly ExpectationResult[] {
   const expect = (measure: string, expected: string, passed: boolean): ExpectationResult => {
     return { measure, expected, actual: measures[measure] ?? null, passed };

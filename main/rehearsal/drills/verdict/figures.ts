@@ -1,5 +1,5 @@
-// The figures of a verdict, by the names that expectations and questions use (measures.ts). One of a client is `lost.checkout`,
-// that of all clients `lost`. Pure.
+// Computes a verdict's figures under the names in measures.ts. `lost.checkout` is the figure of one client, and `lost`
+// that of all clients.
 
 import type { ElectionRecord, GroupVerdict, ProducerVerdict } from '../../../contract/drill-views.ts';
 import type { IncidentReport } from '../../../contract/incident-views.ts';
@@ -10,10 +10,10 @@ import { isrFacts, type ElectionInput } from './elections.ts';
 import type { Evidence } from './evidence.ts';
 import { overtakenIn } from './key-order.ts';
 
-/** null: not measured. */
+/** Null means not measured. */
 export type Figures = Readonly<Record<string, number | null>>;
 
-/** Of these the clients' highest counts for all, of others their sum. */
+/** Measures that are aggregated over clients by maximum. All others are summed. */
 const highest: ReadonlySet<string> = new Set([
   ...['writesUnavailableMs', 'latencyP99Ms', 'hottestPartitionShare', 'readsUnavailableMs', 'registryUnavailableMs'],
   ...['maxLag', 'drainMs', 'unownedMs'],
@@ -21,14 +21,14 @@ const highest: ReadonlySet<string> = new Set([
 
 const fromLogs: ReadonlySet<string> = new Set(['lost', 'duplicated', 'reordered', 'failedButWritten', 'violations']);
 
-/** Of all clients and of each: what nobody can tell when the logs could not be read. */
+/** Sets the figures that depend on the final logs to null, for runs whose logs could not be read. */
 export function withoutLogs(figures: Figures): Figures {
   return Object.fromEntries(
     Object.entries(figures).map(([name, value]) => [name, fromLogs.has(name.split('.', 1)[0] ?? '') ? null : value]),
   );
 }
 
-/** What clients met with from `brokenMs` on. */
+/** Computes the figures of each client and their totals. `brokenMs` is the time of the first fault. */
 export function clientFigures(
   producers: readonly ProducerVerdict[],
   groups: readonly GroupVerdict[],
@@ -50,7 +50,7 @@ export function clientFigures(
   for (const [name, program] of clients.programs) {
     const { records, lost, twice } = program.counts();
     const { standstills } = program;
-    // Of a program that was given nothing nobody can say that it loses nothing.
+    // If the program received no records, its losses are unknown rather than zero.
     const of = (fates: readonly unknown[]): number | null => (records === 0 ? null : fates.length);
     add(name, { handled: records - lost.length, recordsLost: of(lost), recordsTwice: of(twice), standstills });
   }
@@ -87,7 +87,7 @@ function ofProducer(verdict: ProducerVerdict, producer: PacedProducer | undefine
   };
 }
 
-/** Share of the records that went to the partition that got most. */
+/** Returns the fraction of records sent to the busiest partition. */
 function hottestShare(sendings: readonly Sending[]): number | null {
   const counts = new Map<number, number>();
   for (const { partition } of sendings) counts.set(partition, (counts.get(partition) ?? 0) + 1);
@@ -156,7 +156,7 @@ function truncatedRecords(events: Evidence['events'], topics: ReadonlySet<string
   return count;
 }
 
-/** From when it broke; null: it never came to that. */
+/** Returns durations since the incident began. Null means that the event never happened. */
 export function incidentFigures({ brokeAtMs, feltAtMs, wellAtMs, onCall }: IncidentReport): Figures {
   const since = (atMs: number | null | undefined) =>
     atMs === null || atMs === undefined || brokeAtMs === null ? null : Math.max(0, atMs - brokeAtMs);

@@ -21,7 +21,7 @@ const sending = (sentMs: number, endMs: number, outcome: Sending['outcome'] = 'a
   };
 };
 
-test('unavailability is the union of waits that were too long, and failures count however short', () => {
+test('merges overlapping long waits into one gap, and counts failures of any duration', () => {
   const sendings = [
     sending(1000, 1010),
     sending(1100, 1900),
@@ -36,7 +36,7 @@ test('unavailability is the union of waits that were too long, and failures coun
   ]);
 });
 
-test('records that are refused at once, one after the other, are one span in which nobody could write', () => {
+test('merges consecutive immediate failures into one gap', () => {
   const refused = Array.from({ length: 80 }, (_, index) => sending(1000 + index * 1000, 1002 + index * 1000, 'failed'));
   const sendings = [sending(900, 905), ...refused, sending(81_000, 81_005), sending(82_000, 82_004, 'failed')];
   const gaps = writeGaps('checkout', 'payments', sendings, 0);
@@ -46,7 +46,7 @@ test('records that are refused at once, one after the other, are one span in whi
   ]);
 });
 
-test('what clients waited for before the fault does not count', () => {
+test('brokenAtMs returns the start of the first step that breaks something', () => {
   const step = (index: number, kind: DrillStepRecord['kind'], startMs: number): DrillStepRecord => {
     return { index, kind, startMs, text: '', endMs: null, outcome: 'done', detail: '', brokerId: null };
   };

@@ -1,14 +1,17 @@
-// Spans in which clients could not write or read. Pure.
+// Computes the periods in which clients could not write or read.
 
 import type { Gap } from '../../../contract/drill-views.ts';
 import type { Sending } from '../../clients/paced-producer.ts';
 import type { DrillPlan } from '../drill-plan.ts';
 import type { Evidence } from './evidence.ts';
 
-/** A record that is not answered for longer than this counts as time in which nobody could write. */
+/** A record that takes at least this long to be acknowledged counts as write unavailability. */
 const unavailableFromMs = 250;
 
-/** In order of time; from `brokenMs` on, since what clients waited for before says nothing about the fault. */
+/**
+ * Returns the gaps in chronological order, clipped to start at `brokenMs`, since earlier waits are unrelated to the
+ * fault.
+ */
 export function gapsOf({ clients, originMs, prefix }: Evidence, brokenMs: number): Gap[] {
   const gaps: Gap[] = [];
   for (const { plan, sendings } of clients.producers.values()) {
@@ -24,7 +27,7 @@ export function gapsOf({ clients, originMs, prefix }: Evidence, brokenMs: number
 
 const losses: ReadonlySet<string> = new Set(['crashMember', 'stopMember', 'hangMember', 'crashCopier', 'freezeCopier']);
 
-/** When the first thing was broken; what clients waited for before it, while they came together, says nothing about it. */
+/** Returns the time of the first fault or client failure, or 0 if there was none. */
 export function brokenAtMs({
   steps,
   plan,
@@ -36,14 +39,14 @@ export function brokenAtMs({
   return first?.startMs ?? 0;
 }
 
-/** What of a gap comes after a moment. */
+/** Returns the part of a gap after `atMs`, if any. */
 function clippedTo(atMs: number, gap: Gap): readonly Gap[] {
   return gap.toMs <= atMs ? [] : [{ ...gap, fromMs: Math.max(gap.fromMs, Math.floor(atMs)) }];
 }
 
 /**
- * Spans in which records of a partition waited too long for their answers, or failed: the union of their waits. Where one
- * fails after the other it is a single span, though each is refused at once.
+ * Returns, per partition, the union of the periods in which records waited too long or failed. Consecutive failures
+ * form one gap, even if each record was rejected immediately.
  */
 export function writeGaps(client: string, topic: string, sendings: readonly Sending[], originMs: number): Gap[] {
   const byPartition = new Map<number, { fromMs: number; toMs: number; isFailing: boolean }[]>();
@@ -57,7 +60,7 @@ export function writeGaps(client: string, topic: string, sendings: readonly Send
       if (last !== undefined) last.isFailing = false;
       continue;
     }
-    // Sendings are in the order of their sending.
+    // The records are in send order, so only the last gap can be extended.
     if (last !== undefined && (sentMs <= last.toMs || (isFailing && last.isFailing))) {
       last.toMs = Math.max(last.toMs, endMs);
       last.isFailing = isFailing;

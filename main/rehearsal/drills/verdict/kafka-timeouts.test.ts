@@ -24,7 +24,7 @@ const shrunk = (changed: number): JournalEntry => {
   } as const;
 };
 
-test('a killed leader is fenced after 9 s by Kafka’s defaults, and leaves the ISR at once', () => {
+test("reports Kafka's 9 s broker session timeout for a killed leader, but not the replica lag timeout", () => {
   const run = { plan: drill('leader-crash'), profile: 'laptop', events: told(fenced, shrunk(2)) } as const;
   expect(shortTimeouts(run)).toEqual([{ setting: 'broker.session.timeout.ms', defaultMs: 9000 }]);
   expect(timeoutsText(shortTimeouts(run))).toBe(
@@ -34,10 +34,10 @@ test('a killed leader is fenced after 9 s by Kafka’s defaults, and leaves the 
   expect(timeoutsText([])).toBeNull();
 });
 
-test('a slow follower leaves the ISR after 30 s, a dead consumer its group after 45 s', () => {
+test("reports Kafka's 30 s replica lag timeout for a slow follower and 45 s session timeout for a dead consumer", () => {
   const slow = { plan: drill('slow-follower'), profile: 'laptop', events: told(shrunk(3)) } as const;
   expect(shortTimeouts(slow)).toEqual([{ setting: 'replica.lag.time.max.ms', defaultMs: 30_000 }]);
-  // Members of a classic group say themselves when their session ends, whatever the cluster's profile.
+  // Members of a classic group set their own session timeout, regardless of the cluster's profile.
   for (const profile of ['laptop', 'kafka'] as const) {
     const plan = drill('consumer-crash-eager');
     expect(shortTimeouts({ plan, profile, events: [] })).toEqual([
@@ -46,7 +46,7 @@ test('a slow follower leaves the ISR after 30 s, a dead consumer its group after
   }
 });
 
-test('a client gives up on a frozen broker only when it is frozen for longer than the client waits', () => {
+test('reports the request timeout only if a broker was frozen for longer than that', () => {
   const frozenFor = (ms: number): JournalEvent[] => {
     const entry = { brokerId: 2, pid: 1 } as const;
     const [paused, resumed] = told({ kind: 'process.paused', ...entry }, { kind: 'process.resumed', ...entry });

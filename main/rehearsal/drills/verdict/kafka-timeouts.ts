@@ -1,5 +1,5 @@
-// Which timeouts of a run were shorter than Kafka's, and what they decided: a person who learns from a drill must not take
-// its seconds for those of a production cluster. Pure.
+// Finds the timeouts that affected a run and were shorter than Kafka's defaults, so that users do not mistake a drill's
+// timings for those of a production cluster.
 
 import type { ShortTimeout } from '../../../contract/drill-views.ts';
 import type { ClusterView } from '../../../contract/views.ts';
@@ -8,7 +8,7 @@ import type { DrillPlan } from '../drill-plan.ts';
 
 export type TimedRun = {
   readonly plan: Pick<DrillPlan, 'producers' | 'groups' | 'steps'>;
-  /** Of the cluster that the drill ran on. */
+  /** The profile of the cluster that the drill ran on. */
   readonly profile: ClusterView['profile'];
   readonly events: readonly JournalEvent[];
 };
@@ -34,7 +34,7 @@ export function shortTimeouts({ plan, profile, events }: TimedRun): readonly Sho
       } else if (entry.kind === 'broker.controlledShutdown') fenced.add(entry.brokerId);
       else if (entry.kind === 'broker.unfenced') fenced.delete(entry.brokerId);
       else if (entry.kind === 'quorum.prospective') found.add('controller.quorum.fetch.timeout.ms');
-      // A fenced broker leaves the ISR at once; another one only when it has been behind for too long.
+      // A fenced broker leaves the ISR immediately. Any other broker leaves because of the lag timeout.
       else if (entry.kind === 'partition.isrShrunk' && entry.changed.some((id) => !fenced.has(id)))
         found.add('replica.lag.time.max.ms');
     }
@@ -53,7 +53,7 @@ export function shortTimeouts({ plan, profile, events }: TimedRun): readonly Sho
   return [...found].map((setting) => ({ setting, defaultMs: defaultsMs[setting] }));
 }
 
-/** A client of a broker that is frozen for less than the client's timeout gets its answer after all. */
+/** Returns the longest broker freeze. A freeze shorter than the request timeout does not trigger it. */
 function longestFreezeMs(events: readonly JournalEvent[]): number {
   const frozenAtMs = new Map<number, number>();
   let longest = 0;

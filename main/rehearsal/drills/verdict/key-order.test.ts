@@ -19,7 +19,7 @@ const read = (...numbers: number[]) =>
 const keys = ['shoes', 'games', 'shoes', 'shoes', null, null];
 const producers = new Map([['shop', { sendings: keys.map((key) => ({ key })) }]]);
 
-test('a record is overtaken by a newer one of its own key, not of another, and not by being read again', () => {
+test('counts a record as overtaken only by a newer record with the same key, and ignores redeliveries', () => {
   expect(overtakenIn([read(0, 2), read(1, 3)], producers)).toBe(0);
   expect(overtakenIn([read(3), read(0, 1, 2)], producers)).toBe(2);
   expect(overtakenIn([read(0, 2, 3), read(0, 2, 3)], producers)).toBe(0);

@@ -1,5 +1,5 @@
-// Whether a group read the records of each key in the order in which they were sent. Within a partition Kafka keeps it; a key
-// that changes its partition loses it while the old one has a backlog. Pure.
+// Checks whether a group read each key's records in send order. Kafka preserves order within a partition, but a key
+// that moves to another partition can overtake its backlog in the old one.
 
 import type { Sending } from '../../clients/paced-producer.ts';
 import { OffsetSet } from '../../clients/offset-set.ts';
@@ -8,7 +8,7 @@ import type { HistoryEvent } from '../../delivery-checks/history.ts';
 type Read = Extract<HistoryEvent, { type: 'read' }>;
 type Sent = ReadonlyMap<string, { readonly sendings: readonly Pick<Sending, 'key'>[] }>;
 
-/** Records that the group was given after a newer one of their key. Records that it was given again do not count. */
+/** Counts the records delivered after a newer record with the same key. Redeliveries are ignored. */
 export function overtakenIn(reads: readonly Read[], producers: Sent): number {
   const newest = new Map<string, number>();
   const seen = new Map<string, OffsetSet>();

@@ -7,7 +7,7 @@ import { planDrill } from '../plan-drill.ts';
 
 const plan = planDrill(deliveryDrill(deliveryFaults[0] as (typeof deliveryFaults)[number]), 'the lab');
 
-test.each(deliveryFaults)('the lab’s drill for $name is one that runs', (fault) => {
+test.each(deliveryFaults)('the lab’s drill for $name is valid', (fault) => {
   expect(planDrill(deliveryDrill(fault), 'the lab').name).toBe(deliveryDrillName(fault.name));
 });
 
@@ -60,7 +60,7 @@ function ledgerOf(client: string, sendings: Sending[]) {
   return ledgersOf([{ plan: producer, sendings }], [], evidence)[0];
 }
 
-test('every record is in one bucket, and no answer is not a loss', () => {
+test('puts every record in one bucket, and counts an unconfirmed missing record as unknown rather than lost', () => {
   const ledger = ledgerOf('retries', [
     sending(0),
     sending(1, { attempts: 2 }),
@@ -82,11 +82,11 @@ test('every record is in one bucket, and no answer is not a loss', () => {
   });
 });
 
-test('what acks=0 loses nobody ever acknowledged', () => {
+test('does not count records lost with acks=0 as acknowledged', () => {
   expect(ledgerOf('acks-0', [sending(0)])).toMatchObject({ sent: 1, lost: 1, lostAcknowledged: 0 });
 });
 
-test('a program is judged by its output', () => {
+test("builds a copier's ledger from its output", () => {
   const copier = plan.copiers[0];
   if (copier === undefined) throw new Error('no copier');
   const fates = [[4], [], [5, 9]].map((copies, offset) => ({ partition: 0, offset, copies }));

@@ -1,5 +1,5 @@
-// The ledger of a run: of all that a client sent, what stands in the log once, twice or not at all, and a biography of
-// the records that did not simply arrive. Compared record by record, so that "0 lost" is a proof. Pure.
+// A run's ledger: for each client, how many records are in the log once, more than once or not at all, with the history
+// of example records. Every record is compared, so "0 lost" is exact.
 
 import type { Ledger, LedgerBucket, LedgerRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog, HistoryEvent } from '../../delivery-checks/history.ts';
@@ -16,7 +16,7 @@ export type LedgerEvidence = {
   readonly originMs: number;
 };
 
-/** Biographies that are kept of a bucket; of what simply arrived a few are enough. */
+/** The number of example records kept per bucket. Fewer are needed of those that arrived normally. */
 const examplesMax = 30;
 const onceExamplesMax = 3;
 const readersMax = 8;
@@ -34,7 +34,7 @@ export function copiesOf(logs: readonly FinalLog[]): Copies {
   return copies;
 }
 
-/** Of all producers, then of all programs. */
+/** Returns the ledgers of all producers, followed by those of all copiers. */
 export function ledgersOf(
   producers: Iterable<Pick<PacedProducer, 'plan' | 'sendings'>>,
   copiers: Iterable<Pick<CopierLoad, 'plan' | 'fates'>>,
@@ -57,7 +57,7 @@ function producerLedger(
   evidence: LedgerEvidence,
 ): Ledger {
   const entries = new Entries(plan.name);
-  // With acks=0 the client never hears anything, and goes on as if all were well.
+  // With acks=0 there is no response, so the client's "acknowledged" outcome is not a real acknowledgement.
   const isHeard = plan.settings.acks !== 0;
   for (const sending of sendings) {
     const offsets = evidence.copies.get(`${plan.name}#${sending.number}`) ?? [];
@@ -80,7 +80,7 @@ function producerLedger(
   return entries.ledger();
 }
 
-/** A program's group is beyond every record in the end: what it lost, it lost as done. */
+/** A copier's group has committed past every input record by the end, so each loss counts as acknowledged. */
 function copierLedger({ plan, fates }: Pick<CopierLoad, 'plan' | 'fates'>, prefix: string): Ledger {
   const entries = new Entries(plan.name);
   for (const { partition, offset, copies } of fates) {
@@ -106,7 +106,7 @@ function answerText({ outcome, offset, error, isRefused }: Sending): string {
   return `${error ?? 'nothing'}${isRefused ? '' : ', may be written'}`;
 }
 
-/** Who of the groups was given these records, and when. */
+/** Returns which consumers received each of these records, and when. */
 function readersOf(
   names: ReadonlySet<string>,
   { history, originMs }: LedgerEvidence,

@@ -1,16 +1,17 @@
-// Whether the cluster kept what it promised: acknowledged records stay, committed offsets never fall back. Pure.
+// Checks a run against Kafka's guarantees, for example that acknowledged records survive and committed offsets never go
+// backwards.
 
 import { checkHistory } from '../../delivery-checks/check-history.ts';
 import type { HistoryEvent, InSyncFact } from '../../delivery-checks/history.ts';
 import type { Evidence } from './evidence.ts';
 
-/** In words, with the rule that was broken. */
+/** Describes each violation, starting with the name of its rule. */
 export function violationsOf(evidence: Evidence): string[] {
   const { clients, logs, prefix, plan } = evidence;
   const skipping = new Set(
     plan.groups.filter((each) => each.offsetReset === 'latest').map(({ name }) => prefix + name),
   );
-  // A group that begins at the end commits offsets below which it was given nothing. That is what it asked for.
+  // A group with auto.offset.reset=latest intentionally commits past records that it never received.
   const isAfterReset = (event: HistoryEvent): boolean => event.type === 'committed' && skipping.has(event.group);
   const sent = [...clients.producers.values()].flatMap(({ plan, sendings }) =>
     sendings
@@ -35,7 +36,7 @@ export function violationsOf(evidence: Evidence): string[] {
   return report.violations.map(({ rule, topic, partition, message }) => `${rule}: ${topic}-${partition}: ${message}`);
 }
 
-/** Leaders and ISRs as the view told them, and each change that the journal names. */
+/** Collects the leader and ISR changes from the view's deltas and the journal's elections. */
 function inSyncFacts({ events, deltas, originMs, plan, prefix }: Evidence): InSyncFact[] {
   const topics = new Set(plan.topics.map((topic) => prefix + topic.name));
   const facts: InSyncFact[] = [];

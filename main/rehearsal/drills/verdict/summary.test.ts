@@ -28,7 +28,7 @@ const summary = (measures: Readonly<Record<string, number | null>>, ...expected:
     measures,
   );
 
-test('records that nobody worked on are told, though the logs hold them all', () => {
+test('mentions records that consumers skipped or duplicated, even if the logs are complete', () => {
   expect(summary({ skipped: 98, 'skipped.mailer': 98, 'skipped.audit': 0 })).toBe(
     'As expected: 705 acknowledged, 0 lost, 0 duplicated, 0 reordered; mailer: 98 never processed.',
   );
@@ -39,13 +39,13 @@ test('records that nobody worked on are told, though the logs hold them all', ()
   );
 });
 
-test('work that is repeated is told where the drill is about it', () => {
+test('mentions repeated processing only if the drill has an expectation for it', () => {
   const measures = { 'workedAgain.billing': 35 };
   expect(summary(measures)).not.toContain('again');
   expect(summary(measures, ['workedAgain.billing', 35])).toContain('; billing: 35 processed again.');
 });
 
-test('what was not as expected is told in words', () => {
+test('describes failed expectations', () => {
   expect(summary({ skipped: 98 }, ['skipped', 0])).toBe(
     '705 acknowledged, 0 lost, 0 duplicated, 0 reordered; Never processed by the group: 98, expected 0.',
   );

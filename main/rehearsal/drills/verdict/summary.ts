@@ -1,4 +1,4 @@
-// The verdict in a sentence. Pure.
+// Summarizes a verdict in one sentence.
 
 import type { ExpectationResult, ProducerVerdict } from '../../../contract/drill-views.ts';
 import { outcomeText, type IncidentReport } from '../../../contract/incident-views.ts';
@@ -9,14 +9,14 @@ import type { Figures } from './figures.ts';
 export function summaryOf(
   failure: string | null,
   producers: readonly ProducerVerdict[],
-  /** Without those about an incident, of which the first words tell. */
+  /** Excludes the incident's expectations, which the start of the sentence covers. */
   expectations: readonly ExpectationResult[],
   incident: IncidentReport | null,
   measures: Figures,
 ): string {
   if (failure !== null) return `The run failed: ${failure}.`;
   const asked = expectations.map(({ measure }) => measure);
-  // What the logs hold is half of it: a record can be there, and nobody worked on it.
+  // Also report consumer-side harm, since a record can be in the log and still never be processed.
   const counted = [countedText(producers, measures), ...harmTexts(measures, asked)].join('; ');
   const broken = expectations.filter((each) => !each.passed);
   const outcome = incident === null ? null : outcomeText(incident);
@@ -28,7 +28,7 @@ export function summaryOf(
   return `${outcome === null ? '' : `${outcome}: `}${counted}; ${reasons.join('; ')}.`;
 }
 
-/** Of producers, or of a program of somebody's own where there are none. */
+/** Summarizes the producers' counts, or those of the user's program if there are no producers. */
 function countedText(producers: readonly ProducerVerdict[], measures: Figures): string {
   const { handled, recordsLost = null, recordsTwice = null, registered, schemasLost = null } = measures;
   if (producers.length === 0 && handled !== undefined) {

@@ -1,5 +1,6 @@
-// The verdict of a run, with its evidence: what clients were told against what the logs hold, how long nobody could
-// write or read, where election time went. Counts; has no opinion beyond the file's expectations. Pure.
+// Computes the verdict of a run: acknowledgements compared with the final logs, periods of unavailability, and the
+// phases of each election. A run passes if it completed and met its expectations, which by default include having no
+// violations.
 
 import type { DrillVerdict, LostRecord } from '../../../contract/drill-views.ts';
 import type { FinalLog } from '../../delivery-checks/history.ts';
@@ -72,7 +73,7 @@ export function judge(all: Evidence): DrillVerdict {
   };
 }
 
-/** A record that was handed on to a dead letter topic is no duplicate of itself. */
+/** Excludes dead letter topics, whose copies must not count as duplicates. */
 function withoutDeadLetters({ logs, plan, prefix }: Evidence): readonly FinalLog[] {
   const topics = new Set(plan.groups.map(({ deadLetters }) => prefix + (deadLetters ?? '')));
   return logs.filter(({ topic }) => !topics.has(topic));

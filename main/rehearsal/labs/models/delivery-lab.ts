@@ -1,5 +1,5 @@
-// The delivery-semantics lab: the same records under the same fault, sent and copied in seven ways at once. Each fault is
-// a drill; this writes its file. Pure.
+// The delivery-semantics lab runs seven producer and consumer configurations under the same fault. This module
+// generates a drill file for each fault.
 
 export type DeliveryWay = {
   /** The client's name in the drill. */
@@ -57,7 +57,7 @@ export const deliveryFaults: readonly DeliveryFault[] = [
 
 const drillPrefix = 'delivery-';
 
-/** What the drill of a fault is called; its runs are found by it. */
+/** Returns the name of a fault's drill, by which its runs are looked up. */
 export const deliveryDrillName = (fault: DeliveryFault['name']): string => drillPrefix + fault;
 
 const copied = (more: number): string => `  - wait: { copied: { by: exactly-once, more: ${more} }, within: 60s }`;

@@ -18,7 +18,7 @@ const setup: KeyLabSetup = { stream: blackFriday, perSecond: 400, recordBytes: 1
 const keys = keysOf(blackFriday);
 const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
-test('shares are exact and the hottest key comes first, whatever the stream', () => {
+test('keysOf returns normalized shares, hottest first, for every kind of stream', () => {
   const streams: KeyStream[] = [
     blackFriday,
     { kind: 'uniform', keys: 100 },
@@ -41,7 +41,7 @@ test('shares are exact and the hottest key comes first, whatever the stream', ()
   expect((zipf[0]?.share ?? 0) / (zipf[1]?.share ?? 1)).toBeCloseTo(2 ** 1.2, 9);
 });
 
-test('every key goes where a producer sends it', () => {
+test('assigns each key to the partition that a producer would choose', () => {
   const load = loadOf(setup, keys);
   const expected = new Float64Array(12);
   for (const { key, share } of keys) {
@@ -49,7 +49,7 @@ test('every key goes where a producer sends it', () => {
     expected[partition] = (expected[partition] ?? 0) + share;
   }
   for (const { partition, share } of load.partitions) expect(share).toBeCloseTo(expected[partition] ?? 0, 9);
-  // The three of the drill "hot-partition" meet in the first block, which is one member's.
+  // The three hot keys of the "hot-partition" drill all fall in the first member's range.
   expect(load.flows.map(({ key }) => key)).toEqual(['shoes', 'games', 'phones', null]);
   expect(sum(load.flows.flatMap(({ to }) => [...to.values()]))).toBeCloseTo(1, 9);
   const busiest = Math.max(...load.members.map(({ utilisation }) => utilisation));
@@ -57,7 +57,7 @@ test('every key goes where a producer sends it', () => {
   expect(sum(load.members.map(({ utilisation }) => utilisation))).toBeCloseTo(2, 9);
 });
 
-test('a composite key spreads the hot keys only, and more partitions do not spread them at all', () => {
+test('a composite key spreads a hot key, while more partitions do not', () => {
   const composite: Layout = { ...layout, keying: { kind: 'composite', suffixes: 12 } };
   const before = loadOf(setup, keys);
   const cured = loadOf(setup, keys, composite);
@@ -71,14 +71,14 @@ test('a composite key spreads the hot keys only, and more partitions do not spre
   expect(more.flows[0]?.to.size).toBe(1);
 });
 
-test('without keys all partitions get the same', () => {
+test('spreads the load evenly without keys', () => {
   const { skew, partitions } = loadOf(setup, keys, { ...layout, keying: { kind: 'none' } });
   expect(skew.gini).toBeCloseTo(0, 9);
   expect(skew.hottestOverEven).toBeCloseTo(1, 9);
   expect(partitions).toHaveLength(12);
 });
 
-test('twice the partitions move half of the keys, and name the hottest of them', () => {
+test('doubling the partitions moves half of the keys', () => {
   const moved = movedKeys(keys, 12, 24);
   expect(moved.count / keys.length).toBeGreaterThan(0.4);
   expect(moved.count / keys.length).toBeLessThan(0.6);
@@ -94,18 +94,18 @@ test.each([
   [12, 18, 0.667],
   [12, 24, 0.5],
   [7, 7, 0],
-])('from %i to %i partitions %f of all keys move, as Kafka hashes them', (before, after, share) => {
+])('going from %i to %i partitions moves %f of all keys', (before, after, share) => {
   const many = keysOf({ kind: 'uniform', keys: 20_000 });
   expect(movedKeyShare(before, after)).toBeCloseTo(share, 3);
   expect(Math.abs(movedKeys(many, before, after).count / many.length - share)).toBeLessThan(0.015);
 });
 
-test('members own blocks, the first ones longer, and some nothing when there are too many', () => {
+test('rangeOwners assigns consecutive blocks, longer ones first, and leaves surplus members idle', () => {
   expect(rangeOwners({ partitions: 5, members: 2 })).toEqual([0, 0, 0, 1, 1]);
   expect(rangeOwners({ partitions: 2, members: 4 })).toEqual([0, 1]);
 });
 
-test('skew of loads that are known by hand', () => {
+test('skewOf measures an even and a fully skewed load', () => {
   expect(skewOf([1, 1, 1, 1])).toMatchObject({ gini: 0, hottestOverEven: 1, p99OverMedian: 1 });
   expect(skewOf([0, 0, 0, 4])).toMatchObject({
     gini: 0.75,
@@ -115,7 +115,7 @@ test('skew of loads that are known by hand', () => {
   });
 });
 
-test('keys are picked by their shares', () => {
+test('keyPicker picks keys in proportion to their shares', () => {
   const pick = keyPicker([
     { key: 'a', share: 0.5 },
     { key: 'b', share: 0.25 },

@@ -1,5 +1,5 @@
-// What a stream of keys does to partitions and to the consumers that own them, before and after a cure. Pure and exact;
-// partitions are chosen as Kafka's default partitioner does, and owned as its range assignor gives them out.
+// Computes exactly how a key stream loads partitions and their consumers, using Kafka's default partitioner and range
+// assignor.
 
 import type { KeyLabSetup, Layout } from '../../../contract/lab-views.ts';
 import { partitionOfHash } from '../../../wire/protocol/partitioning.ts';
@@ -8,10 +8,10 @@ import { hashOfKey, type HashedKey } from './key-stream.ts';
 export { partitionOfKey } from '../../../wire/protocol/partitioning.ts';
 
 export type KeyFlow = {
-  /** Null: all keys that are not shown by themselves. */
+  /** Null represents all keys that are not shown individually. */
   readonly key: string | null;
   readonly share: number;
-  /** Of all records, by partition. */
+  /** The fraction of all records that this flow sends to each partition. */
   readonly to: ReadonlyMap<number, number>;
 };
 
@@ -21,7 +21,7 @@ export type MemberLoad = {
   readonly member: number;
   readonly partitions: readonly number[];
   readonly share: number;
-  /** Work that comes in a second, in seconds: above 1 its lag grows. */
+  /** Seconds of work arriving per second. Above 1, the member's lag grows. */
   readonly utilisation: number;
 };
 
@@ -34,24 +34,24 @@ export type KeyLoad = {
 
 export type Skew = {
   readonly hottestPartition: number;
-  /** Load of the hottest partition over what each would have if all had the same. */
+  /** The load of the hottest partition divided by the average load. */
   readonly hottestOverEven: number;
-  /** Null where half of the partitions get nothing. */
+  /** Null if the median load is zero. */
   readonly p99OverMedian: number | null;
-  /** 0: all partitions equal; near 1: one has everything. */
+  /** The Gini coefficient: 0 if all partitions are equal, close to 1 if one receives everything. */
   readonly gini: number;
 };
 
-/** Keys that are shown by themselves, at most. */
+/** The maximum number of keys shown individually. */
 export const flowsMax = 6;
-/** A key is hot when it alone has more than this of a partition's even share. */
+/** A key is hot if its load exceeds this fraction of the average partition's load. */
 const hotFrom = 0.5;
 
 export function isHot(key: { readonly share: number }, setup: KeyLabSetup): boolean {
   return key.share * setup.layout.partitions > hotFrom;
 }
 
-/** A key as records carry it, and the one of the stream that it was made of. */
+/** A key as it is sent. `of` is the stream's original key, without any composite suffix. */
 export type SentKey = HashedKey & { readonly of: string };
 
 export function sentKeys(setup: KeyLabSetup, keys: readonly HashedKey[], { keying }: Layout): readonly SentKey[] {
@@ -94,7 +94,10 @@ function flowsOf(setup: KeyLabSetup, keys: readonly HashedKey[], layout: Layout)
   });
 }
 
-/** Member by partition, as Kafka's range assignor gives out one topic: blocks, the first ones longer by one. */
+/**
+ * Returns each partition's member under Kafka's range assignor: consecutive blocks, with the remainder going to the
+ * first members.
+ */
 export function rangeOwners({ partitions, members }: Pick<Layout, 'partitions' | 'members'>): readonly number[] {
   const least = Math.floor(partitions / members);
   const extra = partitions % members;
@@ -116,7 +119,7 @@ function membersOf(
   });
 }
 
-/** Of any loads that belong to partitions: computed ones and measured ones. */
+/** Computes the skew of per-partition loads, whether predicted or measured. */
 export function skewOf(loads: readonly number[]): Skew {
   const sorted = [...loads].sort((a, b) => a - b);
   const total = sorted.reduce((sum, load) => sum + load, 0);
@@ -132,12 +135,12 @@ export function skewOf(loads: readonly number[]): Skew {
   };
 }
 
-/** A consumer with more work than this has a lag that comes and goes. */
+/** Above this utilisation, a consumer's lag fluctuates. */
 const calmBelow = 0.8;
 
 export type PlainCure = { readonly members: number; readonly busiest: number };
 
-/** The fewest consumers that keep up without splitting any key; null: one partition alone is too much for one of them. */
+/** Returns the fewest consumers that keep up without composite keys, or null if no number up to `membersMax` does. */
 export function plainCure(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],
@@ -158,7 +161,7 @@ export function plainCure(
 export type MovedKeys = {
   readonly count: number;
   readonly share: number;
-  /** The hottest of them. */
+  /** The hottest of the moved keys. */
   readonly hottest: readonly {
     readonly key: string;
     readonly share: number;
@@ -168,8 +171,8 @@ export type MovedKeys = {
 };
 
 /**
- * Share of all keys that another number of partitions sends elsewhere, where the hash is taken modulo their number: of
- * as many hashes in a row as the least common multiple, only the first `before` keep their partition.
+ * Returns the fraction of keys that move when the partition count changes. The partition is the hash modulo the count,
+ * so of every lcm(before, after) consecutive hashes, only the first min(before, after) keep their partition.
  */
 export function movedKeyShare(before: number, after: number): number {
   if (before === after) return 0;
@@ -180,7 +183,7 @@ function greatestCommonDivisor(one: number, other: number): number {
   return other === 0 ? one : greatestCommonDivisor(other, one % other);
 }
 
-/** Keys that another number of partitions sends elsewhere: what they sent before may be read after what comes now. */
+/** Returns the keys that move when the partition count changes. Their new records may be read before their old ones. */
 export function movedKeys(keys: readonly HashedKey[], before: number, after: number, shown = flowsMax): MovedKeys {
   const moved = keys
     .map(({ key, share, hash }) => {
@@ -194,7 +197,7 @@ export function movedKeys(keys: readonly HashedKey[], before: number, after: num
   };
 }
 
-/** Where records of one key of a stream, or of any other key, go; empty: anywhere. */
+/** Returns the partitions that a key's records go to, or an empty list if records have no key. */
 export function partitionsOf(
   setup: KeyLabSetup,
   keys: readonly HashedKey[],

@@ -1,16 +1,16 @@
-// Streams of keys for the key-skew lab: which keys there are and which share of the records each has. The page computes
-// loads from it, and the run on a real cluster sends by it. Pure and exact: shares, not samples.
+// Key streams for the key-skew lab: the keys and each one's exact share of the records. The page predicts loads from a
+// stream, and a run on a real cluster sends it.
 
 import type { KeyShare, KeyStream } from '../../../contract/lab-views.ts';
 import { murmur2 } from '../../../wire/protocol/partitioning.ts';
 
-/** With its hash, which does not depend on the number of partitions. */
+/** A key with its hash, which is independent of the partition count. */
 export type HashedKey = KeyShare & { readonly hash: number };
 
 const encoder = new TextEncoder();
 const ascii = new Uint8Array(64);
 
-/** Thousands of keys are hashed for every picture: short ones in ASCII without a buffer of their own. */
+/** Short ASCII keys reuse one buffer, because every redraw hashes thousands of keys. */
 export function hashOfKey(key: string): number {
   if (key.length > ascii.length) return murmur2(encoder.encode(key));
   for (let index = 0; index < key.length; index++) {
@@ -21,7 +21,7 @@ export function hashOfKey(key: string): number {
   return murmur2(ascii, key.length);
 }
 
-/** Hottest first. The shares sum to 1, or there is no key. */
+/** Returns the keys, hottest first. Their shares sum to 1 unless there are none. */
 export function keysOf(stream: KeyStream): readonly HashedKey[] {
   const weighed = weightsOf(stream).filter(({ weight }) => weight > 0);
   const total = weighed.reduce((sum, { weight }) => sum + weight, 0);
@@ -50,7 +50,7 @@ function customers(count: number, weight: (index: number) => number): { key: str
   return Array.from({ length: count }, (_, index) => ({ key: `customer-${index}`, weight: weight(index) }));
 }
 
-/** Picks keys by their shares, given numbers from 0 up to 1. */
+/** Returns a function that maps a number between 0 and 1 to a key, in proportion to the shares. */
 export function keyPicker(keys: readonly KeyShare[]): (point: number) => string {
   const ends = new Float64Array(keys.length);
   let end = 0;

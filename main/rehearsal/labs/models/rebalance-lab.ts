@@ -1,5 +1,5 @@
-// The rebalance lab: one event in three groups that read the same topic, each with another protocol. Each event is a
-// drill; this writes its file. Pure.
+// The rebalance lab applies one event to three groups that read the same topic with different protocols. This module
+// generates a drill file for each event.
 
 export type RebalanceWay = {
   /** The group's name in the drill. */
@@ -32,7 +32,7 @@ export const rebalanceEvents: readonly RebalanceEvent[] = [
 const verbs = { joins: 'addMember', leaves: 'stopMember', dies: 'crashMember' } as const;
 const membersAfter = { joins: 4, leaves: 2, dies: 2 } as const;
 
-/** What the drill of an event is called; its runs are found by it. */
+/** Returns the name of an event's drill, by which its runs are looked up. */
 export const rebalanceDrillName = (event: RebalanceEvent['name']): string => `rebalance-member-${event}`;
 
 export function rebalanceDrill({ name, title, story }: RebalanceEvent): string {
