@@ -26,7 +26,7 @@ async function start(options: Partial<EngineOptions> = {}): Promise<Engine> {
   return engine;
 }
 
-test('a topic “orders” of somebody’s own gets no made-up records', async () => {
+test('the demo does not write to a user’s topic named orders', async () => {
   const engine = await start({ firstTopics: { topics: [{ name: 'orders' }] } });
   await engine.startWorkload(100);
   await eventually('orders are written', () => engine.view().workload.acknowledged > 0);
@@ -35,7 +35,7 @@ test('a topic “orders” of somebody’s own gets no made-up records', async (
   expect(endOf(engine, 'orders')).toBe(0);
 });
 
-test('without one it is called so, and an earlier demo’s is gone on with; a group of somebody’s own is not joined', async () => {
+test('the demo uses and reuses the topic orders, unless a user’s group already has its group id', async () => {
   const engine = await start();
   await engine.startWorkload(100);
   await eventually('orders are written', () => endOf(engine, 'orders') > 0);
@@ -51,7 +51,7 @@ test('without one it is called so, and an earlier demo’s is gone on with; a gr
   expect(await namesWith(['invoices'])).toEqual({ topic: 'demo-orders', groupId: 'demo-billing' });
 });
 
-test('one that is stopped while it starts joins no group', async () => {
+test('a workload that is stopped while starting joins no group', async () => {
   const engine = await start();
   const starting = engine.startWorkload(100);
   await engine.api().handlers['workload.stop']({});

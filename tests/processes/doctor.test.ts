@@ -1,4 +1,5 @@
-// `highwater doctor` on a cluster that is not the doctor's: every way in, a wrong password, a broker that died, a cut.
+// Tests `highwater doctor` against a separate cluster: every SASL mechanism, a wrong password, a client without
+// credentials, and a network cut.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -34,7 +35,7 @@ function login(file: string, ...more: string[]): string[] {
   return [...secured, '--user', 'alice', '--password-file', join(directory, file), ...more];
 }
 
-test('every mechanism leads through all stages, and no password is told', async () => {
+test('every SASL mechanism passes all stages, and the password is never printed', async () => {
   for (const mechanism of ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512']) {
     const { code, report, text } = await doctor(...login('right', '--mechanism', mechanism));
     expect(code).toBe(0);
@@ -44,14 +45,14 @@ test('every mechanism leads through all stages, and no password is told', async 
   }
 });
 
-test('a wrong password fails the login, and is tried once', async () => {
+test('a wrong password fails at the SASL stage after a single attempt', async () => {
   const { code, report } = await doctor(...login('wrong'));
   expect(code).toBe(1);
   expect(report.steps.at(-1)).toMatchObject({ stage: 'sasl', outcome: 'failed' });
   expect(report.steps.filter(({ outcome }) => outcome === 'failed')).toHaveLength(1);
 });
 
-test('an anonymous client is told which logins the listener takes', async () => {
+test('advises a client without credentials which SASL mechanisms the listener accepts', async () => {
   const authority = join(cluster.ready.dataDir, 'highwater', 'tls', 'ca.pem');
   const where = ['--bootstrap', cluster.ready.securedBootstrap ?? '', '--protocol', 'SSL', '--ca', authority];
   const { report } = await doctor(...where);
@@ -59,7 +60,7 @@ test('an anonymous client is told which logins the listener takes', async () => 
   expect(report.steps.at(-1)?.advice).toContain('SCRAM-SHA-512');
 });
 
-test('behind a cut a broker takes connections and says nothing', async () => {
+test('a broker that is cut off from clients fails an early stage, with advice', async () => {
   const [first] = cluster.ready.brokers;
   await highwater('fault', 'add', 'cut', '--broker', '1', '--peer', 'clients', '--data', cluster.ready.dataDir);
   const { code, report } = await doctor('--bootstrap', `127.0.0.1:${first?.port ?? 0}`, '--timeout', '500');

@@ -1,5 +1,5 @@
-// Drills on real processes: what the verdict counts is what a client that nobody here wrote reads; the command prints
-// it, writes its reports and says by its exit code whether the expectations held.
+// Tests drills on real processes. The verdict's counts must match what kafkajs reads, and `highwater drill` must print
+// the verdict, write its reports, and exit with a code that reflects the expectations.
 
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ function directory(): string {
 
 const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
 
-test('acks=1 loses and acks=all does not, and an independent count says the same', async () => {
+test('acks=1 loses records and acks=all does not, as an independent count confirms', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -50,23 +50,23 @@ test('acks=1 loses and acks=all does not, and an independent count says the same
   }
   expect(run.verdict?.measures['lost.quick']).toBeGreaterThan(0);
   expect(run.verdict?.measures['lost.safe']).toBe(0);
-  // What the screen scrubs through is there: the view before the fault and after the election differ.
+  // The run holds the view deltas and the election that the replay screen needs.
   expect(run.deltas.length).toBeGreaterThan(10);
   expect(run.verdict?.elections.some((each) => each.of === 'drill-payments-0' && each.totalMs !== null)).toBe(true);
-  // The next drill takes the place of this one, topics and all.
+  // The next drill replaces this one's topics.
   expect((await engine.runDrill('offset-reset', 3)).state).toBe('passed');
   const topics = engine.view().topics.map(({ topic }) => topic);
   expect(topics.filter((topic) => topic.startsWith('drill-'))).toEqual(['drill-orders']);
 });
 
-test('programs that copy: what the verdict counts is what a committed reader finds', async () => {
+test('the verdict’s counts for copying programs match what a read_committed consumer reads', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
   const run = await engine.runDrill('delivery-semantics', 5);
   expect(run.verdict?.failure).toBeNull();
   expect(run.state).toBe('passed');
-  // kafkajs reads committed records unless told otherwise.
+  // kafkajs uses read_committed by default.
   const kafka = kafkaFor(engine.view().bootstrap);
   const inputs = await readAll(kafka, 'drill-payments');
   const origins = new Set(inputs.map(({ partition, offset }) => `copy of drill-payments ${partition} ${offset}`));
@@ -85,7 +85,7 @@ test('programs that copy: what the verdict counts is what a committed reader fin
   }
 });
 
-test('what the death of a member costs is the same in the lab as in the verdict, and begins at the death', async () => {
+test('the lab and the verdict agree on the cost of a member’s crash, measured from the crash', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -103,13 +103,13 @@ test('what the death of a member costs is the same in the lab as in the verdict,
     const group = run.verdict?.groups.find((each) => each.groupId === groupId);
     expect(group?.partitionsMoved).toBe(moved);
     expect(run.verdict?.measures[`partitionsUnowned.${group?.group}`]).toBe(unowned);
-    // The lab has the coordinator's times, the verdict the members' own.
+    // The lab uses the coordinator's timestamps and the verdict uses the members', so they differ slightly.
     expect(Math.abs(longestMs - (group?.unownedMs ?? 0))).toBeLessThan(1000);
     expect(longestMs).toBeGreaterThan(9000);
   }
 });
 
-test('a link that loses and is narrow makes answers late, and loses no record', async () => {
+test('a lossy, low-bandwidth link delays responses but loses no record', async () => {
   const file = join(directory(), 'narrow.yaml');
   writeFileSync(
     file,
@@ -162,7 +162,7 @@ expect: { lost: 0, failed: 0 }
   expect(refusedMs).toBeGreaterThan(Number(totalMs) / 2);
 });
 
-test('schemas that were registered while the leader of their topic died are in the registry', async () => {
+test('schemas registered while the leader of _schemas fails are kept', async () => {
   const options = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript, schemaRegistry: true };
   const engine = await Engine.prepare(options);
   cleanUps.push(() => engine.stop());
@@ -176,7 +176,7 @@ test('schemas that were registered while the leader of their topic died are in t
   expect(versions.length).toBeGreaterThanOrEqual(run.verdict?.measures['registered'] ?? Infinity);
 });
 
-test('the command runs a drill, writes journal and reports, and replays the journal', async () => {
+test('drill run writes a journal and reports, and drill replay replays the journal', async () => {
   const out = directory();
   const file = (name: string) => join(out, name);
   const result = await highwater(
@@ -198,7 +198,7 @@ test('the command runs a drill, writes journal and reports, and replays the jour
   expect(replay.stdout).toContain('PASSED');
 });
 
-test('a broken expectation is exit code 1, and a broken file names its line', async () => {
+test('a failed expectation exits with code 1, and an invalid drill file is reported with its line', async () => {
   const out = directory();
   const mine = join(out, 'mine.yaml');
   const drill = (extra: string) => `name: mine
@@ -223,10 +223,11 @@ ${extra}expect: { lost: { atLeast: 1 } }
   expect(wrong.stderr).toContain('kil');
 });
 
-test('a run whose end goes wrong leaves no process of a person’s program', async () => {
+test('a run that fails while settling leaves no process of the user’s program', async () => {
   const folder = directory();
   const [pidFile, overFile] = [join(folder, 'pid'), join(folder, 'over')];
-  // The program does nothing, and its check says that it has done everything: until the run is to be settled.
+  // The program only sleeps. Its check command reports every record as handled until the run starts settling, and fails
+  // from then on.
   const file = {
     name: 'found',
     title: 'A check that fails',
@@ -250,12 +251,12 @@ test('a run whose end goes wrong leaves no process of a person’s program', asy
     onProgress: ({ state }) => void (state === 'settling' && writeFileSync(overFile, '')),
   });
   expect(verdict?.failure).toContain('the check ended with exit code 1');
-  // A program that is at work at once is judged by its records all the same.
+  // The verdict still counts the program's records, although the check reported them from the start.
   expect(verdict?.measures['handled']).toBeGreaterThan(0);
   expect(isAlive(Number(readFileSync(pidFile, 'utf8')))).toBe(false);
 });
 
-test('a topic whose leader is dead is not taken for an empty one that a drill may replace', async () => {
+test('a topic without a live leader is not treated as empty and replaced', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 3, brokerScript };
   const engine = await Engine.prepare(place);
   cleanUps.push(() => engine.stop());
@@ -278,7 +279,7 @@ test('a topic whose leader is dead is not taken for an empty one that a drill ma
   expect((await readAll(kafka, 'drill-payments')).map(({ value }) => value)).toEqual(['a payment of ours']);
 });
 
-test('on a cluster that people use a drill replaces its own topics, and nobody else’s', async () => {
+test('on a user’s cluster, a drill replaces only topics that drills created', async () => {
   const place = { dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokers: 1, brokerScript };
   const engine = await Engine.prepare({ ...place, firstTopics: { topics: [{ name: 'drill-payments' }] } });
   cleanUps.push(() => engine.stop());
@@ -303,7 +304,7 @@ test('on a cluster that people use a drill replaces its own topics, and nobody e
   expect(refused.verdict?.failure).toContain('drill-payments holds records that are not a drill’s');
   const kept = await readAll(kafkaFor(engine.view().bootstrap), 'drill-payments');
   expect(kept.map(({ value }) => value)).toEqual(['a payment of ours']);
-  // Its own of an earlier run make room.
+  // Topics left by an earlier drill run are replaced.
   writeFileSync(path, JSON.stringify({ ...file, topics: { orders: { replicationFactor: 1 } } }));
   expect((await engine.runDrill(path, 1)).state).toBe('passed');
   expect((await engine.runDrill(path, 1)).state).toBe('passed');
@@ -311,70 +312,67 @@ test('on a cluster that people use a drill replaces its own topics, and nobody e
 
 test.each([
   ['', []],
-  // It did not note its topics: an empty one may be anybody's.
+  // Version 0.1.0 did not record which topics it created, so an empty topic may be the user's and must stay.
   [', which was Highwater 0.1.0', ['drill-unused']],
-])(
-  'what drills of an earlier run of the app left%s makes room for the next one, and nothing else does',
-  async (_, left) => {
-    const dataDir = join(directory(), 'data');
-    const start = async () => {
-      const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });
-      cleanUps.push(() => engine.stop());
-      await engine.start();
-      return engine;
-    };
-    const path = join(directory(), 'short.yaml');
-    const single = { replicationFactor: 1 };
-    const file = {
-      name: 'short',
-      title: 'Short',
-      teaches: 'Nothing.',
-      story: 'Nothing.',
-      cluster: { brokers: 1 },
-      topics: { orders: single, unused: single },
-      producers: { shop: { topic: 'orders' } },
-      groups: { billing: { topic: 'orders' } },
-      steps: [{ wait: { consumed: { by: 'billing', more: 50 } } }],
-    };
-    writeFileSync(path, JSON.stringify(file));
-    const first = await start();
-    expect((await first.runDrill(path, 1)).verdict?.failure).toBeNull();
-    const kafka = kafkaFor(first.view().bootstrap);
-    await createTopic(kafka, 'drill-ours', 1, 1);
-    await createTopic(kafka, 'drill-empty', 1, 1);
-    const admin = kafka.admin();
-    await admin.connect();
-    await admin.setOffsets({
-      groupId: 'drill-readers',
-      topic: 'drill-ours',
-      partitions: [{ partition: 0, offset: '0' }],
-    });
-    await admin.disconnect();
-    await first.stop();
-    if (left.length > 0) rmSync(join(dataDir, 'highwater/drills/made-topics.json'));
+])('the next drill removes only the topics and groups left by drills of an earlier app run%s', async (_, left) => {
+  const dataDir = join(directory(), 'data');
+  const start = async () => {
+    const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });
+    cleanUps.push(() => engine.stop());
+    await engine.start();
+    return engine;
+  };
+  const path = join(directory(), 'short.yaml');
+  const single = { replicationFactor: 1 };
+  const file = {
+    name: 'short',
+    title: 'Short',
+    teaches: 'Nothing.',
+    story: 'Nothing.',
+    cluster: { brokers: 1 },
+    topics: { orders: single, unused: single },
+    producers: { shop: { topic: 'orders' } },
+    groups: { billing: { topic: 'orders' } },
+    steps: [{ wait: { consumed: { by: 'billing', more: 50 } } }],
+  };
+  writeFileSync(path, JSON.stringify(file));
+  const first = await start();
+  expect((await first.runDrill(path, 1)).verdict?.failure).toBeNull();
+  const kafka = kafkaFor(first.view().bootstrap);
+  await createTopic(kafka, 'drill-ours', 1, 1);
+  await createTopic(kafka, 'drill-empty', 1, 1);
+  const admin = kafka.admin();
+  await admin.connect();
+  await admin.setOffsets({
+    groupId: 'drill-readers',
+    topic: 'drill-ours',
+    partitions: [{ partition: 0, offset: '0' }],
+  });
+  await admin.disconnect();
+  await first.stop();
+  if (left.length > 0) rmSync(join(dataDir, 'highwater/drills/made-topics.json'));
 
-    const second = await start();
-    const groups = () => second.view().groups.map(({ groupId }) => groupId);
-    await eventually('both groups are seen', () => groups().length === 2);
-    writeFileSync(
-      path,
-      JSON.stringify({
-        ...file,
-        topics: { payments: single },
-        producers: { shop: { topic: 'payments' } },
-        groups: {},
-        steps: [{ wait: { acknowledged: { by: 'shop', more: 5 } } }],
-      }),
-    );
-    expect((await second.runDrill(path, 1)).verdict?.failure).toBeNull();
-    const topics = second.view().topics.map(({ topic }) => topic);
-    expect(topics.filter((topic) => topic.startsWith('drill-'))).toHaveLength(3 + left.length);
-    expect(topics).toEqual(expect.arrayContaining(['drill-empty', 'drill-ours', 'drill-payments', ...left]));
-    await eventually('the group of the drill is gone', () => groups().join() === 'drill-readers');
-  },
-);
+  const second = await start();
+  const groups = () => second.view().groups.map(({ groupId }) => groupId);
+  await eventually('both groups are seen', () => groups().length === 2);
+  writeFileSync(
+    path,
+    JSON.stringify({
+      ...file,
+      topics: { payments: single },
+      producers: { shop: { topic: 'payments' } },
+      groups: {},
+      steps: [{ wait: { acknowledged: { by: 'shop', more: 5 } } }],
+    }),
+  );
+  expect((await second.runDrill(path, 1)).verdict?.failure).toBeNull();
+  const topics = second.view().topics.map(({ topic }) => topic);
+  expect(topics.filter((topic) => topic.startsWith('drill-'))).toHaveLength(3 + left.length);
+  expect(topics).toEqual(expect.arrayContaining(['drill-empty', 'drill-ours', 'drill-payments', ...left]));
+  await eventually('the group of the drill is gone', () => groups().join() === 'drill-readers');
+});
 
-test('on a cluster that people use a drill leaves their faults, stopped brokers and quotas as it found them', async () => {
+test('on a user’s cluster, a drill leaves existing faults, stopped brokers and quotas unchanged', async () => {
   const engine = await Engine.prepare({ dataDir: join(directory(), 'data'), ephemeral: true, port: 0, brokerScript });
   cleanUps.push(() => engine.stop());
   await engine.start();
@@ -412,7 +410,7 @@ test('on a cluster that people use a drill leaves their faults, stopped brokers 
   expect(await quotaOf(client, 'shop')).toBe(900_000);
 });
 
-test('the start after an app that was killed in a drill sets its quotas back, but none that was changed since', async () => {
+test('after the app is killed during a drill, the next start restores the drill’s quotas unless they changed since', async () => {
   const args = ['--data', join(directory(), 'data'), '--brokers', '1', '--ui'];
   const started = async () => {
     const cluster = await TestCluster.up(...args);

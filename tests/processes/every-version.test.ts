@@ -1,5 +1,5 @@
-// Every API that ApiVersions advertises answers in every version it advertises: asked with an empty request and with
-// one about a topic that is there, nothing closes the connection or stays silent.
+// Checks that every API listed by ApiVersions responds in every advertised version. Each is sent an empty request, and
+// some also a request about an existing topic. None may close the connection or fail to respond.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apis } from '../../main/wire/protocol/api-keys.ts';
@@ -44,7 +44,7 @@ afterAll(async () => {
   await cluster.down();
 });
 
-/** Requests whose effect would disturb the others, or that by design end the connection. */
+/** APIs that are skipped because they would disturb the other requests or close the connection by design. */
 const left: ReadonlySet<number> = new Set([addRaftVoterApi.key]);
 
 type Bodies = (version: number) => unknown;
@@ -115,7 +115,7 @@ const about: ReadonlyMap<number, Bodies> = new Map<number, Bodies>([
   ],
 ]);
 
-test('every advertised API answers in every advertised version', async () => {
+test('every advertised API responds in every advertised version', async () => {
   const first = await RawClient.connect(address);
   const { apiKeys } = await first.ask(apiVersionsApi, 3, { clientSoftwareName: 'test', clientSoftwareVersion: '1' });
   first.close();
@@ -124,9 +124,9 @@ test('every advertised API answers in every advertised version', async () => {
   for (const { apiKey, minVersion, maxVersion } of apiKeys) {
     const api = apis.find((each) => each.key === apiKey) as Api | undefined;
     if (api === undefined || left.has(apiKey)) continue;
-    // Produce 0 to 2 are advertised for librdkafka and refused.
+    // Produce versions 0 to 2 are advertised for librdkafka's sake, but are rejected.
     for (let version = Math.max(minVersion, api.versions.min); version <= maxVersion; version++) {
-      // An empty Produce has acks=0: nobody waits for its answer.
+      // Skip the empty Produce request: it has acks=0 and gets no response.
       const bodies: unknown[] = apiKey === produceApi.key ? [] : [{ timeoutMs: 1000 }];
       const special = about.get(apiKey);
       if (special !== undefined) bodies.push(special(version));
@@ -149,7 +149,7 @@ test('every advertised API answers in every advertised version', async () => {
   expect(failures).toEqual([]);
 });
 
-test('docs/reports/protocol.md says what a running broker advertises', async () => {
+test('docs/reports/protocol.md matches what a running broker advertises', async () => {
   const broker = cluster.ready.brokers[0];
   const table = await protocolTable(address, `127.0.0.1:${broker?.controllerPort}`);
   expect(readFileSync('docs/reports/protocol.md', 'utf8'), 'run: npm run protocol-table').toBe(table);

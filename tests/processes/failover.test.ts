@@ -1,5 +1,5 @@
-// While a producer writes with acks=all, brokers die. In the end every acknowledged record is read back exactly once
-// and in order, and the killed broker is back in every ISR. Real processes, real SIGKILL, a client nobody here wrote.
+// Kills brokers with SIGKILL while a kafkajs producer writes with acks=all. Afterwards every acknowledged record must
+// be read back exactly once and in order, and the killed brokers must be back in every ISR.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Kafka } from 'kafkajs';

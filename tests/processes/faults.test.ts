@@ -1,4 +1,5 @@
-// Faults of network, disk and clock on real brokers, given by the command line, and what Kafka does about them.
+// Injects network, disk and clock faults into real brokers through the command line, and checks that the cluster reacts
+// as Kafka does.
 
 import { afterEach, expect, test } from 'vitest';
 import { existsSync, statSync } from 'node:fs';
@@ -21,7 +22,7 @@ afterEach(async () => {
 const topic = 'ledger';
 const of = (status: Status) => status.partitions.find((each) => each.topic === topic);
 
-/** A cluster with one topic of one partition, on all brokers. */
+/** Starts a cluster with one single-partition topic that is replicated to every broker. */
 async function up(...args: string[]): Promise<{ cluster: TestCluster; leader: number }> {
   cluster = await TestCluster.up('--ephemeral', ...args);
   const replicationFactor = cluster.ready.brokers.length;
@@ -58,7 +59,8 @@ test('a leader that is cut off from the others is replaced, acknowledges nothing
   expect(await fault(cluster, 'add', 'cut', '--broker', String(leader))).toContain(
     `broker ${leader} ↔ other brokers cut`,
   );
-  // It can still be reached by clients, and does not know yet: written, and never acknowledged by all.
+  // Clients still reach the isolated leader, which does not know yet that it is cut off. It appends the record but can
+  // never acknowledge it with acks=all.
   const alone = await produce(address, 'alone', -1, 1000).catch(() => ErrorCode.NETWORK_EXCEPTION);
   expect(alone).not.toBe(ErrorCode.NONE);
   const after = await cluster.until('another leader', (status) => {
@@ -74,7 +76,7 @@ test('a leader that is cut off from the others is replaced, acknowledges nothing
   expect(await values(cluster)).toEqual(['kept']);
 });
 
-test('a broker whose disk is full stops as Kafka does when its last log directory fails, and others take over', async () => {
+test('a broker whose only disk is full exits, as in Kafka, and another broker takes over', async () => {
   const { cluster, leader } = await up();
   const pid = cluster.ready.brokers[leader - 1]?.pid ?? 0;
   expect(await produce(cluster.brokerAddresses[leader - 1] ?? '', 'before', -1)).toBe(ErrorCode.NONE);
@@ -89,7 +91,7 @@ test('a broker whose disk is full stops as Kafka does when its last log director
   expect((await values(cluster))[0]).toBe('before');
 });
 
-test('a power loss takes what was not synced, and what others held comes back from them', async () => {
+test('a power loss discards unsynced data, which the broker then recovers from other replicas', async () => {
   const { cluster, leader } = await up();
   const producer = await durableProducer(kafkaFor(cluster.ready.bootstrap));
   const messages = Array.from({ length: 50 }, (_, index) => ({ partition: 0, value: String(index) }));
@@ -97,7 +99,7 @@ test('a power loss takes what was not synced, and what others held comes back fr
   const log = join(cluster.ready.brokers[leader - 1]?.logDir ?? '', `${topic}-0`, '00000000000000000000.log');
   expect(statSync(log).size).toBeGreaterThan(0);
   await fault(cluster, 'add', 'power-loss', '--broker', String(leader));
-  // Kafka leaves a partition's records to the operating system: none of them was on the device yet.
+  // Like Kafka, the broker leaves flushing to the operating system, so none of the records had reached the disk.
   expect(existsSync(log) ? statSync(log).size : 0).toBe(0);
   await cluster.broker('start', leader);
   await cluster.until('all in sync again', (status) => of(status)?.isr.length === 3);
@@ -105,7 +107,7 @@ test('a power loss takes what was not synced, and what others held comes back fr
   expect(await values(cluster)).toEqual(messages.map((each) => each.value));
 });
 
-test('when all machines lose power at once, Kafka loses what it acknowledged and had not synced', async () => {
+test('a power loss on all brokers loses acknowledged records that were not synced, as in Kafka', async () => {
   const { cluster, leader } = await up();
   expect(await produce(cluster.brokerAddresses[leader - 1] ?? '', 'acknowledged', -1)).toBe(ErrorCode.NONE);
   await fault(cluster, 'add', 'power-loss', '--broker', 'all');
@@ -114,7 +116,7 @@ test('when all machines lose power at once, Kafka loses what it acknowledged and
   expect(await values(cluster)).toEqual([]);
 });
 
-test('a slow link and a skewed clock are seen from outside; they go on after a restart and end when cleared', async () => {
+test('delay and clock faults survive a broker restart, and the delay ends when cleared', async () => {
   const { cluster } = await up('--brokers', '1');
   const address = cluster.brokerAddresses[0] ?? '';
   const timed = async (): Promise<number> => {
@@ -144,7 +146,7 @@ test.each([
   [['heal'], 'which fault?'],
   [['clear'], 'which fault?'],
   [['mend'], 'it has add, list, heal, drop'],
-])('fault %j is refused, naming what is wrong', async (args, message) => {
+])('fault %j is refused with an error that names the problem', async (args, message) => {
   const result = await highwater('fault', ...args);
   expect(result.code).toBe(2);
   expect(result.stderr).toContain(message);

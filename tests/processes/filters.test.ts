@@ -1,4 +1,5 @@
-// One filter over many large messages never holds the app: whoever asks something else meanwhile is answered.
+// Checks that an expensive filter over many large messages does not block the engine: other requests are answered
+// meanwhile.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { TestCluster } from '../support/cluster.ts';
@@ -23,7 +24,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.down());
 
-test('the app answers while a filter takes its time over each message', async () => {
+test('the engine stays responsive while an expensive filter runs', async () => {
   const page = await ContractClient.connect(cluster.ready.uiUrl ?? '');
   const expression = Array.from({ length: words }, (_, word) => `lower(value) contains "x${word}"`).join(' or ');
   const read = {

@@ -1,5 +1,5 @@
-// A cluster grows and shrinks under a producer's feet: new brokers receive replicas, removed ones leave nothing behind, and no
-// acknowledged record is lost, repeated or out of order.
+// Adds and removes brokers while a producer writes. New brokers must receive replicas, removed ones must keep none, and
+// no acknowledged record may be lost, duplicated or reordered.
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -31,7 +31,7 @@ const idsOf = (status: Status) => status.brokers.map(({ id }) => id);
 const held = (status: Status, id: number) =>
   status.partitions.filter((each) => each.topic === topic && each.replicas.includes(id));
 
-test('brokers come and go while a producer writes', async () => {
+test('adding and removing brokers under load keeps every acknowledged record in order', async () => {
   const kafka = kafkaFor(cluster.ready.bootstrap);
   await createTopic(kafka, topic, partitions);
   const producer = await durableProducer(kafka);
@@ -97,7 +97,7 @@ const cordonedOf = (brokerId: number): Promise<string | null | undefined> =>
     return results[0]?.configs[0]?.value;
   });
 
-test('a broker that can’t leave is cordoned as its user had it', async () => {
+test('a failed broker removal restores the user’s cordoned.log.dirs', async () => {
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();
   await admin.createTopics({ topics: [{ topic: 'wide', numPartitions: 1, replicationFactor: 4 }] });
@@ -113,7 +113,7 @@ test('a broker that can’t leave is cordoned as its user had it', async () => {
   await admin.disconnect();
 });
 
-test('topics that are made while a broker leaves do not get replicas there, and the next one of its id does', async () => {
+test('a broker being removed gets no replicas of new topics, and a later broker with its id is not cordoned', async () => {
   expect((await brokerCommand('add', '--empty')).stdout).toContain('broker 6 was added');
   const admin = kafkaFor(cluster.ready.bootstrap).admin();
   await admin.connect();
@@ -141,7 +141,7 @@ test('topics that are made while a broker leaves do not get replicas there, and 
   expect((await brokerCommand('remove', '6')).code).toBe(0);
 });
 
-test('one that came later and was given a vote can’t be removed before it has given it back', async () => {
+test('a broker promoted to voter must leave the quorum before it can be removed', async () => {
   const quorum = async (...args: string[]) => {
     expect(await highwater('quorum', ...args, '--data', directory.path)).toMatchObject({ code: 0, stderr: '' });
   };
@@ -154,7 +154,7 @@ test('one that came later and was given a vote can’t be removed before it has 
   await quorum('remove-controller', '5');
 });
 
-test('two that join at once do not get in each other’s way', async () => {
+test('of two concurrent broker additions, exactly one succeeds', async () => {
   const codes = (await Promise.all([brokerCommand('add', '--empty'), brokerCommand('add', '--empty')])).map(
     ({ code }) => code,
   );
@@ -163,10 +163,10 @@ test('two that join at once do not get in each other’s way', async () => {
   expect((await brokerCommand('remove', '6')).code).toBe(0);
 });
 
-test('the cluster comes back with the brokers that it had', async () => {
+test('a restarted cluster keeps its added and removed brokers', async () => {
   await cluster.down();
   cluster = await TestCluster.up('--data', directory.path);
   expect(cluster.ready.brokers.map(({ id }) => id)).toEqual([1, 2, 3, 5]);
-  // What the controller says of them comes a moment after they serve.
+  // The controller reports the registrations shortly after the brokers start serving.
   await cluster.until('all are registered', ({ brokers }) => brokers.every((each) => each.registration === 'active'));
 });

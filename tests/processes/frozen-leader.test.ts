@@ -1,5 +1,5 @@
-// A leader that was frozen while another was elected wakes up believing that it still leads. It must not get a
-// record acknowledged, and what it wrote alone must be truncated.
+// A leader that was frozen during an election still believes that it leads when it resumes. It must not acknowledge any
+// record, and whatever it appended alone must be truncated.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -30,7 +30,7 @@ function produce(client: RawClient, text: string, acks: number): Promise<number>
     .then((answer) => answer.responses[0]?.partitionResponses[0]?.errorCode ?? -1);
 }
 
-test('a frozen leader that wakes up after an election gets nothing acknowledged', async () => {
+test('a frozen leader that resumes after an election acknowledges nothing', async () => {
   const admin = await RawClient.connect(cluster.brokerAddresses[0] ?? '');
   await admin.ask(createTopicsApi, 7, {
     topics: [{ name: topic, numPartitions: 1, replicationFactor: 3 }],
@@ -45,7 +45,7 @@ test('a frozen leader that wakes up after an election gets nothing acknowledged'
   expect(await produce(client, 'before', -1)).toBe(0);
 
   await cluster.broker('pause', oldLeader);
-  // Lies in the frozen broker's socket until it wakes: the first thing it sees, before it learns of the election.
+  // The request waits in the frozen broker's socket, so the broker sees it before it learns of the election.
   const stale = produce(client, 'stale', -1).catch(() => -1);
   const after = of(
     await cluster.until(

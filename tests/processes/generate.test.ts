@@ -1,5 +1,5 @@
-// `highwater generate` on a real cluster: as many messages as asked for, the same ones for the same seed, by the registry's schema or a
-// file's.
+// Tests `highwater generate` on a real cluster: the message count, reproducibility by seed, and schemas from the
+// registry or from a file.
 
 import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ async function valuesOf(topic: string): Promise<readonly string[]> {
 }
 const textOf = (bytes: Uint8Array | null): string => Buffer.from(bytes ?? []).toString('utf8');
 
-test('the topic’s own schema makes the messages, the same ones for the same seed', async () => {
+test('generates messages from the topic’s schema, identically for the same seed', async () => {
   const much = ['--rate', '1000', '--count', '700', '--seed', '7', '--skew', 'one', '--keys', '50'];
   const first = await generate('orders', ...much, '--json');
   expect(first).toMatchObject({ code: 0, stderr: '' });
@@ -53,7 +53,7 @@ test('the topic’s own schema makes the messages, the same ones for the same se
   expect(await valuesOf('again')).toEqual(values);
 });
 
-test('messages by the schema of a file carry no id', async () => {
+test('messages generated from a schema file carry no schema id', async () => {
   const file = join(directory.path, 'order.avsc');
   writeFileSync(file, schema);
   const { ready } = cluster;
@@ -68,7 +68,7 @@ test('messages by the schema of a file carry no id', async () => {
   }
 });
 
-test('what the cluster’s own supervisor remembers of a throttled move stays', async () => {
+test('does not modify the supervisor’s record of reassignment throttles', async () => {
   const file = join(directory.path, 'data/highwater/throttles.json');
   const remembered = JSON.stringify({ topics: { plain: [null, null] }, rates: { 1: '1000' } });
   writeFileSync(file, remembered);

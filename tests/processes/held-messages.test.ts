@@ -1,4 +1,4 @@
-// Single messages held, let go and dropped on a real cluster, by the command line.
+// Holds, releases and drops individual protocol messages on a real cluster through the command line.
 
 import { afterEach, expect, test } from 'vitest';
 import { createTopicsApi } from '../../main/wire/protocol/messages/create-topics.ts';
@@ -42,14 +42,14 @@ async function fault(of: TestCluster, ...args: string[]): Promise<string> {
   return result.stdout;
 }
 
-test('a follower whose Fetch is held falls out of the ISR, and is back once it goes on', async () => {
+test('a follower whose Fetch is held leaves the ISR and rejoins once it is released', async () => {
   const cluster = await up(3);
   const leader = (await cluster.status()).partitions.find((each) => each.topic === topic)?.leader ?? 0;
   const follower = (leader % 3) + 1;
   const who = ['--broker', String(leader), '--client', `broker-${follower}-fetcher`];
   await fault(cluster, 'add', 'hold', ...who, '--api', 'Fetch', '--ms', '60000');
   await cluster.until('its Fetch is held', isHeld);
-  // As in Kafka it stays a member while it lacks nothing.
+  // As in Kafka, a follower stays in the ISR while it is caught up, so write a record that it cannot fetch.
   const client = await RawClient.connect(cluster.brokerAddresses[leader - 1] ?? '');
   await ask(client, 'news', 1);
   client.close();
@@ -59,7 +59,7 @@ test('a follower whose Fetch is held falls out of the ISR, and is back once it g
   await cluster.until('it is in sync again', (status) => isr(status).length === 3);
 });
 
-test('a Produce whose sender gave up is written once it goes on; a dropped one never is', async () => {
+test('a held Produce is appended on release even if its sender disconnected, and a dropped one is not', async () => {
   const cluster = await up(1);
   const hold = async (value: string): Promise<{ client: RawClient; answer: Promise<unknown> }> => {
     await fault(cluster, 'add', 'hold', '--broker', '1', '--peer', 'clients', '--api', 'Produce', '--ms', '60000');

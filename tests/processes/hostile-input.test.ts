@@ -1,4 +1,5 @@
-// Bad input on the wire: each gets Kafka's own answer (an error code, or a closed connection) and the broker goes on.
+// Sends invalid input over the wire. Each case must get Kafka's reaction (an error code or a closed connection), and
+// the broker must keep serving.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
@@ -76,7 +77,7 @@ test.each([
   await stillServes();
 });
 
-test('half a request waits and hurts nobody', async () => {
+test('an incomplete request keeps its connection open and does not affect other clients', async () => {
   const client = await RawClient.connect(leader);
   client.write(Buffer.from([0, 0, 1, 0, 0, 3, 0, 12]));
   await stillServes();
@@ -85,7 +86,7 @@ test('half a request waits and hurts nobody', async () => {
   await stillServes();
 });
 
-test('ApiVersions from the future is answered in version 0 with UNSUPPORTED_VERSION and its own range', async () => {
+test('an unsupported ApiVersions version gets a v0 response with UNSUPPORTED_VERSION and the supported range', async () => {
   const client = await RawClient.connect(leader);
   client.write(Buffer.from([0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]));
   const frame = await client.frame();
@@ -98,7 +99,7 @@ test('ApiVersions from the future is answered in version 0 with UNSUPPORTED_VERS
   client.close();
 });
 
-test('a batch with a wrong CRC is CORRUPT_MESSAGE and leaves no trace', async () => {
+test('a batch with a wrong CRC is rejected with CORRUPT_MESSAGE and not appended', async () => {
   const client = await RawClient.connect(leader);
   const good = buildBatch({}, [value('good')]);
   const bad = Buffer.from(good);

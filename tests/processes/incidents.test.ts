@@ -1,5 +1,5 @@
-// Incidents on real processes: nothing that a screen or a command is told gives the cause away while one runs, the symptom
-// is felt by real clients, and it can be found and mended with what is there. Afterwards all is told.
+// Tests incidents on real processes. While one runs, no screen or command may reveal the cause, real clients must see
+// the symptom, and the regular tools must suffice to diagnose and fix it. The cause is revealed afterwards.
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ const incidentFile = (name: string) =>
     'utf8',
   );
 
-test('a broker that clients can’t reach: hidden, felt, found from what the screens show, mended, told', async () => {
+test('a broker cut off from clients stays hidden as the cause, can be diagnosed and repaired, and is revealed afterwards', async () => {
   const { path, remove } = temporaryDirectory();
   cleanUps.push(remove);
   const dataDir = join(path, 'data');
@@ -43,7 +43,7 @@ test('a broker that clients can’t reach: hidden, felt, found from what the scr
   const progress = () => now as DrillProgress | null;
   const { runId } = await handlers['drill.run']({ source: incidentFile('clients-cut-off'), seed: 5 });
 
-  // Its clients feel it, and nobody says why.
+  // The producer stalls, but nothing that the engine reports names the cause.
   const waitsMs = () => progress()?.samples.at(-1)?.producers['checkout']?.unansweredMs ?? 0;
   await eventually('the producer waits', () => waitsMs() > 1500, 60_000);
   await handlers['incident.notice']({});
@@ -53,7 +53,7 @@ test('a broker that clients can’t reach: hidden, felt, found from what the scr
   expect(JSON.stringify(told)).not.toMatch(/fault\.added|drill\.step|clients-cut-off|victim|"kind":"cut"/);
   expect(await handlers['fault.clearAll']({})).toEqual({ cleared: 0 });
 
-  // All brokers are well, but one: what it leads gets no records.
+  // All brokers look healthy. The only symptom is a partition that receives no records.
   expect(view.brokers.map(({ process, registration }) => [process, registration])).toEqual(
     view.brokers.map(() => ['running', 'active']),
   );
@@ -86,7 +86,7 @@ test('a broker that clients can’t reach: hidden, felt, found from what the scr
   expect(after.view.events.some(({ entry }) => entry.kind === 'fault.added')).toBe(true);
 }, 180_000);
 
-test('on the command line: lines in, and in the end what it was', async () => {
+test('drill incident reads commands from stdin and reveals the cause at the end', async () => {
   const desk = spawn(process.execPath, [cliPath, 'drill', 'incident', 'incident-broker-gone', '--seed', '3']);
   const ended = new Promise<number | null>((resolve) => desk.on('exit', resolve));
   cleanUps.push(() => desk.kill('SIGKILL'));

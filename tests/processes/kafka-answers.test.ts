@@ -1,5 +1,6 @@
-// Thousands of small answers, each as Apache Kafka 4.3.1 gave it: error codes and their words, what is checked first,
-// defaults, what closes a connection. The scenarios and the recording are in tests/compatibility/answers.
+// Compares thousands of responses with those recorded from Apache Kafka 4.3.1: error codes and messages, the order of
+// validation, defaults, and which requests close the connection. The scenarios and the recording are in
+// tests/compatibility/answers.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startHighwater } from '../benchmarks/clusters/highwater-cluster.ts';

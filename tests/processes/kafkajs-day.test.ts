@@ -1,5 +1,5 @@
-// A day's work of a client that nobody here wrote: a topic, idempotent writes, a group of two, commits, a restart that
-// goes on where it stopped. And what is on disk survives being damaged while a broker is down.
+// Tests everyday use with kafkajs: idempotent writes, a group of two members, commits, and resuming from committed
+// offsets. Also tests recovery from log files that were damaged while their broker was down.
 
 import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ async function write(first: number, count: number): Promise<string[]> {
 
 type Reader = { readonly values: string[]; readonly partitions: number[]; stop(): Promise<void> };
 
-/** A member of the group that commits what it has read. */
+/** Starts a group member that commits the offsets it has read. */
 async function joinGroup(): Promise<Reader> {
   const consumer: Consumer = kafka.consumer({ groupId, maxWaitTimeInMs: 100, heartbeatInterval: 200 });
   const reader = { values: [] as string[], partitions: [] as number[], stop: () => consumer.disconnect() };
@@ -55,7 +55,7 @@ async function joinGroup(): Promise<Reader> {
 
 const sorted = (values: string[]) => [...values].sort((a, b) => Number(a) - Number(b));
 
-test('two members share a topic, commit, and a later member goes on where they stopped', async () => {
+test('two members share a topic and commit, and a later member resumes from their offsets', async () => {
   const first = await write(0, 200);
   const one = await joinGroup();
   await eventually('one member reads everything', () => one.values.length === first.length);
@@ -79,7 +79,7 @@ test('two members share a topic, commit, and a later member goes on where they s
   await three.stop();
 });
 
-test('a broker whose index is garbage and whose last batch is torn recovers, and nothing acknowledged is lost', async () => {
+test('a broker recovers from a corrupt index and a torn last batch without losing acknowledged records', async () => {
   const before = (await readAll(kafka, topic)).length;
   const victim = cluster.ready.brokers[0] ?? expect.fail('no broker');
   await cluster.broker('kill', victim.id);
@@ -91,7 +91,7 @@ test('a broker whose index is garbage and whose last batch is torn recovers, and
   }
   await cluster.broker('start', victim.id);
   await cluster.until('it is back in every ISR', (status) => status.partitions.every((each) => each.isr.length === 3));
-  // Now the damaged broker's copies alone must hold everything.
+  // Restart the other brokers so that leadership moves to the damaged broker, whose replicas must now be complete.
   for (const other of cluster.ready.brokers.slice(1)) {
     await cluster.broker('stop', other.id);
     await cluster.broker('start', other.id);

@@ -1,4 +1,4 @@
-// `highwater mcp` as an assistant uses it: over the official client, on a running cluster.
+// Tests `highwater mcp` against a running cluster through the official MCP client, as an AI assistant would use it.
 
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
@@ -26,7 +26,7 @@ async function call(name: string, args: Record<string, unknown> = {}): Promise<u
   return JSON.parse(first?.text ?? 'null');
 }
 
-test('lists its tools, explains a lag, reads records, runs a drill, and changes nothing', async () => {
+test('lists only read-only tools by default, explains lag, reads records and runs a drill', async () => {
   cluster = await TestCluster.up('--ephemeral');
   const kafka = kafkaFor(cluster.ready.bootstrap);
   const admin = kafka.admin();
@@ -64,7 +64,7 @@ test('lists its tools, explains a lag, reads records, runs a drill, and changes 
   });
 });
 
-test('tells what the cluster is at the moment, also when another one has taken its place', async () => {
+test('reports the current state, even after the cluster in the data directory was replaced', async () => {
   const directory = temporaryDirectory();
   const start = () => TestCluster.up('--ephemeral', '--brokers', '1', '--data', directory.path, '--topic', 'orders');
   const topics = async () => {

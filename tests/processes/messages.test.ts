@@ -1,5 +1,5 @@
-// Messages on real brokers, through the endpoints that the page asks: what is written, read, exported and sent on is byte
-// for byte the same record, small or large.
+// Tests the message endpoints on real brokers. Small and large records must stay byte-for-byte identical when they are
+// written, read, exported and copied.
 
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -57,10 +57,10 @@ const incoming = ({ key, value, headers, timestamp }: MessageRecord | FileRecord
 
 const emptyRecord = { key: null, value: null, headers: [], timestampType: 'CreateTime' } as const;
 
-test('any record is the same after a file, after “Produce again” and after “Send to”', async () => {
+test('random records are unchanged by export and import, “Produce again” and “Send to”', async () => {
   const random = seededRandom(16, 'round trips');
   const records = Array.from({ length: 300 }, () => randomRecord(random));
-  // Brokers refuse times that are more than an hour ahead, unless they are told otherwise.
+  // By default, brokers reject timestamps more than an hour in the future.
   const anyTime = { 'message.timestamp.after.max.ms': '9223372036854775807' };
   const same = records.map(plainly);
   const how = { compression: 'none', acks: -1 } as const;
@@ -105,7 +105,7 @@ test('any record is the same after a file, after “Produce again” and after �
   expect((await read(target)).map(plainly)).toEqual(same);
 });
 
-test('records are as large as their topic allows, and past that the refusal says what to do', async () => {
+test('accepts records up to the topic’s size limit, and rejects larger ones individually with advice', async () => {
   const large = await topicOf('large', 1, { 'max.message.bytes': '16000000' });
   const random = seededRandom(16, 'sizes');
   const record: Omit<InputOf<'messages.produce'>, 'value'> = {
@@ -133,7 +133,7 @@ test('records are as large as their topic allows, and past that the refusal says
     code: 'MESSAGE_TOO_LARGE',
     advice: expect.stringContaining('max.message.bytes') as string,
   });
-  // One that is too large keeps none of the others back, nor does one from the future.
+  // A record that is rejected for its timestamp or size does not block the others.
   const future = Date.now() + 86_400_000;
   const timed = [1, future, 2].map((timestamp) => incoming({ ...emptyRecord, timestamp }));
   const answer = await messages['messages.produceMany']({
@@ -143,7 +143,7 @@ test('records are as large as their topic allows, and past that the refusal says
     records: timed,
   });
   expect(answer.results).toMatchObject([{ offset: 0 }, { code: 'INVALID_TIMESTAMP' }, { offset: 1 }]);
-  // Of many, too, and without a request for each.
+  // The same holds for a bulk import, which must not fall back to one request per record.
   const packer = new RecordPacker();
   const sizes = Array.from({ length: 3000 }, (_, index) => (index === 1701 ? 1_500_000 : 10));
   for (const [index, size] of sizes.entries()) {
@@ -161,7 +161,7 @@ test('records are as large as their topic allows, and past that the refusal says
   expect(results).toMatchObject([{ offset: 2 }, { offset: 3 }, { code: 'MESSAGE_TOO_LARGE' }]);
 });
 
-test('records of a file are written once, though the answer to them was lost', async () => {
+test('imported records are written exactly once when the Produce response is lost', async () => {
   const topic = await topicOf('written-once', 1);
   const fault = (...args: string[]) => highwater('fault', ...args, '--data', cluster.ready.dataDir);
   await fault('add', 'hold', '--broker', '1', '--client', 'messages-test', '--api', 'Produce', '--message', 'answer');

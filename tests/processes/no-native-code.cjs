@@ -1,5 +1,5 @@
-// Loaded into every process of a test's cluster: libraries with native code can't be loaded, as on a machine for which
-// they have no binary.
+// Preloaded into every process of a test cluster. It makes native libraries fail to load, as on a platform for which
+// they ship no binary.
 const Module = require('node:module');
 
 const native = new Set(['@node-rs/crc32', 'lz4-napi']);

@@ -1,5 +1,5 @@
-// A cluster on a machine where no library with native code loads: every codec works, and the broker says once that it is
-// slower.
+// Runs a cluster in which no native library loads. Every codec must still work, and the broker must log once per
+// library that it is slower.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +17,7 @@ import { RawClient } from '../support/raw-client.ts';
 
 const codecs: readonly CompressionType[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const recordCount = 40;
-/** Together far more than what a broker checksums before it wants native code. */
+/** Enough data to exceed the threshold at which a broker tries to load the native checksum library. */
 const batchCount = 8;
 
 let cluster: TestCluster;
@@ -40,7 +40,7 @@ afterAll(async () => {
 
 const valueOf = (batch: number, index: number): string => `${batch}.${index} `.repeat(700);
 
-test.each(codecs)('records for a topic that keeps %s are written and read, from every codec', async (codec) => {
+test.each(codecs)('a topic with compression %s stores batches produced with every codec', async (codec) => {
   const topic = `kept-as-${codec}`;
   const configs = [{ name: 'compression.type', value: codec === 'none' ? 'uncompressed' : codec }];
   const topics = [{ name: topic, numPartitions: 1, replicationFactor: 1, configs }];
@@ -67,7 +67,7 @@ test.each(codecs)('records for a topic that keeps %s are written and read, from 
   }
 });
 
-test('the broker says once of each library that it is slower', () => {
+test('the broker logs one slowdown warning per missing library', () => {
   const log = readFileSync(`${cluster.ready.dataDir}/highwater/logs/broker-1.log`, 'utf8');
   const told = [...log.matchAll(/^\S+ (\S+) has no native code that loads here, so this broker is slower: .+$/gm)];
   expect(told.map(([, library]) => library).sort()).toEqual(['@node-rs/crc32', 'lz4-napi']);

@@ -1,4 +1,5 @@
-// Clients that nobody here wrote log in with tokens: unsecured ones, and signed ones whose keys the broker fetches.
+// Tests SASL/OAUTHBEARER with kafkajs, using unsecured tokens and signed tokens whose keys the broker fetches from a
+// JWKS endpoint.
 
 import { createSign, generateKeyPairSync } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
@@ -28,7 +29,9 @@ function kafkaWith(cluster: TestCluster, token: () => string, retries = 100): Ka
   });
 }
 
-/** kafkajs takes the refusal for an answer, and learns with its next request. */
+/**
+ * Expects a rejected token. kafkajs treats the broker's error challenge as success, and only its next request fails.
+ */
 async function isNotServed(admin: Admin): Promise<void> {
   await admin.connect();
   await expect(admin.listTopics()).rejects.toThrow();
@@ -38,7 +41,7 @@ async function isNotServed(admin: Admin): Promise<void> {
 const servers: Server[] = [];
 afterAll(() => servers.forEach((server) => server.close()));
 
-test('unsecured tokens let in, and out again when they end', async () => {
+test('accepts unsecured tokens and rejects expired ones', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', ...mechanisms);
   await createTopic(kafkaFor(cluster.ready.bootstrap), 'open', 1, 1);
   const unsecured = (seconds: number) => () => `${part({ alg: 'none' })}.${part(claims('alice', seconds))}.`;
@@ -52,7 +55,7 @@ test('unsecured tokens let in, and out again when they end', async () => {
   await cluster.down();
 });
 
-test('signed tokens are checked with the keys that their issuer publishes', async () => {
+test('verifies signed tokens with the issuer’s published keys', async () => {
   const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   const server = createServer((_, response) => {
     response.end(JSON.stringify({ keys: [{ ...publicKey.export({ format: 'jwk' }), kid: 'one' }] }));
@@ -78,7 +81,7 @@ test('signed tokens are checked with the keys that their issuer publishes', asyn
   await cluster.down();
 });
 
-test('a broker that has no keys for signed tokens does not start, and says why', async () => {
+test('a broker that validates signed tokens does not start without a JWKS URL', async () => {
   const { code, stderr } = await highwater(
     ...['up', '--ephemeral', '--brokers', '1', '--port', '0', ...mechanisms],
     ...['--config', `${prefix}.server.callback.handler.class=${handler}`],

@@ -1,5 +1,5 @@
-// A machine that others use, too: with the plaintext port closed only those who log in reach the cluster, and another
-// account of the machine finds no way to the app, its files or its secrets.
+// Tests a cluster on a shared machine. With the plaintext port closed, only authenticated clients reach the cluster,
+// and another OS account cannot access the app, its files or its secrets.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -35,7 +35,7 @@ function connects(port: number): Promise<string> {
   });
 }
 
-test('clients that log in are served, and nobody else finds a port', async () => {
+test('serves authenticated clients and keeps the plaintext and controller ports closed', async () => {
   const { brokers, bootstrap, securedBootstrap } = cluster.ready;
   expect(bootstrap).toBe(securedBootstrap);
   const kafka = new Kafka({
@@ -49,7 +49,7 @@ test('clients that log in are served, and nobody else finds a port', async () =>
   }
 });
 
-test('who logs in with PLAIN and without TLS is warned', async () => {
+test('doctor warns about PLAIN without TLS', async () => {
   const file = join(files.path, 'password');
   writeFileSync(file, password, { mode: 0o600 });
   const login = ['--user', 'alice', '--password-file', file, '--mechanism', 'PLAIN'];
@@ -58,7 +58,7 @@ test('who logs in with PLAIN and without TLS is warned', async () => {
   expect(stdout).toContain('The password was sent unencrypted: use SASL_SSL, or SCRAM');
 });
 
-test('Highwater itself goes on reaching its brokers: its traffic, its commands, and a broker that comes back', async () => {
+test('the workload, commands and broker restarts work with the plaintext port closed', async () => {
   const { dataDir, uiUrl } = cluster.ready;
   const page = await ContractClient.connect(uiUrl ?? '');
   await page.request('workload.start', { messagesPerSecond: 20 });
@@ -71,9 +71,9 @@ test('Highwater itself goes on reaching its brokers: its traffic, its commands, 
   );
 });
 
-// Linux says which addresses are listened on.
+// Only Linux lists its listening sockets in /proc.
 if (existsSync('/proc/net/tcp')) {
-  test('nothing listens on an address of the network', () => {
+  test('listens only on the loopback address', () => {
     const { securedBootstrap, uiUrl } = cluster.ready;
     const ours = [...(securedBootstrap ?? '').split(','), new URL(uiUrl ?? '').host].map((place) =>
       Number(place.split(':')[1]),
@@ -87,7 +87,7 @@ if (existsSync('/proc/net/tcp')) {
   });
 }
 
-/** Runs as another account; prints what it gets hold of. */
+/** A script that runs as another account and prints everything that it could access. */
 const strangerScript = `
 const { readdirSync, readFileSync } = require('node:fs');
 const { request } = require('node:http');
@@ -113,14 +113,15 @@ asked.end();
 function end(what) { console.log(JSON.stringify(what === null ? found : [...found, what])); process.exit(); }
 `;
 
-// Only root may act as somebody else.
+// Only root can start a process as another user.
 if (process.getuid?.() === 0) {
-  test('another account gets no file, no secret and no session', async () => {
+  test('another account cannot read files or secrets, or open a session', async () => {
     const { dataDir, uiUrl, supervisorPid, brokers } = cluster.ready;
     const pids = [supervisorPid, ...brokers.map(({ pid }) => pid)].join();
     const address = new URL(uiUrl ?? '');
     const nobody = 65_534;
-    // Its own command line is no find: the secrets go to a process of ours that it then looks at from outside.
+    // The script receives the secrets as arguments so that it can search the cluster's processes for them. It does not
+    // inspect its own command line.
     const token = address.searchParams.get('token') ?? '';
     const found = await new Promise<string>((resolve, reject) => {
       const args = ['-e', strangerScript, dataDir, address.origin, pids, token, password];

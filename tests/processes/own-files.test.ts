@@ -1,4 +1,4 @@
-// Directories that people name: whatever way a cluster ends, only what Highwater made is removed.
+// Tests data directories that the user chooses. However a cluster ends, only files that Highwater created are removed.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => project.remove());
 
-/** A project like any: also with folders that have the names of ours. */
+/** Fills the directory with a typical project, including folders whose names Highwater also uses. */
 function fill(): Record<string, string> {
   const files = {
     'package.json': '{}',
@@ -44,7 +44,7 @@ function contents(directory = project.path, prefix = ''): Record<string, string>
   return found;
 }
 
-test('an ephemeral cluster in a project leaves the project as it was', async () => {
+test('an ephemeral cluster in a project directory leaves the project’s files unchanged', async () => {
   const files = fill();
   const cluster = await TestCluster.up('--ephemeral', '--data', project.path, '--brokers', '2');
   expect(existsSync(join(project.path, 'node-2/meta.properties'))).toBe(true);
@@ -52,7 +52,7 @@ test('an ephemeral cluster in a project leaves the project as it was', async () 
   expect(contents()).toEqual(files);
 });
 
-test('so does one whose start is refused, and one after a crash', async () => {
+test('a refused start, or a start after a crash, leaves the project’s files unchanged', async () => {
   const files = fill();
   const refused = await highwater('up', '--ephemeral', '--data', project.path, '--brokers', '99');
   expect(refused.code).not.toBe(0);
@@ -65,7 +65,7 @@ test('so does one whose start is refused, and one after a crash', async () => {
   expect(contents()).toEqual(files);
 });
 
-test('a directory that the run made goes with it, unless somebody put something there', async () => {
+test('a directory created by an ephemeral run is removed unless the user added files to it', async () => {
   const path = join(project.path, 'made');
   await (await TestCluster.up('--ephemeral', '--data', path, ...one)).down();
   expect(existsSync(path)).toBe(false);
@@ -76,7 +76,7 @@ test('a directory that the run made goes with it, unless somebody put something 
   expect(contents(path)).toEqual({ 'result.txt': '42' });
 });
 
-test('a cluster that was there before is kept, whether an ephemeral run is refused or ends', async () => {
+test('an existing cluster is kept when an ephemeral run in its directory is refused or ends', async () => {
   const first = await TestCluster.up('--data', project.path, ...one);
   const { clusterId } = first.ready;
   await first.down();
@@ -94,7 +94,7 @@ test('a cluster that was there before is kept, whether an ephemeral run is refus
   await resumed.down();
 });
 
-test('the text output says what becomes of the directory', async () => {
+test('the text output states whether the directory will be deleted', async () => {
   const start = async (): Promise<string> => {
     const child = spawn(process.execPath, [
       cliPath,
@@ -109,7 +109,7 @@ test('the text output says what becomes of the directory', async () => {
     let text = '';
     child.stdout.on('data', (chunk: Buffer) => {
       text += chunk.toString();
-      // Once: a second signal means at once, and leaves brokers that still write.
+      // Signal only once. A second signal forces an immediate exit, which leaves brokers that are still writing.
       if (!child.killed && text.includes('Ctrl-C')) child.kill('SIGTERM');
     });
     await new Promise((resolve) => child.on('close', resolve));
@@ -120,7 +120,7 @@ test('the text output says what becomes of the directory', async () => {
   expect(await start()).toContain(`${project.path} (kept: it already held a cluster)`);
 });
 
-test('no broker starts in a directory that was given back', async () => {
+test('no broker can be started or added after the engine has stopped', async () => {
   const dataDir = join(project.path, 'kept');
   const engine = await Engine.prepare({ dataDir, port: 0, brokers: 1, brokerScript });
   await engine.start();

@@ -1,4 +1,4 @@
-// `highwater probe` on real programs with a known weakness, and on one without.
+// Tests `highwater probe` on real programs, both correct and with known defects.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ async function probe(
   return { ...(JSON.parse(stdout) as ProbeReport), code };
 }
 
-test('a program that commits before it writes loses a record when it dies in between; the case stays as a drill', async () => {
+test('finds that committing before writing loses a record in a crash, and saves the case as a drill', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const found = join(directory, 'found.yaml');
   const only = 'killed after it committed';
@@ -43,7 +43,7 @@ test('a program that commits before it writes loses a record when it dies in bet
   rmSync(directory, { recursive: true });
 });
 
-test('one that writes first survives its death around commits, and repeats a record where exactly once is expected', async () => {
+test('a program that writes before committing passes at-least-once and fails exactly-once', async () => {
   const sound = await probe('writes-first', 'at-least-once', 'commits its offsets');
   expect(sound).toMatchObject({ code: 0, passed: true, failure: null, findings: [] });
   const repeating = await probe('writes-first', 'exactly-once', 'killed before it commits');
@@ -65,13 +65,13 @@ test('effects outside Kafka are counted by a command that prints their ids', asy
   rmSync(directory, { recursive: true });
 });
 
-test('a program that can’t be started is refused with the reason', async () => {
+test('reports why a program could not be started', async () => {
   const { code, stdout } = await highwater('probe', '--in', 'orders', '--out', 'invoices', '--', 'no-such-program');
   expect(stdout).toContain('the program could not be started: spawn no-such-program ENOENT');
   expect(code).toBe(1);
 });
 
-test('one that is stopped in the middle leaves no fault on a cluster that goes on', async () => {
+test('an aborted probe leaves no fault on the running cluster', async () => {
   const brokerScript = fileURLToPath(new URL('../../dist/broker/process.js', import.meta.url));
   const dataDir = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   const engine = await Engine.prepare({ dataDir, ephemeral: true, port: 0, brokerScript });

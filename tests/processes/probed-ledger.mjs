@@ -1,5 +1,6 @@
-// A service whose effect is outside Kafka: it writes each order into a file, and commits before or after that.
-// usage: probed-ledger.mjs BOOTSTRAP FILE before|after
+// A service with an effect outside Kafka: it appends each order to a file, and commits the offset before or after.
+//
+// Usage: probed-ledger.mjs BOOTSTRAP FILE before|after
 
 import { appendFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';

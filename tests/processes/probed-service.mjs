@@ -1,6 +1,7 @@
-// A small service as people write them with kafkajs: reads orders, works, writes an invoice for each. Each way has a known
-// weakness, or none.
-// usage: probed-service.mjs BOOTSTRAP commits-first|writes-first|transactions|swallows-errors|hangs
+// A typical small kafkajs service that reads orders and writes an invoice for each. Some of its variants have a known
+// defect.
+//
+// Usage: probed-service.mjs BOOTSTRAP commits-first|writes-first|transactions|swallows-errors|hangs
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
@@ -49,7 +50,7 @@ async function inTransaction({ batch: { topic, partition, messages } }) {
   }
 }
 
-// kafkajs stops its consumer after an error that it can't get over, and the process lives on.
+// After an unrecoverable error kafkajs stops the consumer, but the process stays alive unless it exits here.
 if (way !== 'hangs') {
   consumer.on(consumer.events.CRASH, ({ payload }) => {
     if (!payload.restart) process.exit(1);

@@ -1,5 +1,6 @@
-// `highwater quorum` on real processes: while a producer writes with acks=all, kraft.version is raised, the quorum shrinks
-// by its leader and then lives on two voters, and grows again; nothing that was acknowledged is lost, doubled or reordered.
+// Tests `highwater quorum` on real processes while a producer writes with acks=all: kraft.version is upgraded, the
+// leader is removed from the voters, the quorum runs with two voters, and the node is added back. No acknowledged
+// record may be lost, duplicated or reordered.
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { highwater, TestCluster } from '../support/cluster.ts';
@@ -34,7 +35,7 @@ async function done(...args: string[]): Promise<void> {
   expect(await quorum(...args)).toMatchObject({ code: 0, stderr: '' });
 }
 
-/** Asked until it holds: an election may be under way. */
+/** Polls the quorum status until the condition holds. The command can fail while an election is in progress. */
 async function until(what: string, holds: (status: QuorumStatus) => boolean): Promise<QuorumStatus> {
   const deadlineMs = Date.now() + 30_000;
   for (;;) {
@@ -47,7 +48,7 @@ async function until(what: string, holds: (status: QuorumStatus) => boolean): Pr
 
 const idsOf = (nodes: readonly Node[]) => nodes.map(({ id }) => id);
 
-test('voters leave and come back under a running producer', async () => {
+test('a voter is removed and added again while a producer writes', async () => {
   const kafka = kafkaFor(cluster.ready.bootstrap);
   await createTopic(kafka, 'voters', 1);
   const producer = await durableProducer(kafka);
@@ -64,7 +65,8 @@ test('voters leave and come back under a running producer', async () => {
   expect(refused).toMatchObject({ code: 1 });
   expect(refused.stderr).toContain('highwater quorum upgrade');
   expect(await until('static voters', () => true)).toMatchObject({ kraftVersion: 0, observers: [] });
-  // Voters tell their leader what they support within a fetch timeout: until then an upgrade is refused, as by Kafka.
+  // Voters report their supported kraft.version to the leader within one fetch timeout. Until then the upgrade is
+  // refused, as in Kafka.
   const deadlineMs = Date.now() + 30_000;
   while ((await quorum('upgrade')).code !== 0) expect(Date.now()).toBeLessThan(deadlineMs);
   await until('kraft.version is 1', (status) => status.kraftVersion === 1);
@@ -76,7 +78,7 @@ test('voters leave and come back under a running producer', async () => {
   const shrunk = await until('another leads', (status) => status.leader !== leader && status.leader >= 0);
   expect(idsOf(shrunk.voters)).not.toContain(leader);
   await until('the former leader follows', (status) => idsOf(status.observers).includes(leader));
-  // It is no voter: without it the quorum decides as before.
+  // The former leader is no longer a voter, so killing it does not affect the quorum.
   await cluster.broker('kill', leader);
   const before = acknowledged.length;
   await cluster.until('the dead broker is out of every ISR', (status) =>

@@ -1,5 +1,5 @@
-// A day's work on a cluster that Highwater does not run: replicas that move under a throttle beside another tool's, what an
-// unclean election would lose, levels of loggers, many topics deleted at once. Held against what brokers tell any client.
+// Tests administration of an external cluster: throttled reassignments alongside another tool's throttle, the loss that
+// an unclean election would cause, logger levels, and deleting several topics at once.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -91,7 +91,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('a move under way is shown as one, not as missing replicas, and a single partition’s is cancelled', async () => {
+test('a reassignment in progress is not shown as missing replicas, and can be cancelled for one partition', async () => {
   for (let batch = 0; batch < 3; batch++) await write('orders', 9, 100_000);
   const move = { topic: 'orders', partition: 0, replicas: [1, 3] };
   expect(await ask('partitions.move', { moves: [move], bytesPerSecond: 1000 })).toEqual({
@@ -118,8 +118,8 @@ test('a move under way is shown as one, not as missing replicas, and a single pa
   }
 });
 
-test('the end of a throttled move leaves what another tool throttles', async () => {
-  // As kafka-reassign-partitions leaves it until somebody runs it with --verify.
+test('finishing a throttled reassignment preserves another tool’s throttle', async () => {
+  // kafka-reassign-partitions leaves these configs in place until it is run with --verify.
   const listed = Object.fromEntries(replicaConfigs.map((name) => [name, '0:1,0:2']));
   await ask('topic.alterConfigs', { topic: 'payments', set: listed, unset: [], validateOnly: false });
   for (const name of rateConfigs) {
@@ -138,7 +138,7 @@ test('the end of a throttled move leaves what another tool throttles', async () 
   expect(await ratesOf(2)).toEqual(['7000000', '7000000']);
 });
 
-test('levels of loggers are shown and changed until the broker ends', async () => {
+test('logger levels can be read, changed and reset', async () => {
   const levelOf = async (logger: string): Promise<string | undefined> =>
     (await ask('broker.loggers', { brokerId: 1 })).find(({ name }) => name === logger)?.level;
   expect(await levelOf('kafka.request.logger')).toBe('WARN');
@@ -148,7 +148,7 @@ test('levels of loggers are shown and changed until the broker ends', async () =
   expect(await levelOf('kafka.request.logger')).toBe(await levelOf('root'));
 });
 
-test('topics are deleted in one request, and one that can’t be is named', async () => {
+test('deletes several topics in one request and reports the one that fails', async () => {
   const kafka = kafkaFor(theirs.ready.bootstrap);
   for (const topic of ['old-1', 'old-2']) await createTopic(kafka, topic, 1);
   const { refused } = await ask('topics.delete', { topics: ['old-1', 'never-was', 'old-2'] });
@@ -159,7 +159,7 @@ test('topics are deleted in one request, and one that can’t be is named', asyn
   await admin.disconnect();
 });
 
-test('an unclean election is told by what it may lose', async () => {
+test('reports what an unclean election may lose', async () => {
   await write('audit', 10, 100);
   expect(await ask('topic.electionLosses', { topic: 'audit' })).toEqual({ losses: [] });
   await theirs.broker('kill', 3);

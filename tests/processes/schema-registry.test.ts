@@ -1,5 +1,5 @@
-// The schema registry of a cluster of real processes: what it acknowledged is there after brokers, and after the registry
-// itself, were killed.
+// Tests the schema registry of a real cluster. Acknowledged schemas must survive the killing of a broker and of the
+// registry itself.
 
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
@@ -28,10 +28,10 @@ async function ask(path: string, body?: unknown): Promise<{ readonly status: num
   return { status: response.status, answer: await response.json() };
 }
 
-/** Named after its number, so that each is another schema. */
+/** Returns a distinct schema for each number. */
 const schemaOf = (number: number) => ({ schema: JSON.stringify({ type: 'fixed', name: `F${number}`, size: number }) });
 
-test('schemas are registered while the leader of their topic dies, and outlive everybody', async () => {
+test('schemas registered while the leader of _schemas is killed survive a crash of the whole cluster', async () => {
   expect(await ask('/subjects/first-value/versions', schemaOf(1))).toMatchObject({
     status: 200,
     answer: { id: 1, version: 1 },
@@ -54,7 +54,7 @@ test('schemas are registered while the leader of their topic dies, and outlive e
   );
   isOver = true;
   await registering;
-  // No id was given twice, none was left out.
+  // Ids are consecutive, with no duplicates and no gaps.
   expect([...acknowledged.values()]).toEqual([...acknowledged.keys()]);
 
   const ended = cluster.end('SIGKILL');
@@ -70,12 +70,12 @@ test('schemas are registered while the leader of their topic dies, and outlive e
   expect(await ask('/subjects/last/versions', schemaOf(1000))).toMatchObject({ answer: { id: acknowledged.size + 2 } });
 });
 
-test('where clients say who they are, it asks for the same logins and certificates as the brokers', async () => {
+test('on a secured cluster, the registry requires the same credentials and certificates as the brokers', async () => {
   const secured = ['--tls', '--client-auth', 'required', '--user', 'alice:secret', '--plaintext', 'closed'];
   const careful = await TestCluster.up('--ephemeral', '--brokers', '1', '--schema-registry', ...secured);
   try {
     const { dataDir, schemaRegistryUrl, securedSchemaRegistryUrl } = careful.ready;
-    // There is no other way in.
+    // With the plaintext port closed, the secured URL is the only one.
     expect(schemaRegistryUrl).toBe(securedSchemaRegistryUrl);
     const file = (name: string) => readFileSync(join(dataDir, 'highwater', 'tls', name), 'utf8');
     const own = { key: file('client-client.pem'), cert: file('client-client.pem') };

@@ -1,5 +1,5 @@
-// Brokers and controllers that reach each other over TLS, with a login or by certificate: all that a plaintext cluster
-// does goes on, through a killed controller; nobody else gets in where they meet.
+// Tests clusters whose nodes authenticate to each other with certificates or SASL. Writes, transactions and controller
+// failover must work as on a plaintext cluster, and a node with an untrusted certificate must be rejected.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ const dayMs = 86_400_000;
 const logOf = (cluster: TestCluster, id: number): string =>
   readFileSync(join(cluster.ready.dataDir, 'highwater', 'logs', `broker-${id}.log`), 'utf8');
 
-/** Null: the controller's port does not speak TLS. */
+/** Returns the common name of the certificate presented at `port`, or null if the TLS handshake fails. */
 function certificateAt(port: number): Promise<string | null> {
   return new Promise((resolve) => {
     const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false });
@@ -32,8 +32,8 @@ describe.each([
   ['by certificate', ['--tls']],
   ['with a login over TLS', ['--tls', '--user', 'alice:secret']],
   ['with a login alone', ['--user', 'alice:secret']],
-])('nodes that know each other %s', (_, options) => {
-  test('write, transact and recover as others do', async () => {
+])('nodes that authenticate %s', (_, options) => {
+  test('handle writes, transactions and a controller failover', async () => {
     const cluster = await TestCluster.up('--ephemeral', '--secure-internal', '--config', authorizer, ...options);
     const kafka = kafkaFor(cluster.ready.bootstrap);
     await createTopic(kafka, topic, 6);
@@ -66,7 +66,7 @@ describe.each([
   });
 });
 
-test('a broker with a certificate of somebody else stays outside; its log and that of the others say why', async () => {
+test('a broker with an untrusted certificate is rejected, and both sides log the failure', async () => {
   const home = temporaryDirectory();
   const now = Date.now();
   const valid = { startsMs: now - dayMs, endsMs: now + dayMs };
@@ -92,7 +92,7 @@ test('a broker with a certificate of somebody else stays outside; its log and th
   home.remove();
 });
 
-test('there must be something to secure them with', async () => {
+test('--secure-internal requires --tls or --sasl', async () => {
   const { code, stderr } = await highwater('up', '--ephemeral', '--port', '0', '--secure-internal');
   expect(code).toBe(1);
   expect(stderr).toMatch(/add --tls, --sasl or both/);

@@ -1,4 +1,4 @@
-// Clients that nobody here wrote log in: PLAIN and SCRAM, right and wrong, before and after a broker was killed.
+// Tests SASL PLAIN and SCRAM with kafkajs, using correct and wrong passwords, before and after a broker is killed.
 
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -34,7 +34,7 @@ function securedKafka(sasl: SASLOptions | undefined, retries = 100): Kafka {
 const mechanisms = ['plain', 'scram-sha-256', 'scram-sha-512'] as const;
 const logins = mechanisms.map((mechanism) => ({ mechanism, username: 'alice', password }) as SASLOptions);
 
-test('writes and reads over every mechanism, also when a broker dies and comes back', async () => {
+test('produces with every mechanism, including across a broker restart', async () => {
   const written: string[] = [];
   for (const login of logins) {
     const producer = await durableProducer(securedKafka(login));
@@ -54,7 +54,7 @@ test('writes and reads over every mechanism, also when a broker dies and comes b
   expect(read.map(({ value }) => value).sort()).toEqual(written.sort());
 });
 
-test('clients are told the endpoints of the listener that they came by', async () => {
+test('metadata returns the endpoints of the listener that the client connected to', async () => {
   const admin = securedKafka(logins[2]).admin();
   await admin.connect();
   const { brokers } = await admin.describeCluster();
@@ -70,7 +70,7 @@ describe('a wrong password', () => {
     ['plain', 'Authentication failed: Invalid username or password'],
     ['scram-sha-256', generic('SCRAM-SHA-256')],
     ['scram-sha-512', generic('SCRAM-SHA-512')],
-  ] as const)('over %s fails in Kafka’s words', async (mechanism, words) => {
+  ] as const)('fails with Kafka’s error message for %s', async (mechanism, words) => {
     const login = { mechanism, username: 'alice', password: 'guessed' } as SASLOptions;
     const admin = securedKafka(login, 0).admin();
     await expect(admin.connect()).rejects.toThrow(words);
@@ -79,7 +79,7 @@ describe('a wrong password', () => {
 
 test('a client that does not log in is not served', async () => {
   const admin = securedKafka(undefined, 0).admin();
-  // ApiVersions is answered before, as by Kafka; nothing else is.
+  // As in Kafka, ApiVersions is the only non-SASL request served before authentication.
   await admin.connect();
   await expect(admin.listTopics()).rejects.toThrow();
 });

@@ -1,4 +1,5 @@
-// Clients that ask and take no answer: the broker's memory stays within bounds, and whoever reads is served.
+// Tests clients that send requests but never read the responses. The broker's memory must stay bounded, and other
+// clients must still be served.
 
 import { connect, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -14,7 +15,7 @@ const residentBytesMax = 300 * mebibyte;
 const recordBytes = 500_000;
 const recordCount = 120;
 const askAtOnce = 50;
-/** The last one with topics by name. */
+/** The last Fetch version that identifies topics by name. */
 const fetchVersion = 12;
 
 let cluster: TestCluster;
@@ -36,7 +37,7 @@ afterAll(async () => {
   await cluster.down();
 });
 
-/** Sends these requests in one piece, and never reads. */
+/** Opens a connection, sends the request `times` times in one write, and never reads. */
 async function askAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: Writable<Q>, times = 1): Promise<void> {
   const [host = '', port = ''] = cluster.ready.bootstrap.split(':');
   const socket = connect({ host, port: Number(port) });
@@ -50,7 +51,7 @@ async function askAndNeverRead<Q, P>(api: Api<Q, P>, version: number, request: W
   await new Promise((resolve) => socket.write(Buffer.concat(frames), resolve));
 }
 
-/** 50 MB of records. */
+/** A Fetch request for 50 MB of records. */
 const records = {
   replicaId: -1,
   maxWaitMs: 500,
@@ -59,7 +60,7 @@ const records = {
   topics: [{ topic: 'heavy', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 50 * mebibyte }] }],
 };
 
-/** 25 KB that are answered with 20 MB. */
+/** A DescribeConfigs request of 25 KB whose response is 20 MB. */
 const settings = {
   includeSynonyms: true,
   includeDocumentation: true,
@@ -71,10 +72,10 @@ async function residentBytes(): Promise<number> {
   return brokers[0]?.rss ?? Infinity;
 }
 
-/** The broker is small, and whoever reads is served. */
+/** Expects that a well-behaved consumer can read the topic and that the broker's memory is below the limit. */
 async function expectSmallAndServing(): Promise<void> {
   let read: readonly unknown[] = [];
-  // kafkajs gives up a connection that takes a second to open, and does not always try again.
+  // kafkajs abandons a connection that takes a second to open, and does not always retry.
   await eventually('the topic is read', async () => {
     read = await readAll(kafkaFor(cluster.ready.bootstrap), 'heavy').catch(() => []);
     return read.length > 0;
@@ -83,14 +84,14 @@ async function expectSmallAndServing(): Promise<void> {
   expect(await residentBytes()).toBeLessThan(residentBytesMax);
 }
 
-test('100 consumers that never read, and one that asks 50 times at once, leave the broker small and serving', async () => {
+test('memory stays bounded with 100 consumers that never read and one that pipelines 50 fetches', async () => {
   await askAndNeverRead(fetchApi, fetchVersion, records, askAtOnce);
   for (let count = 0; count < 100; count++) await askAndNeverRead(fetchApi, fetchVersion, records);
   await expectSmallAndServing();
 });
 
-// Their answers are twice what the broker may hold. More clients would only keep it busy for longer.
-test('so do 30 clients that ask for long answers of another kind', async () => {
+// The responses add up to twice the memory limit. More clients would only make the test slower.
+test('memory stays bounded with 30 clients that never read large DescribeConfigs responses', async () => {
   for (let count = 0; count < 30; count++) await askAndNeverRead(describeConfigsApi, 4, settings);
   await expectSmallAndServing();
 });

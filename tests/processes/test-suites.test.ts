@@ -1,5 +1,5 @@
-// What test suites in other languages need of `highwater up --json`: it ends with whoever started it, leaves nothing behind,
-// brings topics along and says in JSON why it can't start.
+// Tests what test suites in other languages need from `highwater up --json`: it exits with its parent, cleans up,
+// creates the requested topics, and reports a failed start as JSON.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
@@ -38,8 +38,8 @@ function firstLine(child: ChildProcess): Promise<ReadyLine> {
 const isGone = ({ dataDir, supervisorPid, brokers }: ReadyLine) =>
   !isAlive(supervisorPid) && brokers.every(({ pid }) => !isAlive(pid)) && !existsSync(dataDir);
 
-test('a test runner that is killed leaves no process and no folder: --with-parent, through a shell and a starter', async () => {
-  // As a runner would: it starts the cluster with a program in between, and dies without a word.
+test('with --with-parent, killing the test runner leaves no process or directory behind', async () => {
+  // Simulates a test runner that starts the cluster and is then killed without cleaning up.
   const program = `
     const { spawn } = require('node:child_process');
     const args = ${JSON.stringify([cliPath, ...small, '--with-parent'])};
@@ -52,7 +52,7 @@ test('a test runner that is killed leaves no process and no folder: --with-paren
   await eventually('the cluster is gone', () => isGone(ready), 5000);
 });
 
-test('--with-stdin ends the cluster when its standard input closes, and needs one that can', async () => {
+test('--with-stdin stops the cluster when stdin closes, and requires stdin to be a pipe', async () => {
   const child = spawn(process.execPath, [cliPath, ...small, '--with-stdin'], { stdio: ['pipe', 'pipe', 'inherit'] });
   const ready = await firstLine(child);
   child.stdin.end();
@@ -63,7 +63,7 @@ test('--with-stdin ends the cluster when its standard input closes, and needs on
   });
 });
 
-test('what a killed supervisor left is removed by the next start, and what others have there is not', async () => {
+test('the next start removes a killed ephemeral cluster’s directory and no other', async () => {
   const killed = await TestCluster.up('--ephemeral', '--brokers', '1');
   await killed.end('SIGKILL');
   expect(existsSync(killed.ready.dataDir)).toBe(true);
@@ -77,7 +77,7 @@ test('what a killed supervisor left is removed by the next start, and what other
   expect(await next.down()).toBe(0);
 });
 
-test('the line names versions and the supervisor; topics are there when it comes', async () => {
+test('the ready line has versions and the supervisor’s pid, and is printed once the topics exist', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--topic', 'orders:4:1', '--topic', 'plain', '--offsets-topic');
   cleanUps.push(() => cluster.down());
   expect(cluster.ready).toMatchObject({
@@ -98,7 +98,7 @@ test('the line names versions and the supervisor; topics are there when it comes
   expect(topics.every(({ partitions }) => partitions.every(({ leader }) => leader > 0))).toBe(true);
 });
 
-test('a start that fails answers in JSON, too, and leaves nothing behind', async () => {
+test('a failed start is reported as JSON and leaves nothing behind', async () => {
   const { path, remove } = temporaryDirectory();
   cleanUps.push(remove);
   const refused = async (...args: string[]) => {
@@ -120,7 +120,7 @@ test('a start that fails answers in JSON, too, and leaves nothing behind', async
   expect(await refused('--start-timeout', '0')).toMatchObject({ code: 'BROKER_NOT_READY' });
 });
 
-test('the step of action.yml leaves a cluster running and hands its address on', async () => {
+test('the GitHub Action leaves a cluster running and exports its address', async () => {
   const { path, remove } = temporaryDirectory();
   cleanUps.push(remove);
   const step = spawn(process.execPath, [join(cliPath, '../../../build/action/action.mjs')], {
@@ -140,7 +140,7 @@ test('the step of action.yml leaves a cluster running and hands its address on',
   expect(readFileSync(join(path, 'environment'), 'utf8')).toBe(`KAFKA_BOOTSTRAP_SERVERS=${ready.bootstrap}\n`);
 });
 
-test('with --advertise clients elsewhere are told the host that they know, and others still 127.0.0.1', async () => {
+test('with --advertise, the external listener returns the given host and the local one 127.0.0.1', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '2', '--advertise', 'localhost');
   cleanUps.push(() => cluster.down());
   const seenAt = async (bootstrap: string) => {

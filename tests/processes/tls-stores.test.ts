@@ -1,4 +1,5 @@
-// A broker's certificate is renewed while clients are connected: the same path set again is enough, nobody is cut off.
+// Renews a broker's certificate while clients are connected. Setting the keystore config to the same path reloads it,
+// and clients keep working.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,11 +14,11 @@ import { createTopic, durableProducer, kafkaFor } from '../support/kafkajs.ts';
 import { RawClient } from '../support/raw-client.ts';
 
 const dayMs = 86_400_000;
-/** The made certificate is for this machine's name, too. */
+/** The generated certificate also lists this machine's host name, which the renewed one lacks. */
 const mayChange = ['--config', 'ssl.allow.san.changes=true'];
 const setting = 'listener.name.ssl.ssl.keystore.location';
 
-/** Until when the certificate is good that a new client is shown. */
+/** Returns the expiry time of the certificate that the broker presents to a new connection. */
 function endMsAt(address: string): Promise<number> {
   const [host = '', port] = address.split(':');
   return new Promise((resolve, reject) => {
@@ -29,7 +30,7 @@ function endMsAt(address: string): Promise<number> {
   });
 }
 
-test('a certificate that was written over is shown once its setting is given again', async () => {
+test('an overwritten certificate is reloaded when its keystore location is set again', async () => {
   const cluster = await TestCluster.up('--ephemeral', '--brokers', '1', '--tls', ...mayChange);
   const { bootstrap, securedBootstrap, dataDir } = cluster.ready;
   const address = securedBootstrap ?? '';

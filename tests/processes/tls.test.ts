@@ -1,5 +1,5 @@
-// TLS on real brokers with a client that nobody here wrote: whom its certificate makes it, who is let in, certificates
-// that are made, kept and renewed, and settings with which no broker starts.
+// Tests TLS on real brokers with kafkajs: principals from client certificates, rejected clients, generating and
+// renewing certificates, and invalid settings that prevent a start.
 
 import { statSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { createAuthority, issueCertificate, readCertificate } from '../../main/c
 import { highwater, temporaryDirectory, TestCluster } from '../support/cluster.ts';
 import { createTopic, durableProducer, kafkaFor, readAll } from '../support/kafkajs.ts';
 
-// Node does not see that the package exports these, too.
+// Node's CommonJS interop does not detect these as named exports.
 const { AclOperationTypes, AclPermissionTypes, AclResourceTypes, ResourcePatternTypes } = kafkajs;
 
 const authorizer = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
@@ -51,7 +51,7 @@ describe('client certificates requested', () => {
     await cluster.down();
   });
 
-  test('an entry for the name in a certificate is what lets its client write, also past a killed broker', async () => {
+  test('an ACL for the certificate’s subject authorizes its client, including after a broker restart', async () => {
     const refused = await durableProducer(tlsKafka(cluster, withCertificate(cluster), undefined, 0))
       .then(
         (producer) => producer.send({ topic, messages: [{ value: 'no' }] }),
@@ -84,7 +84,7 @@ describe('client certificates requested', () => {
     expect(read.map(({ value }) => value).sort()).toEqual([...values, 'after'].sort());
   });
 
-  test('clients are told the endpoints that encrypt', async () => {
+  test('metadata returns the TLS endpoints to TLS clients', async () => {
     const admin = tlsKafka(cluster, { ca: filesOf(cluster, 'ca.pem') }).admin();
     await admin.connect();
     const { brokers } = await admin.describeCluster();
@@ -93,7 +93,7 @@ describe('client certificates requested', () => {
     expect(brokers.map(({ host, port }) => `${host}:${port}`).sort()).toEqual(secured);
   });
 
-  test('a client that trusts somebody else refuses the broker, one in plaintext is closed', async () => {
+  test('a client with another CA rejects the broker, and a plaintext client is disconnected', async () => {
     const now = Date.now();
     const other = await createAuthority('CN=Other', { startsMs: now - dayMs, endsMs: now + dayMs });
     const deceived = tlsKafka(cluster, { ca: other.certificate }, undefined, 0).admin();
@@ -107,13 +107,13 @@ describe('client certificates requested', () => {
     await expect(plain.connect()).rejects.toThrow(/[Cc]losed|ECONNRESET|hang up/);
   });
 
-  test('its files are for their owner only', () => {
+  test('certificate and key files are accessible only to their owner', () => {
     for (const name of ['ca.pem', 'ca-key.pem', 'broker.pem', 'client-client.pem']) {
       expect(statSync(join(cluster.ready.dataDir, 'highwater', 'tls', name)).mode & 0o077, name).toBe(0);
     }
   });
 
-  test('status says where it is reached', async () => {
+  test('status shows the secured address and the client authentication mode', async () => {
     const { code, stdout } = await highwater('status', '--data', cluster.ready.dataDir);
     expect(code).toBe(0);
     expect(stdout).toContain(cluster.ready.securedBootstrap ?? 'none');
@@ -121,7 +121,7 @@ describe('client certificates requested', () => {
   });
 });
 
-describe('with a login', () => {
+describe('with SASL', () => {
   let cluster: TestCluster;
 
   beforeAll(async () => {
@@ -133,7 +133,7 @@ describe('with a login', () => {
     await cluster.down();
   });
 
-  test.each(['plain', 'scram-sha-256', 'scram-sha-512'] as const)('%s works inside TLS', async (mechanism) => {
+  test.each(['plain', 'scram-sha-256', 'scram-sha-512'] as const)('%s works over TLS', async (mechanism) => {
     const ssl = { ca: filesOf(cluster, 'ca.pem') };
     const login = (password: string) => ({ mechanism, username: 'alice', password }) as SASLOptions;
     const producer = await durableProducer(tlsKafka(cluster, ssl, login('secret')));
@@ -152,7 +152,7 @@ describe('certificates', () => {
 
   afterAll(() => home.remove());
 
-  test('are made once, with clients as they come, and never written over unasked', async () => {
+  test('are created once, extended with new clients, and overwritten only with --force', async () => {
     expect(await command('--host', 'kafka.example', '--client', 'alice')).toMatchObject({ code: 0 });
     const authority = readFileSync(join(directory, 'ca.pem'), 'utf8');
     const { hosts } = readCertificate(readFileSync(join(directory, 'broker.pem'), 'utf8'));
@@ -165,7 +165,7 @@ describe('certificates', () => {
     expect(readFileSync(join(directory, 'ca.pem'), 'utf8')).not.toBe(authority);
   });
 
-  test('that soon expire are renewed at the next start, by the authority that clients trust', async () => {
+  test('that expire soon are renewed at the next start with the same CA', async () => {
     const data = join(home.path, 'cluster');
     const first = await TestCluster.up('--data', data, '--brokers', '1', '--tls', '--client-auth', 'requested');
     await first.down();
@@ -181,7 +181,7 @@ describe('certificates', () => {
     });
     writeFileSync(join(tls, 'broker.pem'), old.privateKey + old.certificate + authority.certificate);
     const second = await TestCluster.up('--data', data, '--tls');
-    // Nor does saying --tls again forget what is asked of clients.
+    // Passing --tls again must not reset the client authentication mode.
     expect((await highwater('status', '--data', data)).stdout).toContain('client certificates requested');
     const renewed = readCertificate(text('broker.pem'));
     expect(renewed.endsMs).toBeGreaterThan(now + 300 * dayMs);
@@ -204,7 +204,7 @@ test.each([
     /ssl\.keystore\.location: .*\/nowhere\/broker\.pem/,
   ],
   [['--config', 'ssl.principal.mapping.rules=LOWER'], /ssl\.principal\.mapping\.rules: Invalid rule/],
-])('brokers do not start with %j, and say why', async (options, message) => {
+])('refuses to start with %j and reports the reason', async (options, message) => {
   const { code, stderr } = await highwater('up', '--ephemeral', '--brokers', '1', '--port', '0', '--tls', ...options);
   expect(code).toBe(1);
   expect(stderr).toMatch(message);

@@ -1,5 +1,5 @@
-// Transactions of a client that nobody here wrote, on real processes: the three delivery semantics by their counts,
-// with a program killed at the wrong moment; and copies that stay exact while brokers are killed under them.
+// Tests kafkajs transactions on real processes. It counts lost and duplicated records for the three delivery semantics
+// when the program is killed mid-batch, and checks exactly-once copying while brokers are killed.
 
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -34,7 +34,7 @@ afterAll(async () => {
 
 type End = { readonly signal: string | null; readonly code: number; readonly error: string };
 
-/** How the program ended. */
+/** Runs the copying program once and resolves with how it exited. */
 function copyNumbers(output: string, at: number, semantics = output): Promise<End> {
   const args = [program, cluster.ready.bootstrap, semantics, 'numbers', output, String(count), String(at)];
   return new Promise((resolve) => {
@@ -44,7 +44,10 @@ function copyNumbers(output: string, at: number, semantics = output): Promise<En
   });
 }
 
-/** As whatever runs such programs does: started again until it has copied all, or was killed as it was told to. */
+/**
+ * Restarts the program, as a process manager would, until it finishes or kills itself. Resolves with the signal, or
+ * null if it finished.
+ */
 async function copyWhateverHappens(output: string, at: number, semantics = output): Promise<string | null> {
   for (;;) {
     const { signal, code, error } = await copyNumbers(output, at, semantics);
@@ -53,7 +56,7 @@ async function copyWhateverHappens(output: string, at: number, semantics = outpu
   }
 }
 
-/** How many numbers never came, and how many came again. */
+/** Counts the numbers that are missing from the topic and those that are duplicated. */
 async function countsOf(topic: string): Promise<{ lost: number; repeated: number }> {
   const values = (await readAll(kafka, topic)).map(({ value }) => Number(value));
   const distinct = new Set(values);
@@ -67,7 +70,7 @@ async function countsWithDeath(kind: string): Promise<{ lost: number; repeated: 
   return countsOf(kind);
 }
 
-test('a program killed in between loses, repeats, or neither, as its delivery semantics say', async () => {
+test('a crash mid-batch loses records at most once, duplicates them at least once, and does neither exactly once', async () => {
   const [most, least, exactly] = await Promise.all(
     ['at-most-once', 'at-least-once', 'exactly-once'].map((kind) => countsWithDeath(kind)),
   );
@@ -79,7 +82,7 @@ test('a program killed in between loses, repeats, or neither, as its delivery se
   expect(exactly).toEqual({ lost: 0, repeated: 0 });
 });
 
-test('exact copies stay exact while the brokers under them are killed one after another', async () => {
+test('exactly-once copying stays exact while the brokers are killed one after another', async () => {
   await createTopic(kafka, 'under-fire', 1);
   let isDone = false;
   const copying = copyWhateverHappens('under-fire', -1, 'exactly-once').finally(() => (isDone = true));

@@ -1,5 +1,5 @@
-// What a cluster holds when its picture is taken: beside the demo workload a topic with transactions, one that is
-// compacted, a group that lags, and a share group.
+// Fills the cluster for the screenshots. Besides the demo workload it adds a transactional topic, a compacted topic, a
+// lagging group and a share group.
 
 import { CompressionTypes, type Consumer, type Kafka } from 'kafkajs';
 import type { AclView, QuotaEntityView, QuotaKey } from '../../main/contract/endpoints/access.ts';
@@ -11,7 +11,7 @@ const accounts = 40;
 const rounds = 40;
 const statement = 'A line of the statement of this account. '.repeat(10);
 
-/** Who logs in, who may do what, and how much. */
+/** Creates users, quotas and ACLs. */
 export async function fillAccess(client: ContractClient): Promise<void> {
   for (const user of ['billing', 'reporting', 'checkout']) {
     await client.request('access.setPassword', { user, password: `${user}-secret` });
@@ -53,7 +53,7 @@ export async function fillAccess(client: ContractClient): Promise<void> {
   });
 }
 
-/** Members of two groups stay until what it returns is called. */
+/** Creates topics, groups and open transactions. Returns a function that disconnects their clients. */
 export async function fillCluster(bootstrap: string): Promise<() => Promise<void>> {
   const kafka = kafkaFor(bootstrap, 'screenshots');
   const admin = kafka.admin();
@@ -68,7 +68,7 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
         replicationFactor: 3,
         configEntries: [
           { name: 'cleanup.policy', value: 'compact' },
-          // The least that Kafka takes, so that there are closed segments to look at.
+          // Kafka's minimum, so that there are closed segments to show.
           { name: 'segment.bytes', value: '1048576' },
         ],
       },
@@ -85,13 +85,13 @@ export async function fillCluster(bootstrap: string): Promise<() => Promise<void
   await admin.disconnect();
   return async () => {
     await openTransactions();
-    // The broker that it spoke to may have been killed for a picture.
+    // The member's coordinator may have been killed for a screenshot.
     await member.leave().catch(() => undefined);
     await Promise.all(readers.map((reader) => reader.disconnect()));
   };
 }
 
-/** A group of three that came one by one, so that there are rebalances to look at. */
+/** Starts three members one after another, so that the group has rebalances to show. */
 async function growGroup(bootstrap: string): Promise<Consumer[]> {
   const readers: Consumer[] = [];
   for (const name of ['shipping-1', 'shipping-2', 'shipping-3']) {
@@ -106,10 +106,10 @@ async function growGroup(bootstrap: string): Promise<Consumer[]> {
   return readers;
 }
 
-/** Kafka's most. They must be open as long as pictures are taken, and be there to be ended. */
+/** Kafka's default maximum. The transactions must not time out before the screenshots are finished. */
 const transactionTimeout = 900_000;
 
-/** Two that go on: readers of committed records wait for them. */
+/** Opens two transactions, which block read_committed consumers. Returns a function that aborts them. */
 async function leaveOpen(kafka: Kafka): Promise<() => Promise<void>> {
   const ends = await Promise.all(
     ['settlement-eu', 'settlement-us'].map(async (transactionalId, index) => {
@@ -137,7 +137,7 @@ async function leaveOpen(kafka: Kafka): Promise<() => Promise<void>> {
   };
 }
 
-/** Two of three transactions are committed, the third is aborted. */
+/** Writes transactions, aborting every third one. */
 async function fillTransfers(kafka: Kafka): Promise<void> {
   const producer = kafka.producer({ transactionalId: 'transfers-1', maxInFlightRequests: 1, idempotent: true });
   await producer.connect();
@@ -163,11 +163,11 @@ async function fillBalances(kafka: Kafka): Promise<void> {
   for (let round = 0; round < rounds; round++) {
     await producer.send({
       topic: 'balances',
-      // Some of each, so that both kinds of batch are there.
+      // Mix compressed and uncompressed batches.
       compression: round % 4 === 0 ? CompressionTypes.GZIP : CompressionTypes.None,
       messages: Array.from({ length: 200 }, (_, index) => ({
         key: `account-${index % accounts}`,
-        // Every tenth account is closed at last: its tombstone stays for a while.
+        // The last round writes a tombstone for every tenth account.
         value:
           round === rounds - 1 && index % 10 === 0
             ? null

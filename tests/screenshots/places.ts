@@ -1,4 +1,4 @@
-// The places of the app that have a picture, and how to get there. Each waits for what it is about.
+// The screens that get a screenshot, with the steps that open each one and wait for its content.
 
 import type { Page } from '@playwright/test';
 import { goInPage } from '../support/go-in-page.ts';
@@ -6,13 +6,13 @@ import { goInPage } from '../support/go-in-page.ts';
 export type Place = {
   readonly name: string;
   show(page: Page): Promise<void>;
-  /** Puts back what `show` changed, when the picture is taken. */
+  /** Runs after the screenshot to undo the changes made by `show`. */
   readonly after?: (page: Page) => Promise<void>;
-  /** Of a cluster where people log in and entries say who may do what. */
+  /** Set if the screen needs a cluster with SASL and ACLs. */
   readonly isSecured?: true;
 };
 
-/** The address and what must be there. */
+/** Describes a screen that only needs its URL hash opened. `ready` waits for its content. */
 function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>): Place {
   return {
     name,
@@ -25,7 +25,7 @@ function at(name: string, hash: string, ready: (page: Page) => Promise<unknown>)
 
 const row = (page: Page, text: RegExp): Promise<unknown> =>
   page.locator('main').getByRole('row', { name: text }).first().waitFor();
-/** From the menu of broker 1. */
+/** Chooses an action from the menu of broker 1. */
 async function ask(page: Page, action: string): Promise<void> {
   await page.getByRole('button', { name: 'Actions for broker 1', exact: true }).click();
   await page.getByRole('menuitem', { name: new RegExp(`^${action} `) }).click();
@@ -107,8 +107,8 @@ export const places: readonly Place[] = [
     name: 'requests',
     show: async (page) => {
       await goInPage(page, '#/requests');
-      // The list stands still under a pointer, and runs away from a click without one; so it would from Playwright's own
-      // hover, which waits for a row to stand still first.
+      // The list stops scrolling only while the pointer is over it. Move the mouse directly, because Playwright's hover
+      // and click first wait for the row to be stable.
       const list = await page.getByRole('grid', { name: 'Requests, newest first' }).boundingBox();
       await page.mouse.move((list?.x ?? 0) + 200, (list?.y ?? 0) + 200);
       await page
@@ -164,7 +164,7 @@ export const places: readonly Place[] = [
     show: async (page) => {
       await goInPage(page, '#/drills/on-call');
       await page.getByRole('button', { name: 'Easy' }).click();
-      // A consumer that hangs: its lag grows, and nothing else is wrong.
+      // This seed selects a hung consumer, whose only symptom is growing lag.
       await page.getByLabel('Seed').fill('5');
       await page.getByRole('button', { name: 'Go on call' }).click();
       const clients = page.getByRole('region', { name: 'The clients' });
@@ -202,7 +202,7 @@ export const places: readonly Place[] = [
       await page.getByRole('button', { name: 'Apply' }).click();
       await page.getByRole('status').filter({ hasText: 'drained in' }).waitFor({ timeout: 90_000 });
     },
-    // It ends by itself.
+    // Wait for the run to end on its own.
     after: (page) => page.getByRole('button', { name: 'Run it again' }).waitFor({ timeout: 60_000 }),
   },
   {
@@ -222,7 +222,7 @@ export const places: readonly Place[] = [
       await goInPage(page, '#/labs/rebalances');
       const start = page.getByRole('button', { name: 'Run it on this cluster' });
       await start.click();
-      // Over when it can be run again: what stood there before would be taken for it.
+      // Wait for the run to start and then to end. Otherwise the previous run's result would be captured.
       await page.getByRole('button', { name: 'Stop' }).waitFor();
       await start.waitFor({ timeout: 90_000 });
       await page.getByRole('region', { name: 'KIP-848, the coordinator assigns' }).waitFor();

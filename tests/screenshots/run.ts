@@ -1,10 +1,11 @@
-// `npm run screenshots`: every screen of the app on a real cluster, dark and light. Those that the docs show are renewed
-// in docs/images. Options:
-//   --to DIR        where the pictures go (test-results/screenshots)
-//   --only a,b      only these places
-//   --theme dark    only that one, or light
-//   --size WxH      1280x800 unless said
-// Needs `npm run build` and a Chromium (see tests/e2e/chromium.ts).
+// `npm run screenshots` captures every screen of the app on a real cluster, in the dark and light themes, and updates
+// the images that the docs use in docs/images. Requires `npm run build` and Chromium (see tests/e2e/chromium.ts).
+//
+// Options:
+// - `--to DIR`: output directory (default test-results/screenshots)
+// - `--only a,b`: capture only these screens
+// - `--theme dark|light`: capture only this theme
+// - `--size WxH`: window size (default 1280x800)
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -61,7 +62,7 @@ try {
   await browser.close();
 }
 
-/** In both themes, on a cluster of their own; `fill` returns what ends its clients. */
+/** Captures the screens in both themes on a fresh cluster. `fill` returns a function that disconnects its clients. */
 async function takeAll(
   some: readonly Place[],
   options: readonly string[],
@@ -101,7 +102,7 @@ async function take(some: readonly Place[], url: string, theme: 'dark' | 'light'
   await context.close();
 }
 
-/** No pointer and no notice stands over it, fonts are there, and two frames were painted since. */
+/** Moves the pointer away, dismisses notices, and waits for the fonts and two painted frames. */
 async function undisturbed(page: Page): Promise<void> {
   await page.mouse.move(0, 0);
   await page.evaluate(

@@ -1,5 +1,5 @@
-// Makes a screenshot small enough for the tree: 256 colours instead of 16 million, which the flat colours of a page
-// don't miss. Reads what Chromium writes (8 bits a channel, RGB or RGBA, not interlaced).
+// Shrinks a screenshot for the repository by reducing it to a palette of 256 colors, which is enough for a flat UI. It
+// reads only the PNGs that Chromium writes: 8 bits per channel, RGB or RGBA, not interlaced.
 
 import { crc32, deflateSync, inflateSync } from 'node:zlib';
 
@@ -14,7 +14,7 @@ export function smallPng(png: Buffer): Buffer {
   const header = Buffer.alloc(13);
   header.writeUInt32BE(pixels.width, 0);
   header.writeUInt32BE(pixels.height, 4);
-  // 8 bits an index, colour type 3: a palette.
+  // Bit depth 8, color type 3 (palette).
   header.set([8, 3, 0, 0, 0], 8);
   return Buffer.concat([
     signature,
@@ -48,7 +48,7 @@ function decode(png: Buffer): Pixels {
   return { width, height, rgb: unfiltered(inflateSync(Buffer.concat(data)), width, height, channels) };
 }
 
-/** Undoes the line filters of PNG and drops the alpha, which a screenshot does not use. */
+/** Reverses PNG's scanline filters and drops the alpha channel, which screenshots do not use. */
 function unfiltered(raw: Buffer, width: number, height: number, channels: number): Uint8Array {
   const stride = width * channels;
   const rgb = new Uint8Array(width * height * 3);
@@ -91,7 +91,7 @@ function predicted(filter: number | undefined, left: number, up: number, corner:
 
 type Colour = readonly [number, number, number];
 
-/** The most used colours; every other one takes the nearest of them. */
+/** Picks the most frequent colors as the palette and maps every other color to its nearest entry. */
 function choosePalette(rgb: Uint8Array): { colours: Colour[]; nearest: Map<number, number> } {
   const counts = new Map<number, number>();
   for (let at = 0; at < rgb.length; at += 3) {
@@ -104,7 +104,7 @@ function choosePalette(rgb: Uint8Array): { colours: Colour[]; nearest: Map<numbe
   for (const key of byUse) {
     const colour: Colour = [key >> 16, (key >> 8) & 255, key & 255];
     const [index, distance] = closest(colours, colour);
-    // Shades that nobody tells apart share a place, so that rare ones find room.
+    // Indistinguishable shades share one entry, which leaves room for rare colors.
     if (colours.length < coloursMax && distance > 40) nearest.set(key, colours.push(colour) - 1);
     else nearest.set(key, index);
   }

@@ -1,18 +1,18 @@
-// A client on a machine of its own, as far as the network goes: in a network namespace that is made here, joined to this one by
-// a cable of its own. It writes and reads through `--advertise`, and reaches nothing without. Needs Linux, root and iproute2.
+// Simulates a client on another machine. The client runs in its own network namespace, connected by a veth pair, and
+// can reach the cluster only through `--advertise`. Requires Linux, root and iproute2.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { join } from 'node:path';
 
 const [name, outer, inner] = ['highwater-client', 'hw-outer', 'hw-inner'];
-/** A private network of the two. */
+/** The addresses of the two ends of the veth pair. */
 const [here, there] = ['10.77.0.1', '10.77.0.2'];
 
 function ip(args: string): void {
   execFileSync('ip', args.split(' '), { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-/** Throws when the client can't use the cluster. */
+/** Throws if the client cannot produce and consume. */
 export async function clientInNamespace(checkout: string): Promise<void> {
   ip(`netns add ${name}`);
   try {
@@ -50,7 +50,7 @@ export async function clientInNamespace(checkout: string): Promise<void> {
       await ended;
     }
   } finally {
-    // Its end of the cable goes with it, and so the other one.
+    // Deleting the namespace also deletes both ends of the veth pair.
     ip(`netns del ${name}`);
   }
 }

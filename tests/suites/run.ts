@@ -1,7 +1,9 @@
-// `npm run suites`: the examples of docs/examples as their readers run them, with pytest, Go, JUnit, vitest and jest. Then
-// each runner in another language is killed in the middle, and nothing of the cluster may be left after five seconds.
-// As root on Linux a client in a network namespace of its own connects, too. Installs what it needs; `-- pytest go` runs some.
-// Needs `npm run build`, Python, Go, Java and Maven.
+// `npm run suites` runs the examples in docs/examples with pytest, Go, JUnit, vitest and jest. Each non-JavaScript
+// runner is then killed mid-test, and its cluster must be gone within five seconds. As root on Linux, it also connects
+// a client from another network namespace.
+//
+// Dependencies are installed on demand, and `-- pytest go` selects suites. Requires `npm run build`, Python, Go, Java
+// and Maven.
 
 import { execFileSync, spawn } from 'node:child_process';
 import {
@@ -22,17 +24,17 @@ import { eventually, isAlive } from '../support/cluster.ts';
 import { clientInNamespace } from './namespace.ts';
 
 type Suite = {
-  /** The example, and where it belongs in a project. */
+  /** Maps each example file to its path in the test project. */
   readonly files: Readonly<Record<string, string>>;
   prepare(): void;
   readonly test: readonly [string, ...string[]];
-  /** The cluster is a process of its own, started by the command line. */
+  /** True if the example starts the cluster as a child process through the command line, so the kill test applies. */
   readonly isBound: boolean;
 };
 
 const checkout = process.cwd();
 const folder = mkdtempSync(join(tmpdir(), 'suites-'));
-/** Clusters of the run, and of nobody else. */
+/** The TMPDIR of the examples, so that it holds only this run's clusters. */
 const clusters = join(folder, 'tmp');
 const bin = join(folder, 'bin');
 const environment = { ...process.env, PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}`, TMPDIR: clusters };
@@ -91,14 +93,14 @@ function run(cwd: string, command: string, ...args: string[]): void {
   execFileSync(command, args, { cwd, env: environment, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-/** With this checkout's build in the place of the installed package. */
+/** Creates a Node project in which the `highwater` package links to this checkout. */
 function nodeProject(path: string, runner: string): void {
   writeFileSync(join(path, 'package.json'), '{"private":true}');
   run(path, 'npm', 'install', '--no-audit', '--no-fund', runner, 'kafkajs@2');
   symlinkSync(checkout, join(path, 'node_modules/highwater'));
 }
 
-/** Resolves with the exit code, and what was printed. */
+/** Starts the test runner. `done` resolves with its exit code and output. */
 function test(cwd: string, [command, ...args]: Suite['test']): { done: Promise<readonly [number | null, string]> } {
   const child = spawn(command, args, { cwd, env: environment, stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
@@ -108,7 +110,7 @@ function test(cwd: string, [command, ...args]: Suite['test']): { done: Promise<r
 
 type Running = { readonly supervisorPid: number; readonly brokers: readonly { readonly pid: number }[] };
 
-/** The clusters that run below the folder of this run. */
+/** Lists the clusters that this run's examples have started. */
 function running(): Running[] {
   return readdirSync(clusters).flatMap((name) => {
     const file = join(clusters, name, 'highwater/running.json');
@@ -116,7 +118,7 @@ function running(): Running[] {
   });
 }
 
-/** Field 4 of the kernel's line about a process. */
+/** Reads the parent pid, which is field 4 of /proc/PID/stat. */
 function parentOf(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);

@@ -1,4 +1,4 @@
-// Nothing that axe finds fault with: in the screen, or in a part of the page. Reading a whole page takes seconds.
+// Accessibility checks with axe, for the current screen or part of the page. Checking a whole page takes seconds.
 
 import { expect, type Page } from '@playwright/test';
 import axe, { type AxeResults, type ElementContext, type RunOptions } from 'axe-core';
@@ -6,8 +6,9 @@ import axe, { type AxeResults, type ElementContext, type RunOptions } from 'axe-
 type AxeInPage = { readonly axe: { run(context: ElementContext, options: RunOptions): Promise<AxeResults> } };
 
 /**
- * As it is shipped, axe keeps the six parts of each colour in weak maps, and reads the same few colours again for every element:
- * half of its time. Here they lie in the object itself, and each colour is read once.
+ * axe with two speed patches. Stock axe spends half of its time storing the six components of each color in WeakMaps
+ * and parsing the same few colors for every element. This version stores the components on the object itself and caches
+ * parsed colors.
  */
 const quickAxe = `((WeakMap) => { ${axe.source} })(class {
   #key = Symbol();
@@ -32,11 +33,11 @@ const quickAxe = `((WeakMap) => { ${axe.source} })(class {
 
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
-/** What axe says of the page, a line for each rule that is broken. */
+/** Runs axe and returns one line per violated rule. */
 async function faultsOf(page: Page, context: ElementContext, options: RunOptions): Promise<readonly string[]> {
   const isThere = await page.evaluate('typeof axe === "object"');
   if (isThere !== true) await page.evaluate(quickAxe);
-  // On its way from one colour to another a button is in neither.
+  // Finish CSS transitions first, so that contrast is not measured on an intermediate color.
   await page.evaluate('document.getAnimations().forEach((each) => each instanceof CSSTransition && each.finish())');
   return page.evaluate(
     async ([where, how]) => {
@@ -50,21 +51,24 @@ async function faultsOf(page: Page, context: ElementContext, options: RunOptions
   );
 }
 
-/** `what`: the state that the page is in; `within`: a selector, or null for the document with its head. */
+/**
+ * Expects no axe violations. `what` names the page's state in the failure message. `within` is a selector, or null for
+ * the whole document including its head.
+ */
 export async function expectAccessible(
   page: Page,
   what = '',
   within: string | null = 'main',
   rules: readonly string[] = [],
 ): Promise<void> {
-  // What is in order is not described: a third of the time.
+  // Skipping the details of passed rules saves a third of the time.
   const options: RunOptions = { resultTypes: ['violations'], ...(rules.length === 0 ? {} : { runOnly: [...rules] }) };
   expect(await faultsOf(page, { include: [within ?? 'html'] }, options), what).toEqual([]);
 }
 
-/** In the other theme colours differ, and nothing else does. */
+/** Checks all rules in the dark theme, and only the color rules in the light theme, where nothing else differs. */
 export async function expectAccessibleInBothThemes(page: Page, what = '', within: string | null = null): Promise<void> {
-  // Colours that fade from one theme to the other are neither's.
+  // Reduced motion disables the fade between themes, which would produce intermediate colors.
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await expectAccessible(page, `${what} (light)`, within, colourRules);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });

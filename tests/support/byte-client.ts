@@ -1,4 +1,5 @@
-// A bare TCP client for the tests of main/wire/net: sends any bytes, and waits for bytes or for the end.
+// A raw TCP client for the tests of main/wire/net. It sends arbitrary bytes and waits for frames or for the connection
+// to close.
 
 import { connect, type Socket } from 'node:net';
 import { FrameSplitter } from '../../main/wire/protocol/framing.ts';
@@ -6,9 +7,9 @@ import { FrameSplitter } from '../../main/wire/protocol/framing.ts';
 export type ByteClient = {
   readonly socket: Socket;
   send(bytes: Buffer): void;
-  /** Whole frames without length, in order of arrival, once there are so many. */
+  /** Waits for at least `count` frames, and returns all received frames in order, without their length prefixes. */
   frames(count: number): Promise<Buffer[]>;
-  /** Everything received until the server closed. */
+  /** Waits until the server closes the connection, and returns all received bytes. */
   untilClosed(): Promise<Buffer>;
 };
 
@@ -37,7 +38,7 @@ export function byteClient(port: number): Promise<ByteClient> {
       splitter.push(chunk, (frame) => frames.push(frame));
       changed();
     });
-    // A reset is one of the ways to be closed.
+    // An error rejects only while connecting. A later reset is handled as a close.
     socket.on('error', (error) => reject(error));
     socket.on('close', () => {
       isClosed = true;

@@ -1,4 +1,4 @@
-// Certificates for tests, made once a process: two authorities, a broker, clients.
+// Test certificates, generated once per process: two CAs, broker certificates and client certificates.
 
 import { createAuthority, issueCertificate, type Certificate } from '../../main/cluster/security/certificates.ts';
 
@@ -9,7 +9,7 @@ export type TestCertificates = {
   readonly broker: Certificate;
   readonly expiredBroker: Certificate;
   readonly client: Certificate;
-  /** Of another authority. */
+  /** A client certificate issued by a different CA. */
   readonly stranger: Certificate;
 };
 

@@ -1,5 +1,6 @@
-// A real cluster for tests: the built `highwater up --json` in a directory of its own. What its other commands ask of it is
-// asked from here, since a process for each question would take the machine from the cluster; cli.test.ts runs the commands.
+// A real cluster for tests, started with the built `highwater up --json`. Status and broker operations go directly to
+// its control port, because spawning a CLI process for each would starve the cluster of CPU. cli.test.ts covers the
+// commands themselves.
 
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -63,7 +64,7 @@ export class TestCluster {
     this.#output = output;
   }
 
-  /** Starts on free ports unless told otherwise; rejects with what was printed when it does not get ready. */
+  /** Starts a cluster, on free ports unless `--port` is given. Rejects with its output if it fails to start. */
   static up(...args: string[]): Promise<TestCluster> {
     return TestCluster.start('up', '--json', ...(args.includes('--port') ? [] : ['--port', '0']), ...args);
   }
@@ -103,7 +104,7 @@ export class TestCluster {
     return statusOf(await viewOfRunning(this.ready.dataDir));
   }
 
-  /** Asks for the status until it satisfies the condition. */
+  /** Polls the status until it satisfies the condition. */
   async until(what: string, condition: (status: Status) => boolean, timeoutMs = 30_000): Promise<Status> {
     const deadlineMs = Date.now() + timeoutMs;
     for (;;) {
@@ -116,8 +117,8 @@ export class TestCluster {
   }
 
   /**
-   * Until these brokers, or all that run, know what any broker knows now. As in Kafka, the controller answers for a change, and
-   * the others hear of it a moment later.
+   * Waits until the given brokers (by default all running ones) have applied the newest metadata that any broker has
+   * now. As in Kafka, the controller acknowledges a change shortly before the brokers learn of it.
    */
   async untilInformed(...ids: number[]): Promise<void> {
     const running = (await this.status()).brokers.filter(({ process }) => process === 'running');
@@ -148,16 +149,16 @@ async function appliedOffsetOf({ metricsUrl }: Status['brokers'][number]): Promi
   return present(metric?.samples[0], 'the last applied offset').value;
 }
 
-/** A directory that is removed by `remove`. */
+/** Creates a temporary directory. The caller deletes it with `remove`. */
 export function temporaryDirectory(): { path: string; remove(): void } {
   const path = mkdtempSync(join(tmpdir(), 'highwater-test-'));
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }
 
-/** Between two questions, so that who is asked gets on meanwhile: a status is a whole cluster as JSON. */
+/** The pause between polls. Each status serializes the whole cluster, so polling without a pause would slow it down. */
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 50));
 
-/** Polls until the condition holds; a test states what it waits for, never how long. */
+/** Polls until the condition holds. Tests use this to wait for a condition instead of a fixed time. */
 export async function eventually(
   what: string,
   condition: () => boolean | Promise<boolean>,

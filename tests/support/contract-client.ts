@@ -1,4 +1,4 @@
-// A client of the page's WebSocket for Node programs.
+// A Node client for the WebSocket API that the page uses.
 
 import { once } from 'node:events';
 import { WebSocket } from 'ws';

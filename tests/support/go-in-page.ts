@@ -1,4 +1,4 @@
-// Goes to a place of the app without loading the page again, as a link does.
+// Navigates to a URL hash without reloading the page, as a link does.
 
 import type { Page } from '@playwright/test';
 

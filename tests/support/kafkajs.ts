@@ -1,4 +1,4 @@
-// kafkajs for tests: a client nobody here wrote.
+// kafkajs helpers. Tests use kafkajs as an independent client to verify Highwater's behavior.
 
 import { Kafka, logLevel, type Admin, type Consumer, type Producer } from 'kafkajs';
 import { eventually } from './cluster.ts';
@@ -14,7 +14,7 @@ export function kafkaFor(bootstrap: string, clientId = 'test'): Kafka {
   });
 }
 
-/** acks=all, idempotent, retrying until answered. */
+/** Connects an idempotent producer that retries indefinitely. */
 export async function durableProducer(kafka: Kafka): Promise<Producer> {
   const producer = kafka.producer({
     idempotent: true,
@@ -48,8 +48,9 @@ export type ReadRecord = {
 const passing = ['LEADER_NOT_AVAILABLE', 'NOT_LEADER_FOR_PARTITION'];
 
 /**
- * A leader that was elected just now may not have heard of it, and does not know how far its log is committed before its
- * followers have fetched. Kafka's own clients then ask again, this one does not.
+ * Returns the high watermark of each partition, retrying on leadership errors. A newly elected leader may not know of
+ * its election yet, or cannot report a high watermark until its followers have fetched. Kafka's own clients retry in
+ * that case, but kafkajs does not.
  */
 async function endsOf(admin: Admin, topic: string): Promise<Map<number, number>> {
   let ends = new Map<number, number>();

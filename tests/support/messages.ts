@@ -1,4 +1,4 @@
-// Messages of a test's cluster through the endpoints that the page asks: whole, whatever their codec.
+// Accesses a test cluster's messages through the endpoints that the page uses, untruncated and with any codec.
 
 import { ClusterClient } from '../../main/cluster/client/cluster-client.ts';
 import { Messages } from '../../main/cluster/messages/messages.ts';
@@ -23,7 +23,7 @@ export function messagesOf({ brokerAddresses }: TestCluster): {
   return { messages: new Messages(client, runtime).handlers(), close: () => client.close() };
 }
 
-/** All of partition 0, in the order of their offsets. */
+/** Reads all records of partition 0 in offset order. */
 export async function readPartition(messages: MessageHandlers, topic: string): Promise<readonly MessageRecord[]> {
   const from = { kind: 'oldest' } as const;
   const isolation = 'read_uncommitted' as const;

@@ -1,5 +1,5 @@
-// Packs the app with electron-builder for Linux, offline: Electron itself is a stub that holds nothing but the place of
-// its fuses. What comes out shows that the configuration is valid, what is in the package and how the fuses are set.
+// Packages the app for Linux with electron-builder, offline. Electron is replaced by a stub that contains only its fuse
+// block. The result shows whether the configuration is valid, which files are packaged and how the fuses are set.
 
 import { spawn } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,9 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Electron's fuses lie in its executable behind this mark: version, count, then one byte each. */
+/**
+ * The sentinel before the fuses in Electron's executable. It is followed by a version, a count and one byte per fuse.
+ */
 const fuseMark = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const fuseNames = [
   'runAsNode',
@@ -30,16 +32,19 @@ type AsarEntry = {
 
 export type PackagedApp = {
   readonly log: string;
-  /** Paths in the archive. */
+  /** Paths stored inside the asar archive. */
   readonly packed: readonly string[];
-  /** Paths that belong to it and lie beside it. */
+  /** Paths that the archive lists but stores in app.asar.unpacked. */
   readonly unpacked: readonly string[];
-  /** What else is in its directory. */
+  /** The entries of the resources directory. */
   readonly resources: readonly string[];
   readonly fuses: Readonly<Record<string, boolean>>;
-  /** What the program that makes a Debian package was told, argument by argument. */
+  /** The arguments passed to fpm, which builds the Debian package. */
   readonly debian: readonly string[];
-  /** The main bundle, the archive laid out as a directory of the same name, as Electron's file system shows it. */
+  /**
+   * Path of the main bundle. The archive is extracted to a directory named app.asar, which is how Electron's file
+   * system presents it.
+   */
   readonly main: string;
 };
 
@@ -62,7 +67,7 @@ export async function packApp(directory: string): Promise<PackagedApp> {
   };
 }
 
-/** The package with the Electron that lies in `electronDist`, as it would be installed. Returns its executable. */
+/** Packages the app with the Electron distribution in `electronDist`, and returns the path of its executable. */
 export async function packExecutable(electronDist: string, directory: string): Promise<string> {
   return join((await packOn(electronDist, directory)).built, 'highwater');
 }
@@ -84,14 +89,14 @@ function writeStub(directory: string): string {
   mkdirSync(join(directory, 'resources'));
   for (const name of ['LICENSE', 'LICENSES.chromium.html', 'version', 'chrome_crashpad_handler', 'locales/en-US.pak'])
     writeFileSync(join(directory, name), 'stub');
-  // Each fuse opposite to what we want of it, so that an unset one shows.
+  // Each fuse starts at the opposite of its desired value, so that a fuse left unset is detected.
   const fuses = Buffer.concat([Buffer.from([1, 9]), Buffer.from('011100110')]);
   writeFileSync(join(directory, 'electron'), Buffer.concat([Buffer.from(`stub ${fuseMark}`), fuses]));
   chmodSync(join(directory, 'electron'), 0o755);
   return directory;
 }
 
-/** electron-builder downloads the program that makes the archive, unless it is given one. */
+/** Writes an fpm stub that records its arguments. Without it, electron-builder would download fpm. */
 function writeDebianStub(directory: string): { told: string; env: Readonly<Record<string, string>> } {
   const [told, program] = [join(directory, 'debian-arguments'), join(directory, 'fpm')];
   writeFileSync(program, `#!/bin/sh\nprintf '%s\\n' "$@" > '${told}'\n`, { mode: 0o755 });
@@ -113,7 +118,7 @@ function runBuilder(options: readonly string[], env: Readonly<Record<string, str
   });
 }
 
-/** The archive is a length-prefixed JSON header, then the files' bytes one after another. */
+/** Extracts an asar archive, which is a length-prefixed JSON header followed by the concatenated file contents. */
 function extract(archive: string, target: string): { packed: string[]; unpacked: string[] } {
   const bytes = readFileSync(archive);
   const headerBytes = bytes.readUInt32LE(12);

@@ -1,5 +1,5 @@
-// Reads Prometheus' text exposition format as a scraper does and refuses what a scraper refuses: families in pieces,
-// a sample without a TYPE before it, the same labels twice, names and values that are none.
+// A strict parser for the Prometheus text exposition format. It rejects split metric families, samples without a
+// preceding TYPE, duplicate label sets, and invalid names or values.
 
 export type ParsedSample = { readonly labels: Readonly<Record<string, string>>; readonly value: number };
 

@@ -1,4 +1,5 @@
-// docs/reports/protocol.md from what a running broker advertises on its two listeners, beside what Kafka 4.3.1 does.
+// Generates docs/reports/protocol.md, which compares the API versions advertised on a running broker's two listeners
+// with those of Kafka 4.3.1.
 
 import { advertisedByKafka, apis } from '../../main/wire/protocol/api-keys.ts';
 import { apiVersionsApi } from '../../main/wire/protocol/messages/api-versions.ts';
@@ -34,7 +35,7 @@ export async function protocolTable(clientAddress: string, controllerAddress: st
   ].join('\n');
 }
 
-/** `7 kafkajs; 13 java, java-848`. */
+/** Lists the clients that used each version of an API, for example `7 kafkajs; 13 java, java-848`. */
 function askedBy(apiName: string): string {
   const clientsByVersion = new Map<number, string[]>();
   for (const [client, versions] of Object.entries(readAskedVersions())) {

@@ -1,4 +1,4 @@
-// A bare connection to a broker: sends what it is given, well-formed or not, and hands back whole answers.
+// A raw connection to a broker. It sends any bytes, valid or not, and returns complete response frames.
 
 import { connect, type Socket } from 'node:net';
 import { encodeRequest, readResponseHeader } from '../../main/wire/protocol/headers.ts';
@@ -41,7 +41,7 @@ export class RawClient {
     this.#socket.write(bytes);
   }
 
-  /** Resolves with the next whole answer without its length prefix; null when the broker closed the connection. */
+  /** Resolves with the next response frame without its length prefix, or null if the broker closed the connection. */
   async frame(): Promise<Buffer | null> {
     for (;;) {
       if (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readInt32BE(0)) {
@@ -55,7 +55,7 @@ export class RawClient {
     }
   }
 
-  /** Sends a request in the given version and resolves with its answer; throws when the connection closes instead. */
+  /** Sends a request in the given version and resolves with its response. Throws if the connection closes first. */
   async ask<Q, P>(api: Api<Q, P>, version: number, body: Writable<Q>): Promise<P> {
     const { chunks } = encodeRequest(api, version, { correlationId: ++this.#correlationId, clientId: 'raw' }, body);
     this.write(Buffer.concat(chunks));

@@ -1,5 +1,5 @@
-// Several brokers' replication over the simulated machine: real logs, real connections, real handlers, and a scripted
-// controller in place of the metadata quorum.
+// Runs the replication layer of several brokers in the simulator. Logs, connections and handlers are the production
+// code, and a scripted controller replaces the metadata quorum.
 
 import { toBrokerId, toTopicId, type BrokerId, type TopicId } from '../../main/core/ids.ts';
 import type { Journal, JournalEntry } from '../../main/core/journal.ts';
@@ -60,7 +60,7 @@ export class ReplicaNode {
   readonly directory: LogDirectory;
   readonly replicas: ReplicaManager;
   brokerEpoch = -1;
-  /** Whether it and the controller hear one another. */
+  /** Whether this node and the controller can reach each other. */
   hearsController = true;
   private readonly world: SimulatedWorld;
 
@@ -113,7 +113,7 @@ export class ReplicaNode {
     });
     const counters = { produceRequests: 0, failedProduceRequests: 0, fetchRequests: 0 };
     const { replicas } = this;
-    // There is no transaction coordinator in this world.
+    // This setup has no transaction coordinator.
     const transactionVerification = new TransactionVerification({
       clock,
       coordinatorOf: () => null,
@@ -172,7 +172,7 @@ export class ReplicaCluster {
   readonly logConfig: LogConfig;
   readonly problems: unknown[] = [];
   readonly nodes = new Map<number, ReplicaNode>();
-  /** Two, as clients have: a long poll must not hold up the answer to a write. */
+  /** Fetches use their own connections, as in real clients, so that a long poll cannot delay a Produce response. */
   private readonly client: NodeConnections;
   private readonly consumer: NodeConnections;
 
@@ -227,13 +227,13 @@ export class ReplicaCluster {
     return `${testTopicId}:0`;
   }
 
-  /** Sends a request as a client and gives the answer; rejects when the connection breaks. */
+  /** Sends a request as a client and resolves with the response. Rejects if the connection breaks. */
   send<Q, P>(nodeId: number, api: Api<Q, P>, request: Writable<Q>, version?: number): Promise<P> {
     const connections = api.key === fetchApi.key ? this.consumer : this.client;
     return connections.send(nodeId, api, request, version === undefined ? {} : { version });
   }
 
-  /** Produces one batch of values; resolves to the row of the answer. */
+  /** Produces the values as one batch and resolves with the partition's response. */
   async produce(
     nodeId: number,
     values: readonly string[],
@@ -250,7 +250,7 @@ export class ReplicaCluster {
     return row;
   }
 
-  /** All values of a node's log, in order. */
+  /** Returns all record values in a node's log, in order. */
   values(nodeId: number, index = 0): string[] {
     return valuesIn(this.node(nodeId).partition(index));
   }

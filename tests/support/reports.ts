@@ -1,5 +1,5 @@
-// Results of the longer commands, as pages in docs/reports. A page may explain what is measured; the figures between its marks
-// are written by the command, with the day and the machine.
+// Writes the results of long-running commands to pages in docs/reports. Only the section between a page's markers is
+// replaced, with the figures, the date and the machine.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
@@ -12,18 +12,21 @@ export function reportPath(name: string): string {
   return join(projectRoot(), 'docs/reports', `${name}.md`);
 }
 
-/** The line that says where figures come from. */
+/** Returns the line that states the command, date and machine behind a set of figures. */
 export function measuredWith(command: string): string {
   const day = new Date().toISOString().slice(0, 10);
   return `\`${command}\`, ${day}, ${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}.`;
 }
 
-/** Rows of the table that stands there, by their first `columns` cells: a run of some parts keeps those of the others. */
+/**
+ * Reads a report's existing table rows, keyed by their first `columns` cells, so that a partial run can keep the rows
+ * it did not measure.
+ */
 export function rowsIn(name: string, columns: number): Map<string, string> {
   const rows = readFileSync(reportPath(name), 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('|') && !/^\|\s*-/.test(line));
-  // Without the head.
+  // Skip the header row.
   return new Map(rows.slice(1).map((row) => [cellsOf(row, columns), row]));
 }
 

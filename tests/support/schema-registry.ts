@@ -1,4 +1,4 @@
-// Schemas for a test's cluster, over the registry's own API.
+// Registers a schema through the registry's REST API.
 
 /** Returns the id of the schema. */
 export async function registerSchema(

@@ -1,5 +1,6 @@
-// A controller for tests of replication: it decides what a script tells it, judges AlterPartition as Kafka's does, and
-// tells each node of changes in order, a random moment later. No quorum, no log: what the brokers see is the same.
+// A controller for replication tests. The test decides elections and fencing. The controller validates AlterPartition
+// as Kafka does, and delivers changes to each node in order after a random delay. It has no quorum or metadata log,
+// which brokers cannot tell.
 
 import {
   toBrokerId,
@@ -26,7 +27,7 @@ import type { SimulatedWorld } from '../../main/runtime/simulated/simulated-worl
 
 type Registration = { readonly epoch: number; readonly isFenced: boolean; readonly endpoint: BrokerEndpoint };
 
-/** A node's view of the cluster at the last change it heard of. */
+/** A node's view of the cluster as of the last change that it received. */
 export class NodeView implements ClusterMetadata {
   readonly partitions = new Map<string, PartitionAssignment>();
   readonly brokers = new Map<BrokerId, Registration>();
@@ -73,9 +74,9 @@ type Change =
 export class ScriptedController {
   readonly partitions = new Map<string, PartitionAssignment>();
   readonly brokers = new Map<BrokerId, Registration>();
-  /** All changes so far, in order: what a node that starts late is told. */
+  /** All changes so far, in order. They are replayed to a node that starts late. */
   readonly history: Change[] = [];
-  /** While false it answers nobody and tells nothing. */
+  /** While false, the controller rejects requests and delivers no changes. */
   isReachable = true;
   alterPartitionCount = 0;
   private readonly world: SimulatedWorld;
@@ -89,9 +90,11 @@ export class ScriptedController {
     this.config = config;
   }
 
-  // ── the script ──
+  // ── Actions of the test ──
 
-  /** A broker's new life: registers (unfenced), and hears everything. */
+  /**
+   * Registers a new incarnation of a broker as unfenced, and replays the whole history to it. Returns its broker epoch.
+   */
   register(node: ControlledNode, endpoint: BrokerEndpoint): number {
     const epoch = this.nextEpoch++;
     node.view.config = this.config;
@@ -118,7 +121,10 @@ export class ScriptedController {
     }
   }
 
-  /** The session timed out: out of every ISR (but the last member stays), leaders elected from who is left. */
+  /**
+   * Simulates a session timeout. The broker leaves every ISR unless it is the last member, and new leaders are elected
+   * from the remaining members.
+   */
   fence(brokerId: BrokerId): void {
     const broker = this.brokers.get(brokerId);
     if (broker === undefined) return;
@@ -144,7 +150,7 @@ export class ScriptedController {
     }
   }
 
-  /** Moves the lead to a member of the ISR, or, uncleanly, to anyone. */
+  /** Makes a broker the leader. If it is not in the ISR, the election is unclean and the ISR shrinks to that broker. */
   elect(key: string, leader: BrokerId): void {
     const partition = this.partitions.get(key);
     if (partition === undefined || partition.leader === leader) return;
@@ -167,9 +173,9 @@ export class ScriptedController {
     this.partitions.delete(key);
   }
 
-  // ── what brokers ask ──
+  // ── Requests from brokers ──
 
-  /** Judges at the time the request arrives; the answer travels back. */
+  /** Validates the request after a simulated network delay, and responds after another. */
   alterPartition(from: BrokerId, request: AlterPartitionRequest): Promise<AlterPartitionResponse> {
     this.alterPartitionCount++;
     return new Promise((resolve, reject) => {
@@ -233,7 +239,7 @@ export class ScriptedController {
     return ErrorCode.NONE;
   }
 
-  // ── changes and their spreading ──
+  // ── Recording and delivering changes ──
 
   private electable(partition: PartitionAssignment, inSync: readonly BrokerId[], gone: BrokerId): BrokerId | -1 {
     const alive = partition.replicas.find(
@@ -278,7 +284,7 @@ export class ScriptedController {
     this.world.at(this.world.nowMs + 0.5 + this.world.random.next() * 5, action);
   }
 
-  /** Everything new up to now, as one delta. */
+  /** Delivers all changes that a node has not seen yet, as one delta. */
   private tell(id: BrokerId): void {
     const state = this.nodes.get(id);
     if (state === undefined || !state.node.isAlive() || !this.isReachable) return;
@@ -309,7 +315,7 @@ export class ScriptedController {
     else if (news.length > 0) node.brokersChanged();
   }
 
-  /** Tells everyone what they missed while the controller could not be reached. */
+  /** Makes the controller reachable again and delivers the changes that the nodes missed. */
   reconnect(): void {
     this.isReachable = true;
     this.spread();

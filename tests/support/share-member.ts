@@ -1,4 +1,4 @@
-// A member of a share group that joins and stays, heartbeat by heartbeat: no client library in this repo speaks KIP-932.
+// A minimal share group member that joins and sends heartbeats. No client library in this repository supports KIP-932.
 
 import { ErrorCode } from '../../main/wire/protocol/errors.ts';
 import { findCoordinatorApi } from '../../main/wire/protocol/messages/find-coordinator.ts';
@@ -25,14 +25,14 @@ export class ShareMember {
       () =>
         void this.#heartbeat(epoch).then(
           (next) => (epoch = next),
-          // The cluster ended first: there is nobody left to be a member of.
+          // Stop the heartbeats if the cluster has shut down.
           () => clearInterval(this.#timer),
         ),
       intervalMs,
     );
   }
 
-  /** Resolves when the coordinator gave it partitions. */
+  /** Joins the group and resolves once the coordinator has assigned partitions. */
   static async join(bootstrap: string, groupId: string, topic: string): Promise<ShareMember> {
     const memberId = randomUuid(nodeRuntime().random);
     let client = await RawClient.connect(bootstrap.split(',')[0] ?? '');

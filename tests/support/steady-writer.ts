@@ -1,8 +1,8 @@
-// A producer that goes on writing whatever happens to the cluster, and remembers what was acknowledged.
+// A producer that keeps writing through cluster failures.
 
 import type { Producer } from 'kafkajs';
 
-/** Writes numbered records to every partition until told to stop; remembers what was acknowledged. */
+/** Writes numbered records to every partition until stopped, and records which ones were acknowledged. */
 export class SteadyWriter {
   readonly acknowledged: readonly string[][];
   readonly #topic: string;
@@ -40,7 +40,7 @@ export class SteadyWriter {
     await Promise.all(this.#loops);
   }
 
-  /** Resolves when every partition has been acknowledged `count` more records. */
+  /** Resolves once `count` more records have been acknowledged on every partition. */
   async progress(count: number): Promise<void> {
     const goals = this.acknowledged.map((list) => list.length + count);
     while (this.acknowledged.some((list, index) => list.length < (goals[index] ?? 0))) {

@@ -1,4 +1,4 @@
-// A zip archive of a few small files, uncompressed: what a download server of a test hands out.
+// Builds an uncompressed zip archive of a few small files, for a test's download server to serve.
 
 import { crc32 } from '@node-rs/crc32';
 
@@ -15,7 +15,7 @@ export function storedZip(files: readonly StoredFile[]): Buffer {
   for (const { name, text, isExecutable = false } of files) {
     const [path, content] = [Buffer.from(name), Buffer.from(text)];
     const shared = Buffer.alloc(26);
-    shared.writeUInt16LE(20, 0); // version that is needed
+    shared.writeUInt16LE(20, 0); // Version needed to extract.
     shared.writeUInt32LE(crc32(content), 10);
     shared.writeUInt32LE(content.length, 14);
     shared.writeUInt32LE(content.length, 18);

@@ -1,4 +1,4 @@
-// A server with a few routes for the tests of main/wire/net, and raw request bytes.
+// An RPC server with a few routes, and builders of raw request frames, for the tests of main/wire/net.
 
 import { ApiKey } from '../../main/wire/protocol/api-keys.ts';
 import { encodeRequest } from '../../main/wire/protocol/headers.ts';
@@ -70,7 +70,7 @@ export async function startTestServer(
   return { server, problems };
 }
 
-/** A Heartbeat whose generation says which one it is; the answer carries nothing but its correlation id. */
+/** Encodes a Heartbeat request whose generation id equals its correlation id, so that a handler can identify it. */
 export function heartbeatFrame(correlationId: number): Buffer {
   const body = { groupId: 'g', generationId: correlationId, memberId: 'm' };
   return Buffer.concat(encodeRequest(heartbeatApi, 4, { correlationId, clientId: 'test' }, body).chunks);
@@ -85,7 +85,7 @@ export function produceFrame(correlationId: number, records: Buffer = Buffer.all
   return Buffer.concat(encodeRequest(produceApi, 9, { correlationId, clientId: 'test' }, body).chunks);
 }
 
-/** Header without body, for requests that nobody can encode. */
+/** Builds a request header followed by the raw bytes `rest`, for requests that the codecs cannot encode. */
 export function bareFrame(
   apiKey: number,
   apiVersion: number,

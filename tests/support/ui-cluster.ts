@@ -1,4 +1,4 @@
-// A fresh cluster with its page for each test.
+// A Playwright fixture that starts a fresh cluster with its UI for each test.
 
 import { test as base } from '@playwright/test';
 import { TestCluster } from './cluster.ts';

@@ -1,4 +1,4 @@
-// A cluster on the system under test, and clients of this machine that talk to it.
+// A cluster on the system under test, accessed by clients that run on the host.
 
 import { connect } from 'node:net';
 import { eventually, type ReadyLine, type Status } from '../support/cluster.ts';
@@ -20,7 +20,7 @@ export class SystemCluster {
     this.#running = running;
   }
 
-  /** `data`: a name below the system's folder; what lies there is gone on with. */
+  /** Starts a cluster in `data`, a directory name below the system's folder. Existing data is resumed. */
   static async up(system: System, data: string): Promise<SystemCluster> {
     const directory = `${system.folder.there}${system.folder.there.includes('\\') ? '\\' : '/'}${data}`;
     const settings = ['--config', 'log.cleaner.backoff.ms=200'];
@@ -71,7 +71,7 @@ export class SystemCluster {
     await admin.disconnect();
   }
 
-  /** All at once, as by the power button; nothing of it may be left. */
+  /** Kills the supervisor with SIGKILL and waits until no broker is listening. */
   async kill(): Promise<void> {
     this.#running.child.kill('SIGKILL');
     await this.#running.ended;

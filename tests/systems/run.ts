@@ -1,6 +1,8 @@
-// `npm run systems`: a day with Highwater on this system. `npm run windows`: the same with Windows' own Node.js, under Wine on
-// Linux. Topics whose names differ in case only, names that Windows keeps for devices, paths beyond 260 characters, a frozen
-// and a killed broker, a restart on the same data, compaction, deleted topics, a drill, the page. After `npm run build`.
+// `npm run systems` smoke-tests Highwater on the current operating system. `npm run windows` does the same with the
+// Windows build of Node.js under Wine. Both require `npm run build`.
+//
+// They cover topic names that differ only in case, reserved Windows device names, paths longer than 260 characters, a
+// frozen and a killed broker, a restart on the same data, compaction, topic deletion, a drill and the page.
 
 import { parseArgs } from 'node:util';
 import { chromium, expect } from '@playwright/test';
@@ -32,7 +34,7 @@ async function check(name: string, work: () => Promise<string | void>): Promise<
   }
 }
 
-/** Each with records that no other has. */
+/** Topic names that are problematic as file names. Each topic gets distinct records, so a collision is detected. */
 const topics = ['Orders', 'orders', 'aux.events', 'con', `long-${'x'.repeat(244)}`];
 const valueOf = (topic: string, round: number): string => `${round} of ${topic.slice(0, 20)}`;
 const short = (topic: string): string => (topic.length > 20 ? `one of ${topic.length} characters` : topic);
@@ -48,7 +50,7 @@ async function writeRound(cluster: SystemCluster, round: number): Promise<void> 
   for (const topic of topics) await cluster.write(topic, [valueOf(topic, round)]);
 }
 
-/** A request waits while the broker is frozen, and is answered afterwards. */
+/** Checks that a request waits while the broker is frozen and is answered after it resumes. */
 async function freeze(cluster: SystemCluster): Promise<void> {
   const [, { host, port, id } = { host: '', port: 0, id: 0 }] = cluster.ready.brokers;
   await cluster.broker('pause', id);
@@ -80,7 +82,10 @@ async function compact(cluster: SystemCluster): Promise<string> {
   return `${left.length} of ${written} records are left`;
 }
 
-/** Windows renames no directory in which a file is open, and every new segment has the one before synced. */
+/**
+ * Deletes a topic right after writing to it. Windows cannot rename a directory that has an open file, and each segment
+ * roll starts a sync of the previous segment.
+ */
 async function deleteAgainAndAgain(cluster: SystemCluster): Promise<void> {
   const topic = 'short-lived';
   for (const round of [1, 2, 3]) {

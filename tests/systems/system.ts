@@ -1,4 +1,4 @@
-// The system that Highwater runs on in this campaign: this machine's own, or Windows' programs under Wine.
+// The system under test: either this machine or Windows binaries under Wine.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
@@ -7,10 +7,10 @@ import { join } from 'node:path';
 
 export type System = {
   readonly name: string;
-  /** What starts Highwater's command line. */
+  /** The command that starts Highwater's CLI. */
   readonly command: readonly [string, ...string[]];
   readonly environment: Readonly<Record<string, string>>;
-  /** Where new data goes: as this program finds it, and as Highwater does. */
+  /** The directory for test data, as seen by this script (`here`) and by Highwater (`there`). */
   readonly folder: { readonly here: string; readonly there: string };
 };
 
@@ -26,14 +26,14 @@ export function thisSystem(): System {
 
 export type Running = {
   readonly child: ChildProcess;
-  /** Standard output and standard error so far. */
+  /** Returns the combined stdout and stderr so far. */
   output(): string;
   readonly ended: Promise<number | null>;
 };
 
 let count = 0;
 
-/** Through a file: Wine gives Node.js no pipe to write to. */
+/** Starts a Highwater command. Its output goes to a file, because Node.js under Wine cannot write to a pipe. */
 export function start({ command, environment, folder }: System, args: readonly string[]): Running {
   const [program, ...first] = command;
   const file = join(folder.here, `output-${(count += 1)}`);
@@ -53,7 +53,7 @@ export function start({ command, environment, folder }: System, args: readonly s
   };
 }
 
-/** What a command prints; throws it when the command fails. */
+/** Runs a Highwater command and returns its output. Throws with the output if the command fails. */
 export async function run(system: System, ...args: string[]): Promise<string> {
   const running = start(system, args);
   const code = await running.ended;

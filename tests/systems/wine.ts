@@ -1,5 +1,5 @@
-// Windows' own Node.js under Wine, on Linux: it takes file names, signals, pipes and native modules as on Windows. Set up
-// once in a folder of its own, from Debian's and conda-forge's packages.
+// Runs the Windows build of Node.js under Wine on Linux, which gives Windows semantics for file names, signals, pipes
+// and native modules. It is set up once in its own folder from Debian and conda-forge packages.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ export const defaultWineFolder = join(
   'windows',
 );
 const nodeVersion = '22';
-/** Rust's runtime asks this library for random bytes, and Wine 8 has none of that name. */
+/** Rust's runtime gets random bytes from this library, which Wine 8 lacks. */
 const randomLibrary = 'bcryptprimitives.dll';
 const compiler = 'x86_64-w64-mingw32-gcc';
 
@@ -80,14 +80,16 @@ function fetchNode(target: string): void {
   execFileSync(program, args, { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-/** Without a compiler native modules don't load, and Highwater does without them. */
+/**
+ * Builds the missing library. Without the cross-compiler, native modules cannot load and Highwater uses its fallbacks.
+ */
 function addRandomLibrary(target: string): void {
   if (existsSync(target) || !isThere(compiler)) return;
   const source = join(process.cwd(), 'tests/systems/process-prng.c');
   execFileSync(compiler, ['-shared', '-o', target, source, '-ladvapi32'], { stdio: 'inherit' });
 }
 
-/** The built files, with the packages of Windows. */
+/** Copies the build to `target` and installs its Windows dependencies. */
 function installApp(target: string): void {
   mkdirSync(target);
   for (const each of ['package.json', 'package-lock.json', 'dist'])

@@ -1,5 +1,5 @@
-// A cluster as large as the app must bear: many partitions, one long topic, one group of many members, a hundred clients with
-// quotas, users and open transactions, steady traffic.
+// Builds the largest cluster that the app must handle: many partitions, one long topic, a group with many members, a
+// hundred client quotas, users, open transactions and steady traffic.
 
 import type { Consumer, Producer, Transaction } from 'kafkajs';
 import type { QuotaKey } from '../../main/contract/endpoints/access.ts';
@@ -21,7 +21,7 @@ const sendEveryMs = 100;
 const limitedClients = 100;
 const users = 50;
 const openTransactions = 20;
-/** Requests for topics under way at once. */
+/** Number of concurrent topic creation requests. */
 const abreast = 2;
 
 export const longTopic = 'long';
@@ -44,7 +44,7 @@ export async function createTopics(client: ContractClient, size: Size): Promise<
           configs: {},
         })
         .catch((error: unknown) => {
-          // Asked again after a timeout, on a machine with much else to do: it is there.
+          // On a busy machine the request may be retried after a timeout and find that the topic already exists.
           if (!String(error).includes('TOPIC_ALREADY_EXISTS')) throw error;
         });
     }
@@ -53,7 +53,9 @@ export async function createTopics(client: ContractClient, size: Size): Promise<
   await client.request('topic.create', { topic: longTopic, partitions: 6, replicationFactor: 1, configs: {} });
 }
 
-/** Ten million small records: ten thousand a batch, so that it takes a minute and not an hour. */
+/**
+ * Fills the long topic with small records. Batches of 10,000 write ten million records in a minute instead of an hour.
+ */
 export async function fillLongTopic(client: ContractClient, records: number): Promise<void> {
   let left = Math.ceil(records / recordsPerBatch);
   const produce = async (partition: number): Promise<void> => {
@@ -88,7 +90,7 @@ export async function startMembers(bootstrap: string, count: number): Promise<re
   return consumers;
 }
 
-/** Clients that are limited, users that log in, and transactions that stay open until what it returns is called. */
+/** Adds client quotas, users and open transactions. Returns a function that aborts the transactions. */
 export async function addClients(client: ContractClient, bootstrap: string): Promise<() => Promise<void>> {
   for (let index = 0; index < limitedClients; index++) {
     await client.request('access.setQuota', {
@@ -100,7 +102,7 @@ export async function addClients(client: ContractClient, bootstrap: string): Pro
     await client.request('access.setPassword', { user: `user-${index}`, password: `secret-${index}` });
   }
   const ends: (() => Promise<void>)[] = [];
-  // One by one: the first has Kafka make __transaction_state, and takes its time.
+  // Open them sequentially, because the first one is slow: it triggers the creation of __transaction_state.
   for (let index = 0; index < openTransactions; index++) ends.push(await openTransaction(bootstrap, index));
   return async () => {
     await Promise.all(ends.map((end) => end()));
@@ -110,7 +112,7 @@ export async function addClients(client: ContractClient, bootstrap: string): Pro
 async function openTransaction(bootstrap: string, index: number): Promise<() => Promise<void>> {
   const producer = kafkaFor(bootstrap, `transactions-${index}`).producer({
     transactionalId: `settlement-${index}`,
-    // Kafka's most: they are open as long as the screens are measured.
+    // Kafka's default maximum. The transactions must stay open until all screens are measured.
     transactionTimeout: 900_000,
     maxInFlightRequests: 1,
     idempotent: true,
@@ -129,7 +131,7 @@ async function openTransaction(bootstrap: string, index: number): Promise<() => 
   };
 }
 
-/** Steady traffic over all partitions; returns what ends it. */
+/** Starts steady traffic across all partitions and returns a function that stops it. */
 export async function startTraffic(bootstrap: string, size: Size): Promise<() => Promise<void>> {
   const producer: Producer = kafkaFor(bootstrap, 'traffic').producer();
   await producer.connect();

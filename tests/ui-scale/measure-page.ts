@@ -1,8 +1,8 @@
-// What the page costs and how smooth it is: measured in the page itself and through Chromium's own counters.
+// Measures the page's CPU cost and frame times, both inside the page and through Chromium's performance counters.
 
 import type { CDPSession, Page } from '@playwright/test';
 
-// What of the page's own globals is used in the functions that run in it.
+// Minimal declarations of the browser globals used by the functions that run in the page.
 type Scroller = { scrollTop: number; readonly clientHeight: number; readonly scrollHeight: number };
 declare const document: { querySelector(selector: string): Scroller | null };
 declare const location: { hash: string };
@@ -10,7 +10,7 @@ declare const requestAnimationFrame: (act: (nowMs: number) => void) => void;
 
 export type Frames = { readonly count: number; readonly p50: number; readonly p95: number; readonly worst: number };
 
-/** A list that fills while one looks is scrolled when it is longer than two windows. */
+/** Waits until a growing list is more than twice as tall as its viewport, so that it can be scrolled. */
 export async function untilLong(page: Page, selector: string): Promise<void> {
   await page.waitForFunction((selector) => {
     const scroller = document.querySelector(selector);
@@ -18,7 +18,7 @@ export async function untilLong(page: Page, selector: string): Promise<void> {
   }, selector);
 }
 
-/** Time between frames while the scroller of `selector` moves on by `step` pixels a frame. */
+/** Measures frame times while scrolling `selector` by `step` pixels per frame. */
 export async function framesWhileScrolling(page: Page, selector: string, step: number, forMs: number): Promise<Frames> {
   const times = await page.evaluate(
     ({ selector, step, forMs }) =>
@@ -47,7 +47,7 @@ export async function framesWhileScrolling(page: Page, selector: string, step: n
   return { count: times.length, p50: at(0.5), p95: at(0.95), worst: at(1) };
 }
 
-/** From the change of the address until what `selector` names is painted. */
+/** Measures the time from changing the URL hash until the element matching `selector` is painted. */
 export async function openingMs(page: Page, hash: string, selector: string): Promise<number> {
   return page.evaluate(
     ({ hash, selector }) =>
@@ -56,7 +56,7 @@ export async function openingMs(page: Page, hash: string, selector: string): Pro
         location.hash = hash;
         const look = (): void => {
           if (document.querySelector(selector) !== null) {
-            // The frame that holds it, and the one after: then it is on the screen.
+            // Wait one more frame, by which time the element has been painted.
             requestAnimationFrame(() => resolve(performance.now() - begin));
           } else if (performance.now() - begin > 20_000) reject(new Error(`${hash} never showed ${selector}`));
           else requestAnimationFrame(look);
@@ -67,7 +67,7 @@ export async function openingMs(page: Page, hash: string, selector: string): Pro
   );
 }
 
-/** Counts what the engine pushes into the page. */
+/** Counts the WebSocket messages and bytes that the page receives. */
 export function countPushes(session: CDPSession): { bytes(): number; messages(): number } {
   let bytes = 0;
   let messages = 0;
@@ -78,7 +78,7 @@ export function countPushes(session: CDPSession): { bytes(): number; messages():
   return { bytes: () => bytes, messages: () => messages };
 }
 
-/** Seconds the page's main thread worked, and how much its heap holds. */
+/** Returns the busy time of the page's main thread and the size of its heap. */
 export async function pageCost(session: CDPSession): Promise<{ taskSeconds: number; heapBytes: number }> {
   const { metrics } = await session.send('Performance.getMetrics');
   const of = (name: string): number => metrics.find((metric) => metric.name === name)?.value ?? 0;

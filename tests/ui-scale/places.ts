@@ -1,8 +1,8 @@
-// The screens whose opening is measured, one after the other, on the cluster of large-cluster.ts.
+// The screens that are measured on the cluster built by large-cluster.ts.
 
 import { groupId, groupTopic, longTopic } from './large-cluster.ts';
 
-/** `ready` names what stands on that screen alone, so that the one before can't be taken for it. */
+/** Each `ready` selector must match only on its own screen, so that the previous screen cannot satisfy it. */
 export const places: readonly { readonly name: string; readonly hash: string; readonly ready: string }[] = [
   { name: 'Topics', hash: '#/topics', ready: row1('Topics') },
   { name: 'A topic of 50 partitions', hash: `#/topics/${groupTopic}`, ready: row1(`Partitions of ${groupTopic}`) },
@@ -14,7 +14,7 @@ export const places: readonly { readonly name: string; readonly hash: string; re
   { name: 'Quorum', hash: '#/quorum', ready: 'main [aria-label="Views of the quorum"]' },
   { name: 'Producers', hash: '#/producers', ready: '[aria-label="Presets side by side"]' },
   { name: 'Transactions', hash: '#/producers?tab=transactions', ready: row1('Transactions') },
-  // Brokers report requests only while somebody looks: the first ones follow.
+  // Brokers record requests only while this screen is open, so do not wait for a row.
   { name: 'Requests', hash: '#/requests', ready: '[aria-label="Requests, newest first"]' },
   { name: 'Drills', hash: '#/drills', ready: 'nav[aria-label="Drills"]' },
   { name: 'Drills: on call', hash: '#/drills/on-call', ready: 'main section[aria-label="On call"]' },
@@ -32,7 +32,7 @@ export const places: readonly { readonly name: string; readonly hash: string; re
   { name: 'The network', hash: '#/cluster?network=shown', ready: '[aria-label="Links from each to each"]' },
 ];
 
-/** Lists that are longer than the screen: `label` is the grid's in what scrolls. */
+/** The lists that are longer than the window, each with the selector of its scroll container. */
 export const longLists: readonly { readonly name: string; readonly hash: string; readonly scroller: string }[] = [
   { name: 'the matrix', hash: '#/cluster', scroller: `.matrix:has(> [aria-label="Partitions by broker"])` },
   { name: 'the topics', hash: '#/topics', scroller: tableOf('Topics') },

@@ -1,7 +1,11 @@
-// `npm run ui-scale`: the app on a large cluster, measured. Prints a table; --write-docs puts it into
-// docs/reports/ui-scale.md. Options:
-//   --topics 200 --partitions 50 --replication 1 --records 10000000 --members 50 --rate 2000 (records a second)
-// Linux only (CPU from /proc); needs `npm run build`, a Chromium, and open files for all segments (`ulimit -n`).
+// `npm run ui-scale` measures the app on a large cluster and prints a table. --write-docs saves it in
+// docs/reports/ui-scale.md.
+//
+// Options and their defaults: `--topics 200 --partitions 50 --replication 1 --records 10000000 --members 50 --rate
+// 2000` (records per second).
+//
+// Requires Linux (CPU time comes from /proc), `npm run build`, Chromium, and an open file limit (`ulimit -n`) high
+// enough for all segments.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { resolve } from 'node:path';
@@ -79,7 +83,7 @@ try {
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');
-  // Processor time: on a busy machine it says more than the clock.
+  // Measure CPU time, which is more reliable than wall-clock time on a busy machine.
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const pushes = countPushes(session);
   const first = performance.now();
@@ -132,7 +136,10 @@ async function scrolling(page: Page, session: CDPSession, name: string, selector
   );
 }
 
-/** The first time loads the screen's code; after that the median of several rounds. */
+/**
+ * Measures how long each screen takes to open. The first round also loads the screen's code, so it is reported
+ * separately from the median of the others.
+ */
 async function opening(page: Page, session: CDPSession): Promise<void> {
   const times = new Map(places.map(({ name }) => [name, { took: [] as number[], work: [] as number[] }]));
   for (let round = 0; round <= openingRounds; round++) {
