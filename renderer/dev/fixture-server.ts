@@ -9,7 +9,7 @@ import type { ClientMessage, HostMessage } from '../../main/contract/contract.ts
 import { FixtureCluster } from './fixture-cluster.ts';
 import { FixtureRefusal, type Scenario } from './fixture-world.ts';
 
-/** As often as an engine tells at most (main/host/cluster-publisher.ts): each time the page draws what moved. */
+/** Matches the engine's highest push rate (main/host/cluster-publisher.ts). Each push triggers a redraw. */
 const tickMs = 100;
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',

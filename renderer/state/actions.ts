@@ -16,7 +16,7 @@ type VerbText = { readonly label: string; readonly hint: string; readonly done: 
 export const verbTexts: Readonly<Record<BrokerVerb, VerbText>> = {
   kill: { label: 'Kill', hint: 'SIGKILL', done: 'was killed', failed: 'could not be killed' },
   pause: { label: 'Freeze', hint: 'SIGSTOP', done: 'is frozen', failed: 'could not be frozen' },
-  resume: { label: 'Resume', hint: 'SIGCONT', done: 'goes on', failed: 'could not be resumed' },
+  resume: { label: 'Resume', hint: 'SIGCONT', done: 'was resumed', failed: 'could not be resumed' },
   stop: { label: 'Stop', hint: 'controlled shutdown', done: 'is shutting down', failed: 'could not be stopped' },
   start: { label: 'Start', hint: 'same data directory', done: 'is starting', failed: 'could not be started' },
   restart: { label: 'Restart', hint: 'stop, then start', done: 'is restarting', failed: 'could not be restarted' },
@@ -29,7 +29,7 @@ export function blockedBecause(verb: BrokerVerb, broker: BrokerView): string | n
   if (isElsewhere(broker)) return 'not our process';
   const standing = standingOf(broker);
   const down = standing === 'stopped' || standing === 'killed' || standing === 'crashed';
-  if (verb === 'start') return down ? null : 'already runs';
+  if (verb === 'start') return down ? null : 'already running';
   if (down) return 'not running';
   if (verb === 'kill') return null;
   if (verb === 'resume') return standing === 'frozen' ? null : 'not frozen';
@@ -78,7 +78,7 @@ export class Actions {
 
   /** Cancels the replica moves of a broker change, or dismisses a failed change. Completed moves are not reverted. */
   async cancelMoves(): Promise<void> {
-    await this.#ask('broker.cancelMoves', {}, 'The replicas could not be stopped');
+    await this.#ask('broker.cancelMoves', {}, 'The replica moves could not be stopped');
   }
 
   async addFault(fault: Fault): Promise<void> {
@@ -94,7 +94,7 @@ export class Actions {
 
   /** Shows no notice on success, because the Requests screen displays the hold and its progress. */
   async holdMessage(fault: MessageHold): Promise<void> {
-    await this.#ask('fault.add', { fault }, 'No message can be held');
+    await this.#ask('fault.add', { fault }, 'The message could not be held');
   }
 
   /** Drops the message that a hold has caught. */
@@ -211,7 +211,7 @@ export class Actions {
   }
 
   async haveRepaired(repair: RepairKind, place: string): Promise<void> {
-    const answered = await this.#ask('incident.repair', { repair, place }, 'It could not be done');
+    const answered = await this.#ask('incident.repair', { repair, place }, 'The repair failed');
     if (answered !== undefined) this.#notices.done('Done. Watch the clients to see whether it helped.');
   }
 

@@ -10,12 +10,12 @@ const titles = ({ list }: Notices): readonly string[] => list.map(({ title }) =>
 test('keeps an error notice while success notices are evicted or expire', () => {
   const notices = new Notices();
   notices.refused('Topic a could not be deleted', refusal);
-  for (const id of [1, 2, 3, 4, 5]) notices.done(`Broker ${id} goes on.`);
+  for (const id of [1, 2, 3, 4, 5]) notices.done(`Broker ${id} was resumed.`);
   expect(titles(notices)).toEqual([
     'Topic a could not be deleted (POLICY_VIOLATION)',
-    'Broker 3 goes on.',
-    'Broker 4 goes on.',
-    'Broker 5 goes on.',
+    'Broker 3 was resumed.',
+    'Broker 4 was resumed.',
+    'Broker 5 was resumed.',
   ]);
   vi.runAllTimers();
   expect(titles(notices)).toHaveLength(1);

@@ -207,7 +207,7 @@ const screenList = [
   {
     name: 'settings',
     label: 'Settings',
-    hint: 'Look of the page, this cluster, code for clients',
+    hint: 'Appearance, cluster details and client code',
     words: 'preferences theme dark mode time zone',
     key: 's',
     task: 'app',

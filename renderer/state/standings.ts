@@ -51,7 +51,7 @@ export const brokerLooks: Readonly<Record<BrokerStanding, Look>> = {
     word: 'Unreachable',
     shape: 'ring',
     tone: 'lost',
-    meaning: 'It does not answer: the process is down or frozen, or the network between here and there is.',
+    meaning: 'It does not respond: the process is down or frozen, or the network path to it is broken.',
   },
 };
 

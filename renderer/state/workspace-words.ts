@@ -103,7 +103,7 @@ export function workspaceBlocked(
     return verb !== 'duplicate' && isTaken ? 'disconnect first' : null;
   }
   if (runBy !== null && verb !== 'duplicate') return `run by pid ${runBy}`;
-  if (verb === 'start') return runs ? 'already runs' : state === 'starting' ? 'is starting' : null;
+  if (verb === 'start') return runs ? 'already running' : state === 'starting' ? 'is starting' : null;
   if (verb === 'stop') return !isTaken ? 'not running' : state === 'stopping' ? 'is stopping' : null;
   if (verb === 'duplicate') return null;
   if (isTaken) return 'stop it first';

@@ -15,7 +15,7 @@
 
 <div class="head">
   {#if crumbs.length > 0}
-    <nav aria-label="Way back" class:gives={givesWay}>
+    <nav aria-label="Breadcrumb" class:gives={givesWay}>
       {#each crumbs as crumb (crumb.href)}<a href={crumb.href}>{crumb.label}</a><span aria-hidden="true">/</span>{/each}
     </nav>
   {/if}

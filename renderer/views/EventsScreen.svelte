@@ -122,7 +122,7 @@
           : `${formatCount(found.length)} of ${plural(events.length, 'event')}`}</span
       >
       {#if events.length >= eventsMax}<span>the last {formatCount(eventsMax)} are kept</span>{/if}
-      {#if chosen !== '' && selected === null}<span>the event of this address is no longer kept</span>{/if}
+      {#if chosen !== '' && selected === null}<span>the linked event is no longer in the journal</span>{/if}
       {#if cluster.paused}<span class="paused">Paused, {plural(cluster.heldBack, 'update')} held back</span>{/if}
     {/snippet}
     {#snippet actions()}

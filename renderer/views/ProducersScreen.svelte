@@ -20,7 +20,7 @@
           ? model.current.facts.external
             ? 'what each preset promises and risks'
             : 'what each preset costs and risks, measured here on topics of its own that are deleted afterwards'
-          : 'as their coordinators have them'}</span
+          : 'as reported by the transaction coordinators'}</span
       >
     {/snippet}
     {#snippet actions()}

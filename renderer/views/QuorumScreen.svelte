@@ -44,7 +44,7 @@
     >
       {#if external && tab === 'log'}
         <NeedsLocal title="The metadata log is not readable">
-          It is read from their listener, which clients of external clusters can’t reach.
+          It is read from the controller listener, which clients of external clusters can’t reach.
         </NeedsLocal>
       {:else if external}
         <NeedsLocal title="Votes come from the controllers’ journals">

@@ -172,11 +172,8 @@
 
 {#snippet apiCell(row: RequestView)}
   <span class="api truncate">{row.api}</span><span class="version">v{row.apiVersion}</span>
-  {#if row.retryOf !== null}<span
-      class="retry"
-      role="img"
-      aria-label="tried again"
-      data-tip="The same as before, which failed"><Repeat size={12} /></span
+  {#if row.retryOf !== null}<span class="retry" role="img" aria-label="tried again" data-tip="Retry of a failed request"
+      ><Repeat size={12} /></span
     >{/if}
 {/snippet}
 {#snippet outcomeCell(row: RequestView)}<span class="truncate" class:lost={isFailed(row)}>{outcomeText(row)}</span
@@ -276,16 +273,16 @@
           ? plural(found.length, 'request')
           : `${formatCount(found.length)} of ${plural(feed.requests.length, 'request')}`}</span
       >
-      {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older left the view</span>{/if}
+      {#if feed.dropped > 0}<span>{formatCount(feed.dropped)} older ones dropped</span>{/if}
       {#if unlisted > 0}<span
           class="paused"
           data-tip="Counted in the table of clients. Those with errors are listed first."
           >{formatCount(unlisted)} not listed: too many at once</span
         >{/if}
       {#if found.length > listed.length}<span role="status"
-          >{formatCount(found.length - listed.length)} newer wait {isPointed
-            ? 'while you point at the list'
-            : 'at its top'}</span
+          >{formatCount(found.length - listed.length)} newer {isPointed
+            ? 'held back while you point at the list'
+            : 'at the top of the list'}</span
         >{/if}
       {#if cluster.paused}<span class="paused">Paused: nothing is recorded</span>{/if}
     {/snippet}
@@ -330,7 +327,7 @@
         onchoose={(key) => router.setQuery({ client: key })}
       />
       {#if feed.clientCount > feed.clients.length}<p class="caption capped">
-          The {formatCount(feed.clients.length)} with most requests of {formatCount(feed.clientCount)}.
+          The {formatCount(feed.clients.length)} busiest clients of {formatCount(feed.clientCount)}.
         </p>{/if}
     {/snippet}
     {#snippet second()}{#if comparedWith === ''}{@render list()}{:else}

@@ -258,7 +258,7 @@ test('measures a producer preset and shows client code for the cluster', async (
   const presets = app.getByRole('region', { name: 'Presets side by side' });
   await expect(presets.getByRole('checkbox')).toHaveCount(8);
   for (const box of (await presets.getByRole('checkbox').all()).slice(1)) await box.uncheck();
-  await app.getByLabel('Seconds a phase').fill('0.5');
+  await app.getByLabel('Seconds per phase').fill('0.5');
   await app.getByRole('button', { name: 'Measure 1 preset' }).click();
   await expect(app.getByRole('status').filter({ hasText: 'Measuring Durable' })).toBeVisible();
   const rate = presets
@@ -307,7 +307,7 @@ test('adds a client quota and a SCRAM user, and explains that access is unrestri
   app,
 }) => {
   await go(app, 'Access');
-  await app.getByRole('button', { name: 'Limit somebody…' }).first().click();
+  await app.getByRole('button', { name: 'Add quota…' }).first().click();
   const dialog = app.getByRole('dialog');
   await dialog.getByLabel('Client id').fill('reporting');
   await dialog.getByLabel('Fetch').fill('2000000');

@@ -63,7 +63,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   // Zoom in with the button and by dragging, then reset the zoom.
   const timeline = page.getByRole('img', { name: 'Timeline' });
   await expect(timeline).toContainText('epoch 1');
-  await page.getByRole('button', { name: 'Look closer' }).click();
+  await page.getByRole('button', { name: 'Zoom in' }).click();
   await expect(page).toHaveURL(/from=\d+&to=\d+/);
   const from = Number(new URL(page.url().replace('#', '')).searchParams.get('from'));
   await timeline.hover({ position: { x: 300, y: 60 } });
@@ -96,7 +96,7 @@ test('runs, replays, compares and stops drills, and downloads a report', async (
   await expect(clients.getByRole('img').first()).toHaveAccessibleName(/no new leader elected for .*until acknowledged/);
   await expectAccessible(page, 'waterfall');
   // Scrolling to the end of the run must not scroll the app's frame.
-  await page.getByRole('heading', { name: 'How clients came through' }).evaluate((head) => head.scrollIntoView());
+  await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
   await expect(page.getByRole('contentinfo')).toBeInViewport({ ratio: 1 });
   expect((await page.getByRole('contentinfo').boundingBox())?.y).toBeGreaterThan(700);
 

@@ -94,7 +94,7 @@ test('lost responses cause duplicates without idempotence, and each duplicate sh
   });
 
   await cell('acks=all, not idempotent').click();
-  const biographies = page.getByRole('grid', { name: 'Records that ended so' });
+  const biographies = page.getByRole('grid', { name: 'Records with this outcome' });
   await expect(biographies.getByRole('row').nth(1)).toContainText(/written at \d+.*offsets \d+ and \d+/);
   await expectAccessible(page, 'delivery');
   await biographies.getByRole('row').nth(1).click();
@@ -108,7 +108,7 @@ test('when a member leaves, sticky protocols move only its partitions', async ({
   await expect(group('KIP-848, the coordinator assigns')).toContainText('4 partitions moved', { timeout: 90_000 });
   await expect(group('Classic, cooperative-sticky')).toContainText('4 partitions moved');
   await expect(group('Classic, eager (range)')).toContainText('6 partitions moved');
-  await expect(group('Classic, eager (range)').getByRole('list')).toContainText('Nobody');
+  await expect(group('Classic, eager (range)').getByRole('list')).toContainText('Unassigned');
   await expectAccessible(page, 'rebalances');
 });
 

@@ -51,7 +51,7 @@ test('sorts topics, opens one by keyboard, and marks under-replicated topics whe
   await expect(grid.getByRole('columnheader', { name: /Partitions/ })).toHaveAttribute('aria-sort', 'descending');
   await expectAccessible(page, 'topics', 'body');
   await server.cluster.request('broker.kill', { brokerId: 3 });
-  await expect(grid.getByRole('row', { name: /orders.*of 6 short/ })).toBeVisible();
+  await expect(grid.getByRole('row', { name: /orders.*of 6 out of sync/ })).toBeVisible();
   await grid.focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');

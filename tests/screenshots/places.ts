@@ -90,7 +90,9 @@ export const places: readonly Place[] = [
   at('messages-live', '#/messages/orders?from=live', (page) => row(page, /\{/)),
   at('groups', '#/groups', (page) => row(page, /billing.* 1 s/)),
   at('group', '#/groups/billing', (page) => text(page, /Lag/)),
-  at('rebalances', '#/groups/shipping?tab=rebalances', (page) => text(page, 'Nobody')),
+  at('rebalances', '#/groups/shipping?tab=rebalances', (page) =>
+    page.getByRole('group', { name: 'Members over time' }).waitFor(),
+  ),
   at('producers', '#/producers', (page) => text(page, /durable/i)),
   {
     name: 'transactions',
@@ -147,7 +149,7 @@ export const places: readonly Place[] = [
   {
     name: 'drill-clients',
     show: async (page) => {
-      await page.getByRole('heading', { name: 'How clients came through' }).evaluate((head) => head.scrollIntoView());
+      await page.getByRole('heading', { name: 'Client recovery' }).evaluate((head) => head.scrollIntoView());
     },
   },
   {

@@ -81,7 +81,7 @@
 {#if list.value?.isOff}
   <EmptyState title="Everyone has full access">
     This cluster has no authorizer. With one, only what an entry allows is permitted{external
-      ? '. Its brokers get one by authorizer.class.name.'
+      ? '. Set authorizer.class.name on the brokers to add one.'
       : ':'}
     {#if !external}
       <span class="command"
@@ -146,7 +146,7 @@
         sortBy: (acl) => acl.principal,
       },
       { id: 'host', label: 'From', width: 110, text: (acl) => (acl.host === '*' ? 'anywhere' : acl.host) },
-      { id: 'permission', label: 'May it', width: 90, cell: permissionCell, sortBy: (acl) => acl.permission },
+      { id: 'permission', label: 'Permission', width: 90, cell: permissionCell, sortBy: (acl) => acl.permission },
       { id: 'operation', label: 'Operation', width: 130, text: (acl) => acl.operation, sortBy: (acl) => acl.operation },
       { id: 'type', label: 'On', width: 120, text: (acl) => acl.resourceType, sortBy: (acl) => acl.resourceType },
       {

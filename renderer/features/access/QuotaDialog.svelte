@@ -63,7 +63,7 @@
   }
 </script>
 
-<Dialog bind:open title={quota === null ? 'Limit somebody' : `Quota of ${entityText(quota.entity)}`} width={520}>
+<Dialog bind:open title={quota === null ? 'Add a quota' : `Quota of ${entityText(quota.entity)}`} width={520}>
   <DialogForm
     columns={2}
     onsubmit={save}
@@ -73,7 +73,7 @@
     disabled={changed.length === 0}
   >
     {#if quota === null}
-      <Field label="Whom" wide>
+      <Field label="Applies to" wide>
         {#snippet control(props)}
           <select {...props} bind:value={who}>
             {#each ['client', 'user', 'both', 'address'] as const as each (each)}

@@ -33,9 +33,9 @@
 {/snippet}
 
 <Toolbar label="Quotas">
-  <span class="words">Each broker applies it separately: three brokers allow three times as much.</span>
+  <span class="words">Each broker applies a quota separately: three brokers allow three times as much.</span>
   <span class="space"></span>
-  <Button size="small" onclick={() => edit(null)}>Limit somebody…</Button>
+  <Button size="small" onclick={() => edit(null)}>Add quota…</Button>
 </Toolbar>
 {#if quotas.refusal}<RefusalBox refusal={quotas.refusal} />{/if}
 <DataTable
@@ -67,9 +67,9 @@
 >
   {#snippet empty()}
     {#if quotas.value}
-      <EmptyState title="Nobody is limited">
+      <EmptyState title="No quotas">
         A quota slows down clients that exceed it. No request is rejected.
-        {#snippet actions()}<Button look="primary" onclick={() => edit(null)}>Limit somebody…</Button>{/snippet}
+        {#snippet actions()}<Button look="primary" onclick={() => edit(null)}>Add quota…</Button>{/snippet}
       </EmptyState>
     {/if}
   {/snippet}

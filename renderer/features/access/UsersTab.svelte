@@ -52,7 +52,7 @@
   <span class="words">
     {#if model.current.facts.external}For clients that log in with SCRAM.
     {:else if canLogIn}They log in at <span class="mono">{secured?.bootstrap}</span>.
-    {:else}No listener requires a login. Start the cluster with <span class="mono">--sasl</span>, and they can.{/if}
+    {:else}No listener requires a login. Start the cluster with <span class="mono">--sasl</span> to add one.{/if}
   </span>
   <span class="space"></span>
   <Button size="small" onclick={() => setPassword(null)}>Add a user…</Button>

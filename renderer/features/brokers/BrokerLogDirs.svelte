@@ -80,8 +80,8 @@
   >
     {#snippet empty()}
       {#if directory.error}<EmptyState title="The broker has given up this directory"
-          >Its replicas are offline, and what they hold is not reported. Free the disk or mend it, then restart the
-          broker.</EmptyState
+          >Its replicas are offline, and what they hold is not reported. Free space on the disk or repair it, then
+          restart the broker.</EmptyState
         >
       {:else}<EmptyState title="No replica here yet">A broker gets replicas when topics are created.</EmptyState>{/if}
     {/snippet}

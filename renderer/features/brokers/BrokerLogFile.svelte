@@ -68,7 +68,7 @@
 </script>
 
 <Toolbar label="The log file">
-  <SearchBox value={filter} label="Lines that hold…" oninput={(value) => (filter = value)} />
+  <SearchBox value={filter} label="Filter lines" oninput={(value) => (filter = value)} />
   <Switch label="Follow" checked={follow} onchange={(on) => (follow = on)} />
   <span class="caption truncate mono">{path}</span>
   {#if path}<CopyButton text={path} label="Copy the path" />{/if}

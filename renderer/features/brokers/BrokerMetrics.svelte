@@ -36,7 +36,7 @@
     <h2>Records</h2>
     <TimeChart
       {...common}
-      label="Records a second"
+      label="Records per second"
       {times}
       format={(value) => formatRate(value)}
       series={[
@@ -58,7 +58,7 @@
       <h2>Bytes</h2>
       <TimeChart
         {...common}
-        label="Bytes a second"
+        label="Bytes per second"
         {times}
         format={(value) => formatByteRate(value)}
         series={[

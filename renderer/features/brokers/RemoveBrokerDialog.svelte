@@ -44,7 +44,7 @@
       <li>
         {plural(broker?.replicaCount ?? 0, 'replica')} ({bytesGone(own)}) {broker?.replicaCount === 1
           ? 'moves'
-          : 'move'} to the other brokers first; clients go on.
+          : 'move'} to the other brokers first; clients are not interrupted.
       </li>
       <li>Then its process ends and its files are deleted.</li>
     </ul>

@@ -12,7 +12,7 @@ export function blastSentences(radius: BlastRadius): readonly string[] {
     leaderless > 0 && `${plural(leaderless, 'partition')} without a leader: no other replica is in sync.`,
     moved > 0 && !losesMajority && `${plural(moved, 'partition gets', 'partitions get')} another leader.`,
     moved > 0 && losesMajority && `${plural(moved, 'partition keeps', 'partitions keep')} a dead leader.`,
-    shrunk > 0 && `${plural(shrunk, 'partition')} with a replica less in sync.`,
+    shrunk > 0 && `${plural(shrunk, 'partition loses', 'partitions lose')} an in-sync replica.`,
     uncommitted > 0 && `${plural(uncommitted, 'record')} not replicated yet: those of acks=1 would be lost.`,
     groups > 0 && `${plural(groups, 'group needs', 'groups need')} a new coordinator.`,
   ];

@@ -73,7 +73,7 @@
     else feed.drafts.note(name, text);
   }
 
-  /** Validates the source and maps each problem to its line. Problems without a line number go on the first line. */
+  /** Validates the source and maps each problem to its line. Problems without a line number map to line 1. */
   async function check(text: string): Promise<readonly Problem[]> {
     if (name === undefined || text === original?.source) return [];
     const checked = await feed.drafts.write(name, text);
@@ -226,7 +226,7 @@
           >
           {#if draft}<Button size="small" onclick={discard}>{original ? 'Undo all changes' : 'Close the file'}</Button
             >{/if}
-          Its form is in docs/DRILLS.md.
+          The file format is described in docs/DRILLS.md.
         </p>
       {:else if drill}
         <p class="story">{drill.story}</p>

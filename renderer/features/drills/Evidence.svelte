@@ -36,7 +36,7 @@
     Fenced: 'Processes that were refused because another one had taken over',
   };
   const electionHeads = {
-    Epoch: 'Of the leader; of the quorum its own',
+    Epoch: 'Leader epoch, or the quorum epoch for a controller election',
     Noticed: 'From the fault until the broker was fenced, or a voter missed the active controller',
     Vote: 'Until a new active controller was elected',
     Metadata: 'Until the new leader acted on the decision',
@@ -135,7 +135,7 @@
     <table>
       <thead>
         <tr>
-          <th scope="col">Of</th>
+          <th scope="col">Partition or quorum</th>
           <th scope="col">Leader</th>
           {@render heads(electionHeads)}
           <th scope="col"><span class="visually-hidden">Go there</span></th>

@@ -144,7 +144,7 @@
         {/each}
       </select>
     </label>
-    <Button tip="The whole run for programs" onclick={() => void report('json')}>JSON</Button>
+    <Button tip="The whole run in machine-readable form" onclick={() => void report('json')}>JSON</Button>
     <Button tip="One HTML file to keep or send: it opens without Highwater" onclick={() => void report('html')}
       >Report</Button
     >
@@ -179,10 +179,10 @@
           >To the election that {waited.of} waited for</Button
         >
       {/if}
-      <IconButton label="Look closer" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}
+      <IconButton label="Zoom in" tip="Zoom in (+), or drag across the timeline" onclick={() => zoom(0.5)}
         ><ZoomIn size={16} /></IconButton
       >
-      <IconButton label="See more" tip="See more (-)" disabled={isWhole} onclick={() => zoom(2)}
+      <IconButton label="Zoom out" tip="Zoom out (-)" disabled={isWhole} onclick={() => zoom(2)}
         ><ZoomOut size={16} /></IconButton
       >
       <IconButton

@@ -42,11 +42,11 @@
     {
       label: 'Handled',
       value: formatCount(measure('handled')),
-      tip: 'Records of which the program left a result, without those from before it was seen at work',
+      tip: 'Records for which the program wrote a result, excluding those from before it was first seen working',
     },
     count('recordsLost', 'Lost', 'Records without a result'),
     count('recordsTwice', 'Handled twice', 'Records with more than one result'),
-    count('standstills', 'Stood still', 'Times that the program stopped processing until it was restarted'),
+    count('standstills', 'Stalled', 'Times that the program stopped processing until it was restarted'),
   ];
   const hasPrograms = $derived(verdict.measures['handled'] !== undefined);
   const tiles = $derived<readonly Tile[]>([

@@ -23,7 +23,7 @@
 
 {#if rows.length > 0}
   <section>
-    <h2>How clients came through</h2>
+    <h2>Client recovery</h2>
     <p class="legend" aria-hidden="true">
       {#each Object.entries(phaseWords) as [name, words] (name)}<span><i class={name}></i>{words}</span>{/each}
     </p>

@@ -62,7 +62,7 @@
           align: 'end',
           tip: 'From the first trigger until stable; exact, from the coordinator',
           text: (row) =>
-            row.tookMs === null ? (row.members === null ? 'going on' : unknown) : formatDuration(row.tookMs),
+            row.tookMs === null ? (row.members === null ? 'in progress' : unknown) : formatDuration(row.tookMs),
         },
         {
           id: 'kind',
@@ -83,7 +83,7 @@
         },
         {
           id: 'change',
-          label: 'Came, went',
+          label: 'Joined, left',
           width: 84,
           align: 'end',
           text: changeText,

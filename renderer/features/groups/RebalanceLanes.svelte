@@ -79,7 +79,8 @@
       </li>
     {/each}
     <li class="nobody">
-      <span class="name" data-tip="Partitions that were taken from one member and not yet given to another">Nobody</span
+      <span class="name" data-tip="Partitions that were taken from one member and not yet given to another"
+        >Unassigned</span
       >
       <span class="lane">
         {#each picture.unowned as gap (gap.fromMs)}

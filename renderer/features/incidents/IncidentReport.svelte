@@ -37,7 +37,7 @@
     {
       label: 'Fixed',
       value: after(report.wellAtMs) ?? (areClientsHealthy(report) ? 'in time' : 'never'),
-      tip: 'When the clients had recovered for good, by their own records',
+      tip: 'When the clients had fully recovered, by their own records',
     },
   ]);
 </script>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatWatch, repeatedText } from './incident-words.ts';
 
-test('repeatedText says whether a repeated log line is still recurring', () => {
+test('repeatedText indicates whether a repeated log line is still recurring', () => {
   const mark = {
     atMs: 1000,
     client: 'checkout',

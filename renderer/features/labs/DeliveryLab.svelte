@@ -128,7 +128,7 @@
 {#snippet matrix()}
   <div class="scroll">
     <table>
-      <caption class="visually-hidden">What became of the records, by way and fault</caption>
+      <caption class="visually-hidden">Record outcomes by client configuration and fault</caption>
       <thead>
         <tr>
           <td></td>

@@ -127,7 +127,7 @@
   </PanelHead>
   {#if run.refusal}<RefusalBox refusal={run.refusal} />{/if}
   <DataTable
-    label="Records that ended so"
+    label="Records with this outcome"
     rows={records}
     {columns}
     keyOf={({ number }) => number}

@@ -83,7 +83,7 @@
 {/snippet}
 
 <LabFrame current="log" about="what Kafka removes from a log, when, and what it leaves" {actions}>
-  <Toolbar label="The way">
+  <Toolbar label="Cleanup policy">
     <Segmented
       label="Cleanup"
       value={way?.name ?? 'compaction'}

@@ -21,14 +21,14 @@
 </script>
 
 {#if topics.length > 0}
-  <Field label="Like" inline>
+  <Field label="Copy from" inline>
     {#snippet control(props)}<select
         {...props}
         value={chosen}
         data-tip="Takes the partitions of a topic here, and as many consumers as its largest group has"
         onchange={(event) => choose(event.currentTarget.value)}
       >
-        <option value="">no topic here</option>
+        <option value="">no topic</option>
         {#each topics as { topic, partitionCount } (topic)}<option value={topic}>{topic} ({partitionCount})</option
           >{/each}
       </select>{/snippet}

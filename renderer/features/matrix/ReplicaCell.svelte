@@ -63,7 +63,7 @@
         ? ''
         : behind > 0
           ? `${formatCount(behind)} behind the leader`
-          : `Level with the leader${isNewer ? ', whose last report is older' : ''}`,
+          : `Caught up with the leader${isNewer ? ' (the leader’s last report is older)' : ''}`,
       replica.sizeBytes === null ? '' : `${formatBytes(replica.sizeBytes)} on disk`,
       isElsewhere ? 'As reported to clients, at the last poll' : 'Sampled from the broker’s own report',
     ]

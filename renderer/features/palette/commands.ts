@@ -332,7 +332,7 @@ function viewCommands({ cluster, preferences, router, screen }: Page, model: Clu
     ...(['system', 'dark', 'light'] as const).map((theme): Command => ({
       id: `theme-${theme}`,
       group: 'View',
-      label: theme === 'system' ? 'Theme as the system' : `${theme === 'dark' ? 'Dark' : 'Light'} theme`,
+      label: theme === 'system' ? 'System theme' : `${theme === 'dark' ? 'Dark' : 'Light'} theme`,
       icon: Sun,
       run: () => (preferences.theme = theme),
     })),

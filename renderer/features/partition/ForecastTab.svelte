@@ -169,7 +169,7 @@
 
   const fateWords: Readonly<Record<CompactionRecord['fate'], string>> = {
     stays: 'stays',
-    superseded: 'goes',
+    superseded: 'removed',
     tombstone: 'tombstone, kept for now',
     'no key': 'removed: it has no key',
     aborted: 'removed: aborted',
@@ -228,7 +228,7 @@
 
 <Toolbar label="Forecast">
   <Segmented label="How far ahead" value={horizon} choices={[...horizons]} onchange={(value) => (horizon = value)} />
-  <span class="words truncate">Of broker {brokerId}’s files, by the topic’s configs.</span>
+  <span class="words truncate">Based on broker {brokerId}’s files and the topic’s configs.</span>
   <span class="space"></span>
   {#if !isFollowed}<Button size="small" onclick={look}>Refresh</Button>{/if}
 </Toolbar>

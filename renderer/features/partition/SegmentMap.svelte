@@ -183,8 +183,8 @@
     {:else if indexes}
       {formatBytes(segment.logBytes)} of log, {formatCount(indexes.entryCount)} index entries{indexes.entryCount > 0
         ? ` (one each ${formatBytes(segment.logBytes / indexes.entryCount)})`
-        : ''}, {formatCount(indexes.timeEntryCount)} time index entries. Highwater writes new entries in portions, Kafka one
-      by one.
+        : ''}, {formatCount(indexes.timeEntryCount)} time index entries. Highwater writes new entries several at a time, Kafka
+      one by one.
     {/if}
   </figcaption>
 </figure>

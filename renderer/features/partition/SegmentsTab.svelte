@@ -174,7 +174,7 @@
   {#if row.isControl}<Badge tone="frozen">control</Badge>{:else if row.isTransactional}<Badge>txn</Badge>{/if}
 {/snippet}
 
-<Toolbar label="Which replica and what of it">
+<Toolbar label="Replica and offset">
   <Segmented
     label="Replica shown"
     value={`${brokerId}`}

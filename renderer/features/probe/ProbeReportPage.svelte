@@ -56,7 +56,7 @@
         onclick={() => void save('drill')}>Save as a drill</Button
       >
     {/if}
-    <Button tip="The whole report for programs" onclick={() => void save('json')}>JSON</Button>
+    <Button tip="The whole report in machine-readable form" onclick={() => void save('json')}>JSON</Button>
     <Button tip="One HTML file to keep or send: it opens without Highwater" onclick={() => void save('html')}
       >Report</Button
     >

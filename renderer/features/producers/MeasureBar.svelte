@@ -54,7 +54,7 @@
     <Button size="small" onclick={oncancel}>Cancel</Button>
   {:else}
     <NumberField
-      label="Seconds a phase"
+      label="Seconds per phase"
       inline
       width={72}
       min={0.5}
@@ -65,7 +65,7 @@
       bind:fits={secondsFit}
     />
     <NumberField
-      label="Bytes a record"
+      label="Bytes per record"
       inline
       width={72}
       min={120}

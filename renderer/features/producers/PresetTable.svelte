@@ -118,7 +118,7 @@
     <tbody>
       <tr class="section"
         ><th colspan={presets.length + 1} scope="rowgroup"
-          >With a leader killed at 10,000 records a second{hasKill ? '' : ': not measured yet'}</th
+          >With a leader killed at 10,000 records per second{hasKill ? '' : ': not measured yet'}</th
         ></tr
       >
       {#if hasKill}

@@ -39,7 +39,7 @@ export const measuredRows: readonly MeasuredRow[] = [
   {
     id: 'p50',
     label: 'Latency p50',
-    tip: 'From send to acknowledgement at 1,000 records a second; exact. With acks=0, until handed to the socket',
+    tip: 'From send to acknowledgement at 1,000 records per second; exact. With acks=0, until handed to the socket',
     value: (result) => result.latencyP50Ms,
     ofRound: (round) => round.latencyP50Ms,
     text: formatDuration,
@@ -73,7 +73,7 @@ export const measuredRows: readonly MeasuredRow[] = [
   },
   {
     id: 'batch',
-    label: 'Records a batch',
+    label: 'Records per batch',
     tip: 'At full speed; exact mean',
     value: (result) => result.recordsPerBatch,
     text: (value) => formatCount(Math.round(value)),
@@ -119,7 +119,7 @@ export const killRows: readonly MeasuredRow[] = [
   },
   {
     id: 'failed',
-    label: 'Failed, told so',
+    label: 'Reported as failed',
     tip: 'The sender was told that it failed; the application must deal with it. Exact',
     value: (result) => result.kill?.failed ?? null,
     text: formatCount,

@@ -124,7 +124,13 @@
       onselect={(row) => router.setQuery({ offset: String(row.offset) })}
       columns={[
         { id: 'offset', label: 'Offset', width: 90, align: 'end', text: (row) => formatCount(row.offset) },
-        { id: 'epoch', label: 'Epoch', width: 64, cell: epochCell, tip: 'Of the quorum leader that wrote the record' },
+        {
+          id: 'epoch',
+          label: 'Epoch',
+          width: 64,
+          cell: epochCell,
+          tip: 'Epoch of the quorum leader that wrote the record',
+        },
         { id: 'time', label: 'Time', width: 110, quiet: true, text: (row) => formatMoment(row.timestampMs) },
         { id: 'sentence', label: 'Change', width: 320, grow: true, text: (row) => row.sentence },
         { id: 'type', label: 'Record', width: 210, quiet: true, text: (row) => row.type },

@@ -78,7 +78,7 @@
       text: ({ gap }) => (gap === null ? unknown : `${formatDuration(gap.ms)} (${gap.api})`),
     },
     {
-      label: 'Without right metadata',
+      label: 'Time with stale metadata',
       tip: 'From an error or a lost connection to the next correct metadata. Dead brokers can’t report it.',
       text: ({ staleMs }) => (staleMs === null ? unknown : formatDuration(staleMs)),
     },
@@ -88,8 +88,8 @@
       text: ({ failed, requests: all }) => `${formatCount(failed)} of ${formatCount(all)}`,
     },
     {
-      label: 'Attempts at one thing',
-      tip: 'At most, the first one counted',
+      label: 'Most attempts per request',
+      tip: 'Including the first attempt',
       text: ({ attemptsMax }) => formatCount(attemptsMax),
     },
     {

@@ -114,7 +114,9 @@
             <StateGlyph shape="square" tone="degraded" />
             <strong class="what truncate">{describeHeld(hold.fault, hold.held)}</strong>
             <span class="time"
-              >held for {seconds(heldMs(hold))}, goes on by itself in {seconds(hold.fault.forMs - heldMs(hold))}</span
+              >held for {seconds(heldMs(hold))}, released automatically in {seconds(
+                hold.fault.forMs - heldMs(hold),
+              )}</span
             >
             <Button size="small" look="primary" onclick={() => void decide(actions.clearFault(hold.id))}>Release</Button
             >

@@ -71,7 +71,7 @@
 <Dialog
   bind:open={() => true, onclose}
   title="Hold a message"
-  description="The next matching message waits until you release or drop it. All others go on."
+  description="The next matching message waits until you release or drop it. Other messages are not affected."
 >
   <DialogForm columns={2} onsubmit={hold} {onclose} submit="Hold the next one">
     <Field label="From">

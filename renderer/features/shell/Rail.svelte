@@ -10,7 +10,7 @@
   import { screens } from './screens.ts';
 
   const { drills, preferences, screen, router } = getPage();
-  const themeNames = { system: 'as the system', dark: 'dark', light: 'light' } as const;
+  const themeNames = { system: 'system', dark: 'dark', light: 'light' } as const;
 
   /** One entry per screen, plus the screen sections that are marked `inSideBar`. */
   const entries = screens.flatMap(({ name, label, hint, key, icon, task, parts = [] }) => [

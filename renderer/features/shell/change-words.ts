@@ -27,7 +27,7 @@ export function changeWords(endpoint: string, input: unknown): string {
     'topics.delete': `deletes ${topics.length === 1 ? `topic ${topics[0]}` : `${topics.length} topics`} with all records`,
     'topic.deleteRecords': `deletes records of ${topic}`,
     'topic.alterConfigs': `changes configs of topic ${topic}`,
-    'topic.addPartitions': `adds partitions to ${topic}, for good: keys may go to other partitions`,
+    'topic.addPartitions': `adds partitions to ${topic}, permanently: keys may map to other partitions`,
     'partitions.move': 'moves replicas between brokers',
     'topic.electLeaders': `elects leaders of ${topic} from outside the ISR: records may be lost`,
     'broker.alterConfig': `changes ${name} ${brokerId === null ? 'of every broker' : `of broker ${brokerId}`}`,

@@ -189,8 +189,10 @@
     {#if asked !== null && 'topics' in asked}
       <div class="all" role="group" aria-label="Plan for all of them">
         <span>For all:</span>
-        <Button size="small" tip="As few copies as even shares take" onclick={() => wish({ kind: 'even' })}
-          >Spread evenly</Button
+        <Button
+          size="small"
+          tip="Evens out the replica counts with as few moves as possible"
+          onclick={() => wish({ kind: 'even' })}>Spread evenly</Button
         >
         <label
           >Take off broker

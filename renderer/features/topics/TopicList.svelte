@@ -170,7 +170,7 @@
     <StateGlyph shape="ring" tone="lost" /><span class="lost">{formatCount(row.offline)} without leader</span>
   {:else if row.underReplicated > 0}
     <StateGlyph shape="half" tone="degraded" /><span class="degraded"
-      >{row.underReplicated} of {row.partitionCount} short</span
+      >{row.underReplicated} of {row.partitionCount} out of sync</span
     >
   {:else if row.moves.partitions > 0}
     <StateGlyph shape="disc" tone="accent" /><span data-tip={moveText(row.moves)}

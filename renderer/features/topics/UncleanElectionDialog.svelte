@@ -10,7 +10,12 @@
   import DialogForm from '../../ui/DialogForm.svelte';
   import RefusalBox from '../../ui/RefusalBox.svelte';
 
-  type Props = { open: boolean; topic: string; /** Of this partition alone. */ only?: number | null };
+  type Props = {
+    open: boolean;
+    topic: string;
+    /** Limits the election to this partition. */
+    only?: number | null;
+  };
   let { open = $bindable(), topic, only = null }: Props = $props();
   const { cluster, actions } = getPage();
   const answer = new Loaded<{ readonly losses: readonly ElectionLoss[] }>();
@@ -52,7 +57,7 @@
     },
     {
       id: 'last',
-      label: 'Was written to',
+      label: 'Last known end',
       width: 110,
       align: 'end',
       tip: 'High watermark when the partition last had a leader',

@@ -1,4 +1,4 @@
-// Formats the total records and bytes of partitions or replicas, and says when a total is partial or unknown.
+// Formats the total records and bytes of partitions or replicas, marking partial and unknown totals.
 
 import type { PartitionView, ReplicaView } from '../../../main/contract/views.ts';
 import { recordsOf } from './topic-rows.ts';

@@ -16,6 +16,6 @@ test('never reports an unknown loss as no loss', () => {
   expect(totalLoss([loss(1000, 27_000), loss(5, 5)])).toBe('Up to 26,000 records may be lost');
   expect(totalLoss([loss(1000, 27_000), loss(5, null)])).toBe('At least 26,000 records may be lost');
   expect(lossWords(loss(7, 8))).toBe('1 record');
-  expect(totalLoss([loss(5, null)])).toBe('Nobody can say how many records may be lost');
+  expect(totalLoss([loss(5, null)])).toBe('An unknown number of records may be lost');
   expect(totalLoss([loss(5, 5)])).toBe('No loss is expected');
 });

@@ -19,7 +19,5 @@ export function totalLoss(losses: readonly ElectionLoss[]): string {
   const known = losses.reduce((sum, loss) => sum + (lossOf(loss) ?? 0), 0);
   const isWhole = losses.every((loss) => lossOf(loss) !== null);
   if (isWhole) return known === 0 ? 'No loss is expected' : `Up to ${plural(known, 'record')} may be lost`;
-  return known === 0
-    ? 'Nobody can say how many records may be lost'
-    : `At least ${plural(known, 'record')} may be lost`;
+  return known === 0 ? 'An unknown number of records may be lost' : `At least ${plural(known, 'record')} may be lost`;
 }

@@ -44,12 +44,12 @@ const longest = '9223372036854775807';
 export function readableValue(name: string, value: string | null): string | null {
   const unit = topicConfigNotes[name]?.unit;
   if (value === null) return null;
-  if (value === longest) return 'without bound';
+  if (value === longest) return 'unlimited';
   const number = Number(value);
   if (unit === undefined || value === '' || !Number.isFinite(number)) return null;
   // For the local.* configs, −2 means the same as the overall retention limit. −1 means no limit.
   if (number === -2 && name.startsWith('local.')) return `as ${name.slice('local.'.length)}`;
-  if (number < 0) return 'without bound';
+  if (number < 0) return 'unlimited';
   if (unit === 'bytes') return number < 1000 ? null : formatBytes(number);
   return number === 0 ? null : formatPeriod(number);
 }

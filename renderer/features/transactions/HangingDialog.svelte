@@ -89,7 +89,7 @@
         {#snippet empty()}<p class="none">
             {#if found.loading}Asking every leader…
             {:else if found.refusal === null}{unseen.length > 0
-                ? 'None where it could be seen.'
+                ? 'None in the partitions that could be checked.'
                 : 'None: every open transaction is known to its coordinator.'}{/if}
           </p>{/snippet}
       </DataTable>

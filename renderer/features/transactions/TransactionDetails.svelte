@@ -128,12 +128,12 @@
             tip: 'The last stable offset: read_committed consumers end here',
             text: (row) => formatCount(row.lastStableOffset),
           },
-          { id: 'held', label: 'Wait', width: 70, align: 'end', text: (row) => formatCount(heldBack(row)) },
+          { id: 'held', label: 'Blocked', width: 70, align: 'end', text: (row) => formatCount(heldBack(row)) },
         ] satisfies Column<TransactionPartition>[]}
       />
     </div>
     {#each new Set(rows.flatMap(({ problem }) => problem ?? [])) as problem (problem)}
-      <p class="missing">Not every leader says: {problem}.</p>
+      <p class="missing">Some leaders did not report: {problem}.</p>
     {/each}
   {/if}
   <PanelHead title="Last events" />

@@ -218,7 +218,7 @@
           </EmptyState>
         {:else if list.value}
           {#if model.current.facts.external}<EmptyState title="No transaction to see"
-              >The coordinators name none, or none that this user may describe.</EmptyState
+              >The coordinators report no transactions that this user may describe.</EmptyState
             >{:else}<EmptyState title="No transaction yet">
               They appear with the first producer that has a <span class="mono">transactional.id</span>. The drills
               “Exactly once” and “A zombie is fenced” show some.

@@ -12,7 +12,7 @@
   const isToken = $derived(draft.mechanism === 'OAUTHBEARER');
   const secretHint = $derived(
     draft.kept.includes('password')
-      ? 'empty: as it is'
+      ? 'empty: unchanged'
       : draft.saved.includes('password')
         ? 'enter it again for this address'
         : undefined,

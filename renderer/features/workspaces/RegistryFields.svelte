@@ -25,7 +25,7 @@
   const refused = (code: string): string | null => (refusal?.code === code ? refusal.message : null);
   const isEncrypted = $derived(/\bhttps:/i.test(registry.url));
   const sendsToken = $derived(registry.login === 'bearer' || registry.login === 'oauth');
-  const kept = $derived(registry.kept.includes('registryPassword') ? 'empty: as it is' : undefined);
+  const kept = $derived(registry.kept.includes('registryPassword') ? 'empty: unchanged' : undefined);
   const secretWords = {
     none: '',
     basic: 'Registry password',
@@ -87,7 +87,7 @@
 {#if registry.joined === null}
   <Field
     label="Schema registry"
-    hint="optional; several addresses of it separated by commas"
+    hint="optional; separate several addresses with commas"
     error={refused('BAD_REGISTRY_ADDRESS')}
     wide
   >

@@ -33,7 +33,7 @@
       align: 'end',
       text: brokersText,
       sortBy: (row) => row.figures?.brokersUp ?? null,
-      tip: 'Brokers that run, of those that it has (exact)',
+      tip: 'Running brokers out of all brokers (exact)',
     },
     {
       id: 'topics',
